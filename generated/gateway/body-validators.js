@@ -3262,8 +3262,9 @@ return errors === 0;
 }
 
 export const AgentsWrite_body = validate47;
-const schema91 = {"description":"Request body for adding or replacing an agent. Other fields, such as `passEnv`, `pricing` and `sandbox`, fail with `INVALID_MESSAGE`.","type":"object","properties":{"api":{"description":"Provider or protocol of the model's endpoint. Required with `model`.","type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of\n`INTEGRATION_NETWORKS`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"description":"Models that a session can choose instead of `model`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"description":"Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent.","$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"description":"Further HTTP headers of each request to the model. Each names a credential of the tenant.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"description":"Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode.","type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"description":"Instructions for the model, in addition to those of the gateway.","type":"string","maxLength":10000},"programId":{"description":"ID of a program that the gateway lists.","type":"string","minLength":1,"maxLength":100},"command":{"description":"Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"type":"string"},"maxItems":200},"authMethod":{"description":"ID of the authentication method to use if the agent requires authentication. Only with `command`.","type":"string","maxLength":200},"env":{"description":"Environment variables of a program. They are not encrypted: use `credentials` for secrets.","type":"object","additionalProperties":{"type":"string"}},"credentials":{"description":"Names of the tenant's credentials that the agent receives as environment variables.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"description":"Display name. Defaults to the name of a listed program, else to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"defaultSettings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"default":{"description":"Whether this is the tenant's default agent. If several are marked, the one that was written last is used.","type":"boolean"},"key":{"description":"Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned.","type":"string","minLength":1,"maxLength":16384},"keys":{"description":"Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned.","type":"object","additionalProperties":{"type":"string"}}},"required":[],"$id":"spec://export/AgentsWrite_body"};
+const schema91 = {"description":"Request body for adding or replacing an agent. Other fields, such as `passEnv`, `pricing` and `sandbox`, fail with `INVALID_MESSAGE`.","type":"object","properties":{"api":{"description":"Provider or protocol of the model's endpoint. Required with `model`.","type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of\n`INTEGRATION_NETWORKS`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"description":"Models that a session can choose instead of `model`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"description":"Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent.","$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"description":"Further HTTP headers of each request to the model. Each names a credential of the tenant.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"description":"Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode.","type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"description":"Instructions for the model, in addition to those of the gateway.","type":"string","maxLength":10000},"programId":{"description":"ID of a program that the gateway lists.","type":"string","minLength":1,"maxLength":100},"command":{"description":"Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"description":"ID of the authentication method to use if the agent requires authentication. Only with `command`.","type":"string","maxLength":200},"env":{"description":"Environment variables of a program. They are not encrypted: use `credentials` for secrets.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"description":"Names of the tenant's credentials that the agent receives as environment variables.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"description":"Display name. Defaults to the name of a listed program, else to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"defaultSettings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"default":{"description":"Whether this is the tenant's default agent. If several are marked, the one that was written last is used.","type":"boolean"},"key":{"description":"Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned.","type":"string","minLength":1,"maxLength":16384},"keys":{"description":"Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}}},"required":[],"$id":"spec://export/AgentsWrite_body"};
 const schema92 = {"description":"Amount of reasoning that a model does before it answers.","type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
+const schema97 = {"description":"An argument, or the value of a variable or key, of an agent that a tenant adds.","type":"string","maxLength":16384};
 const pattern24 = new RegExp("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$", "");
 const schema93 = {"description":"A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.","type":"object","properties":{"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is\nthe default and the maximum. Otherwise defaults to `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"title":{"description":"Display name. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200}},"required":["model"]};
 
@@ -4006,10 +4007,20 @@ else {
 var valid7 = true;
 const len2 = data17.length;
 for(let i2=0; i2<len2; i2++){
+let data18 = data17[i2];
 const _errs40 = errors;
-if(typeof data17[i2] !== "string"){
-validate47.errors = [{instancePath:instancePath+"/args/" + i2,schemaPath:"#/properties/args/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs41 = errors;
+if(errors === _errs41){
+if(typeof data18 === "string"){
+if(data18.length > 16384 && func2(data18) > 16384){
+validate47.errors = [{instancePath:instancePath+"/args/" + i2,schemaPath:"spec://protocol/#/$defs/AgentValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
+}
+}
+else {
+validate47.errors = [{instancePath:instancePath+"/args/" + i2,schemaPath:"spec://protocol/#/$defs/AgentValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid7 = _errs40 === errors;
 if(!valid7){
@@ -4031,8 +4042,8 @@ var valid0 = true;
 if(valid0){
 if(data.authMethod !== undefined){
 let data19 = data.authMethod;
-const _errs42 = errors;
-if(errors === _errs42){
+const _errs43 = errors;
+if(errors === _errs43){
 if(typeof data19 === "string"){
 if(data19.length > 200 && func2(data19) > 200){
 validate47.errors = [{instancePath:instancePath+"/authMethod",schemaPath:"#/properties/authMethod/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -4044,7 +4055,7 @@ validate47.errors = [{instancePath:instancePath+"/authMethod",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs42 === errors;
+var valid0 = _errs43 === errors;
 }
 else {
 var valid0 = true;
@@ -4052,17 +4063,27 @@ var valid0 = true;
 if(valid0){
 if(data.env !== undefined){
 let data20 = data.env;
-const _errs44 = errors;
-if(errors === _errs44){
+const _errs45 = errors;
+if(errors === _errs45){
 if(data20 && typeof data20 == "object" && !Array.isArray(data20)){
 for(const key1 in data20){
-const _errs47 = errors;
-if(typeof data20[key1] !== "string"){
-validate47.errors = [{instancePath:instancePath+"/env/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/env/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+let data21 = data20[key1];
+const _errs48 = errors;
+const _errs49 = errors;
+if(errors === _errs49){
+if(typeof data21 === "string"){
+if(data21.length > 16384 && func2(data21) > 16384){
+validate47.errors = [{instancePath:instancePath+"/env/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
-var valid8 = _errs47 === errors;
-if(!valid8){
+}
+else {
+validate47.errors = [{instancePath:instancePath+"/env/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid9 = _errs48 === errors;
+if(!valid9){
 break;
 }
 }
@@ -4072,7 +4093,7 @@ validate47.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/
 return false;
 }
 }
-var valid0 = _errs44 === errors;
+var valid0 = _errs45 === errors;
 }
 else {
 var valid0 = true;
@@ -4080,21 +4101,21 @@ var valid0 = true;
 if(valid0){
 if(data.credentials !== undefined){
 let data22 = data.credentials;
-const _errs49 = errors;
-if(errors === _errs49){
+const _errs51 = errors;
+if(errors === _errs51){
 if(Array.isArray(data22)){
 if(data22.length > 50){
 validate47.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/properties/credentials/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
-var valid9 = true;
+var valid11 = true;
 const len3 = data22.length;
 for(let i3=0; i3<len3; i3++){
 let data23 = data22[i3];
-const _errs51 = errors;
-const _errs52 = errors;
-if(errors === _errs52){
+const _errs53 = errors;
+const _errs54 = errors;
+if(errors === _errs54){
 if(typeof data23 === "string"){
 if(!pattern14.test(data23)){
 validate47.errors = [{instancePath:instancePath+"/credentials/" + i3,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
@@ -4118,8 +4139,8 @@ validate47.errors = [{instancePath:instancePath+"/credentials/" + i3,schemaPath:
 return false;
 }
 }
-var valid9 = _errs51 === errors;
-if(!valid9){
+var valid11 = _errs53 === errors;
+if(!valid11){
 break;
 }
 }
@@ -4130,7 +4151,7 @@ validate47.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs49 === errors;
+var valid0 = _errs51 === errors;
 }
 else {
 var valid0 = true;
@@ -4138,8 +4159,8 @@ var valid0 = true;
 if(valid0){
 if(data.title !== undefined){
 let data24 = data.title;
-const _errs54 = errors;
-if(errors === _errs54){
+const _errs56 = errors;
+if(errors === _errs56){
 if(typeof data24 === "string"){
 if(data24.length > 200 && func2(data24) > 200){
 validate47.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -4157,7 +4178,7 @@ validate47.errors = [{instancePath:instancePath+"/title",schemaPath:"#/propertie
 return false;
 }
 }
-var valid0 = _errs54 === errors;
+var valid0 = _errs56 === errors;
 }
 else {
 var valid0 = true;
@@ -4165,8 +4186,8 @@ var valid0 = true;
 if(valid0){
 if(data.description !== undefined){
 let data25 = data.description;
-const _errs56 = errors;
-if(errors === _errs56){
+const _errs58 = errors;
+if(errors === _errs58){
 if(typeof data25 === "string"){
 if(data25.length > 1000 && func2(data25) > 1000){
 validate47.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
@@ -4178,31 +4199,31 @@ validate47.errors = [{instancePath:instancePath+"/description",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs56 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.defaultSettings !== undefined){
-const _errs58 = errors;
-if(!(validate50(data.defaultSettings, {instancePath:instancePath+"/defaultSettings",parentData:data,parentDataProperty:"defaultSettings",rootData}))){
-vErrors = vErrors === null ? validate50.errors : vErrors.concat(validate50.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs58 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.defaultSettings !== undefined){
+const _errs60 = errors;
+if(!(validate50(data.defaultSettings, {instancePath:instancePath+"/defaultSettings",parentData:data,parentDataProperty:"defaultSettings",rootData}))){
+vErrors = vErrors === null ? validate50.errors : vErrors.concat(validate50.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs60 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.default !== undefined){
-const _errs59 = errors;
+const _errs61 = errors;
 if(typeof data.default !== "boolean"){
 validate47.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs59 === errors;
+var valid0 = _errs61 === errors;
 }
 else {
 var valid0 = true;
@@ -4210,8 +4231,8 @@ var valid0 = true;
 if(valid0){
 if(data.key !== undefined){
 let data28 = data.key;
-const _errs61 = errors;
-if(errors === _errs61){
+const _errs63 = errors;
+if(errors === _errs63){
 if(typeof data28 === "string"){
 if(data28.length > 16384 && func2(data28) > 16384){
 validate47.errors = [{instancePath:instancePath+"/key",schemaPath:"#/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
@@ -4229,7 +4250,7 @@ validate47.errors = [{instancePath:instancePath+"/key",schemaPath:"#/properties/
 return false;
 }
 }
-var valid0 = _errs61 === errors;
+var valid0 = _errs63 === errors;
 }
 else {
 var valid0 = true;
@@ -4237,17 +4258,27 @@ var valid0 = true;
 if(valid0){
 if(data.keys !== undefined){
 let data29 = data.keys;
-const _errs63 = errors;
-if(errors === _errs63){
+const _errs65 = errors;
+if(errors === _errs65){
 if(data29 && typeof data29 == "object" && !Array.isArray(data29)){
 for(const key2 in data29){
-const _errs66 = errors;
-if(typeof data29[key2] !== "string"){
-validate47.errors = [{instancePath:instancePath+"/keys/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/keys/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+let data30 = data29[key2];
+const _errs68 = errors;
+const _errs69 = errors;
+if(errors === _errs69){
+if(typeof data30 === "string"){
+if(data30.length > 16384 && func2(data30) > 16384){
+validate47.errors = [{instancePath:instancePath+"/keys/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
-var valid11 = _errs66 === errors;
-if(!valid11){
+}
+else {
+validate47.errors = [{instancePath:instancePath+"/keys/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/AgentValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid13 = _errs68 === errors;
+if(!valid13){
 break;
 }
 }
@@ -4257,7 +4288,7 @@ validate47.errors = [{instancePath:instancePath+"/keys",schemaPath:"#/properties
 return false;
 }
 }
-var valid0 = _errs63 === errors;
+var valid0 = _errs65 === errors;
 }
 else {
 var valid0 = true;
@@ -4296,7 +4327,7 @@ return errors === 0;
 }
 
 export const AgentSignInsStart_body = validate52;
-const schema100 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/AgentSignInsStart_body"};
+const schema103 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/AgentSignInsStart_body"};
 
 function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AgentSignInsStart_body" */;
@@ -4383,7 +4414,7 @@ return errors === 0;
 }
 
 export const AgentSignInsSendCode_body = validate53;
-const schema102 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/AgentSignInsSendCode_body"};
+const schema105 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/AgentSignInsSendCode_body"};
 const pattern29 = new RegExp("^[!-~]+$", "");
 
 function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -4438,7 +4469,7 @@ return errors === 0;
 }
 
 export const ModelListsCreate_body = validate54;
-const schema103 = {"description":"Request body for listing the models of a provider.","type":"object","properties":{"api":{"description":"Provider or protocol of the endpoint, as in the agent's entry. An Ensemble gateway has no list.","type":"string","enum":["openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, as in the agent's entry. Its host must be public, or in a network of `INTEGRATION_NETWORKS`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"apiKey":{"description":"Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent.","type":"string","minLength":1,"maxLength":16384},"credential":{"description":"Name of the tenant's credential that has the key. Excludes `apiKey`.","$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["api"],"$id":"spec://export/ModelListsCreate_body"};
+const schema106 = {"description":"Request body for listing the models of a provider.","type":"object","properties":{"api":{"description":"Provider or protocol of the endpoint, as in the agent's entry. An Ensemble gateway has no list.","type":"string","enum":["openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, as in the agent's entry. Its host must be public, or in a network of `INTEGRATION_NETWORKS`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"apiKey":{"description":"Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent.","type":"string","minLength":1,"maxLength":16384},"credential":{"description":"Name of the tenant's credential that has the key. Excludes `apiKey`.","$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["api"],"$id":"spec://export/ModelListsCreate_body"};
 
 function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ModelListsCreate_body" */;
@@ -4460,7 +4491,7 @@ validate54.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/
 return false;
 }
 if(!((((((((data0 === "openai") || (data0 === "openai-responses")) || (data0 === "anthropic")) || (data0 === "gemini")) || (data0 === "azure")) || (data0 === "openrouter")) || (data0 === "ollama")) || (data0 === "llama.cpp"))){
-validate54.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema103.properties.api.enum},message:"must be equal to one of the allowed values"}];
+validate54.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema106.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4571,7 +4602,7 @@ return errors === 0;
 }
 
 export const SessionMcpServersWrite_body = validate55;
-const schema105 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/SessionMcpServersWrite_body"};
+const schema108 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/SessionMcpServersWrite_body"};
 
 function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionMcpServersWrite_body" */;
@@ -4787,7 +4818,7 @@ return errors === 0;
 }
 
 export const AgentMcpServersWrite_body = validate56;
-const schema110 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/AgentMcpServersWrite_body"};
+const schema113 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/AgentMcpServersWrite_body"};
 
 function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AgentMcpServersWrite_body" */;
@@ -5003,7 +5034,7 @@ return errors === 0;
 }
 
 export const McpServersWrite_body = validate57;
-const schema115 = {"description":"Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"},"credentials":{"description":"Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the\nheader `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}}},"required":[],"$id":"spec://export/McpServersWrite_body"};
+const schema118 = {"description":"Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"},"credentials":{"description":"Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the\nheader `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}}},"required":[],"$id":"spec://export/McpServersWrite_body"};
 
 function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/McpServersWrite_body" */;
@@ -5270,7 +5301,7 @@ return errors === 0;
 }
 
 export const MeUpdatePreferences_body = validate58;
-const schema121 = {"description":"Request body for changing the caller's preferences.","type":"object","properties":{"preferences":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["preferences"],"$id":"spec://export/MeUpdatePreferences_body"};
+const schema124 = {"description":"Request body for changing the caller's preferences.","type":"object","properties":{"preferences":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["preferences"],"$id":"spec://export/MeUpdatePreferences_body"};
 
 function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/MeUpdatePreferences_body" */;
@@ -5308,7 +5339,7 @@ return errors === 0;
 }
 
 export const MeWriteDevice_body = validate59;
-const schema122 = {"description":"Request body for creating or replacing a device.","type":"object","properties":{"name":{"description":"Display name.","type":"string","minLength":1,"maxLength":200},"platform":{"description":"Platform of the device, for example `ios` or `web`.","type":"string","maxLength":64},"pushToken":{"description":"Push notification token.","type":"string","maxLength":4096},"capabilities":{"description":"Capabilities of the device, defined by the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":["name"],"$id":"spec://export/MeWriteDevice_body"};
+const schema125 = {"description":"Request body for creating or replacing a device.","type":"object","properties":{"name":{"description":"Display name.","type":"string","minLength":1,"maxLength":200},"platform":{"description":"Platform of the device, for example `ios` or `web`.","type":"string","maxLength":64},"pushToken":{"description":"Push notification token.","type":"string","maxLength":4096},"capabilities":{"description":"Capabilities of the device, defined by the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":["name"],"$id":"spec://export/MeWriteDevice_body"};
 
 function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/MeWriteDevice_body" */;
@@ -5426,10 +5457,10 @@ return errors === 0;
 }
 
 export const NotificationsReplace_body = validate60;
-const schema123 = {"description":"Notification settings of a person. Stored as the preference `notifications`.","type":"object","properties":{"channels":{"description":"Channels by kind of notification.","$ref":"spec://protocol/#/$defs/NotificationChannels","default":{}},"quietHours":{"$ref":"spec://protocol/#/$defs/QuietHours"},"timeZone":{"description":"Time zone of the quiet hours.","$ref":"spec://protocol/#/$defs/TimeZone","default":"UTC"},"webhookUrl":{"description":"URL that receives a `WebhookNotification` for each notification, for example an incoming webhook of a chat. Addresses in private networks\nfail, unless the operator permits them.","type":"string","maxLength":2048,"pattern":"^https?://"}},"required":[],"$id":"spec://export/NotificationsReplace_body"};
-const schema136 = {"description":"Name of a time zone in the IANA database, for example `Europe/Vienna`.","type":"string","maxLength":64,"pattern":"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"};
-const schema124 = {"description":"Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none.","type":"object","properties":{"request":{"description":"An agent waits for an answer or a permission.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"turnEnded":{"description":"A turn of the person ended while nobody had the session open.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"jobDead":{"description":"A job failed permanently.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"webhookDisabled":{"description":"A webhook was disabled.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"automationFailed":{"description":"A run of an automation failed.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"budgetExceeded":{"description":"A soft limit of the budget was exceeded.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"approval":{"description":"An automation waits for a decision.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"report":{"description":"An automation reports a result.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4}},"required":[]};
-const schema125 = {"description":"Way to reach a person.","type":"string","enum":["inbox","email","push","webhook"]};
+const schema126 = {"description":"Notification settings of a person. Stored as the preference `notifications`.","type":"object","properties":{"channels":{"description":"Channels by kind of notification.","$ref":"spec://protocol/#/$defs/NotificationChannels","default":{}},"quietHours":{"$ref":"spec://protocol/#/$defs/QuietHours"},"timeZone":{"description":"Time zone of the quiet hours.","$ref":"spec://protocol/#/$defs/TimeZone","default":"UTC"},"webhookUrl":{"description":"URL that receives a `WebhookNotification` for each notification, for example an incoming webhook of a chat. Addresses in private networks\nfail, unless the operator permits them.","type":"string","maxLength":2048,"pattern":"^https?://"}},"required":[],"$id":"spec://export/NotificationsReplace_body"};
+const schema139 = {"description":"Name of a time zone in the IANA database, for example `Europe/Vienna`.","type":"string","maxLength":64,"pattern":"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"};
+const schema127 = {"description":"Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none.","type":"object","properties":{"request":{"description":"An agent waits for an answer or a permission.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"turnEnded":{"description":"A turn of the person ended while nobody had the session open.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"jobDead":{"description":"A job failed permanently.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"webhookDisabled":{"description":"A webhook was disabled.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"automationFailed":{"description":"A run of an automation failed.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"budgetExceeded":{"description":"A soft limit of the budget was exceeded.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"approval":{"description":"An automation waits for a decision.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"report":{"description":"An automation reports a result.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4}},"required":[]};
+const schema128 = {"description":"Way to reach a person.","type":"string","enum":["inbox","email","push","webhook"]};
 
 function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5456,7 +5487,7 @@ validate61.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spe
 return false;
 }
 if(!((((data1 === "inbox") || (data1 === "email")) || (data1 === "push")) || (data1 === "webhook"))){
-validate61.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate61.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid1 = _errs3 === errors;
@@ -5497,7 +5528,7 @@ validate61.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"s
 return false;
 }
 if(!((((data3 === "inbox") || (data3 === "email")) || (data3 === "push")) || (data3 === "webhook"))){
-validate61.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate61.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid3 = _errs8 === errors;
@@ -5538,7 +5569,7 @@ validate61.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spe
 return false;
 }
 if(!((((data5 === "inbox") || (data5 === "email")) || (data5 === "push")) || (data5 === "webhook"))){
-validate61.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate61.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid5 = _errs13 === errors;
@@ -5579,7 +5610,7 @@ validate61.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaP
 return false;
 }
 if(!((((data7 === "inbox") || (data7 === "email")) || (data7 === "push")) || (data7 === "webhook"))){
-validate61.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate61.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs18 === errors;
@@ -5620,7 +5651,7 @@ validate61.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schema
 return false;
 }
 if(!((((data9 === "inbox") || (data9 === "email")) || (data9 === "push")) || (data9 === "webhook"))){
-validate61.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate61.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid9 = _errs23 === errors;
@@ -5661,7 +5692,7 @@ validate61.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPa
 return false;
 }
 if(!((((data11 === "inbox") || (data11 === "email")) || (data11 === "push")) || (data11 === "webhook"))){
-validate61.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate61.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid11 = _errs28 === errors;
@@ -5702,7 +5733,7 @@ validate61.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"sp
 return false;
 }
 if(!((((data13 === "inbox") || (data13 === "email")) || (data13 === "push")) || (data13 === "webhook"))){
-validate61.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate61.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid13 = _errs33 === errors;
@@ -5743,7 +5774,7 @@ validate61.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec
 return false;
 }
 if(!((((data15 === "inbox") || (data15 === "email")) || (data15 === "push")) || (data15 === "webhook"))){
-validate61.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate61.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid15 = _errs38 === errors;
@@ -5780,8 +5811,8 @@ validate61.errors = vErrors;
 return errors === 0;
 }
 
-const schema133 = {"description":"Hours in which emails, push messages and webhooks wait. The inbox is always up to date.","type":"object","properties":{"from":{"description":"Start time, in the time zone of the settings.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"exceptRequests":{"description":"Whether requests of agents and approvals are sent nevertheless.","type":"boolean","default":false}},"required":["from","to"]};
-const schema134 = {"description":"Time of a day, for example `22:00`.","type":"string","pattern":"^([01]\\d|2[0-3]):[0-5]\\d$"};
+const schema136 = {"description":"Hours in which emails, push messages and webhooks wait. The inbox is always up to date.","type":"object","properties":{"from":{"description":"Start time, in the time zone of the settings.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"exceptRequests":{"description":"Whether requests of agents and approvals are sent nevertheless.","type":"boolean","default":false}},"required":["from","to"]};
+const schema137 = {"description":"Time of a day, for example `22:00`.","type":"string","pattern":"^([01]\\d|2[0-3]):[0-5]\\d$"};
 const pattern33 = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$", "");
 
 function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -5958,7 +5989,7 @@ return errors === 0;
 }
 
 export const NotificationsTest_body = validate65;
-const schema137 = {"description":"Request body for a test.","type":"object","properties":{"channel":{"$ref":"spec://protocol/#/$defs/NotificationChannel"}},"required":["channel"],"$id":"spec://export/NotificationsTest_body"};
+const schema140 = {"description":"Request body for a test.","type":"object","properties":{"channel":{"$ref":"spec://protocol/#/$defs/NotificationChannel"}},"required":["channel"],"$id":"spec://export/NotificationsTest_body"};
 
 function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/NotificationsTest_body" */;
@@ -5979,7 +6010,7 @@ validate65.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://pr
 return false;
 }
 if(!((((data0 === "inbox") || (data0 === "email")) || (data0 === "push")) || (data0 === "webhook"))){
-validate65.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema125.enum},message:"must be equal to one of the allowed values"}];
+validate65.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema128.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -5995,7 +6026,7 @@ return errors === 0;
 }
 
 export const TenantSettingsUpdate_body = validate66;
-const schema139 = {"description":"Request body for changing the tenant's settings.","type":"object","properties":{"settings":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["settings"],"$id":"spec://export/TenantSettingsUpdate_body"};
+const schema142 = {"description":"Request body for changing the tenant's settings.","type":"object","properties":{"settings":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["settings"],"$id":"spec://export/TenantSettingsUpdate_body"};
 
 function validate66(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantSettingsUpdate_body" */;
@@ -6033,8 +6064,8 @@ return errors === 0;
 }
 
 export const ProjectsCreate_body = validate67;
-const schema140 = {"description":"Request body for creating a project.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project.","type":"string","maxLength":2000,"default":""},"metadata":{"description":"Custom data of the client. The gateway only stores it. Empty by default.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"source":{"description":"Registered repository of new sessions, unless they name another one. Excludes `repository`.","$ref":"spec://protocol/#/$defs/SourceReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768}},"required":["name"],"$id":"spec://export/ProjectsCreate_body"};
-const schema141 = {"description":"Display name of a project.","type":"string","minLength":1,"maxLength":200};
+const schema143 = {"description":"Request body for creating a project.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project.","type":"string","maxLength":2000,"default":""},"metadata":{"description":"Custom data of the client. The gateway only stores it. Empty by default.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"source":{"description":"Registered repository of new sessions, unless they name another one. Excludes `repository`.","$ref":"spec://protocol/#/$defs/SourceReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768}},"required":["name"],"$id":"spec://export/ProjectsCreate_body"};
+const schema144 = {"description":"Display name of a project.","type":"string","minLength":1,"maxLength":200};
 
 function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6565,7 +6596,7 @@ return errors === 0;
 }
 
 export const ProjectsUpdate_body = validate74;
-const schema152 = {"description":"Request body for changing a project. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"New description of the project.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"repository":{"description":"New repository of new sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"New registered repository of new sessions; null for none. Setting this or `repository` removes the other one.","if":{"type":"null"},"else":{"$ref":"spec://protocol/#/$defs/SourceReference"}},"settings":{"description":"New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.","anyOf":[{"$ref":"spec://protocol/#/$defs/SettingValues"},{"type":"null"}],"x-max-json-bytes":32768}},"required":[],"$id":"spec://export/ProjectsUpdate_body"};
+const schema155 = {"description":"Request body for changing a project. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"New description of the project.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"repository":{"description":"New repository of new sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"New registered repository of new sessions; null for none. Setting this or `repository` removes the other one.","if":{"type":"null"},"else":{"$ref":"spec://protocol/#/$defs/SourceReference"}},"settings":{"description":"New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.","anyOf":[{"$ref":"spec://protocol/#/$defs/SettingValues"},{"type":"null"}],"x-max-json-bytes":32768}},"required":[],"$id":"spec://export/ProjectsUpdate_body"};
 
 function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7284,16 +7315,16 @@ return errors === 0;
 }
 
 export const RoomsCreate_body = validate81;
-const schema164 = {"description":"Request body for creating a room.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":["id","name"],"$id":"spec://export/RoomsCreate_body"};
-const schema165 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
-const schema166 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema167 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema168 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema169 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema174 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema167 = {"description":"Request body for creating a room.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":["id","name"],"$id":"spec://export/RoomsCreate_body"};
+const schema168 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
+const schema169 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema170 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema171 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema172 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema177 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
 const pattern49 = new RegExp("^[a-z0-9._-]*$", "");
-const schema170 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
-const schema171 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
+const schema173 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema174 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
 
 function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7345,8 +7376,8 @@ validate82.errors = vErrors;
 return errors === 0;
 }
 
-const schema172 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema173 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const schema175 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema176 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
 const pattern50 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
 
 function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -7405,9 +7436,9 @@ validate84.errors = vErrors;
 return errors === 0;
 }
 
-const schema175 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema176 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema179 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema178 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema179 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema182 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
 function validate87(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7609,9 +7640,9 @@ validate86.errors = vErrors;
 return errors === 0;
 }
 
-const schema180 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema181 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema184 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const schema183 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema184 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema187 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
 const pattern54 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
 
 function validate91(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -7959,7 +7990,7 @@ validate81.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:/
 return false;
 }
 if(!((data4 === "public") || (data4 === "private"))){
-validate81.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema169.enum},message:"must be equal to one of the allowed values"}];
+validate81.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema172.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs13 === errors;
@@ -8064,7 +8095,7 @@ return errors === 0;
 }
 
 export const RoomsUpdate_body = validate94;
-const schema185 = {"description":"Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomDescription"},{"type":"null"}]},"maxSize":{"description":"New maximum number of people; null for no limit. People who are in the room stay.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomCapacity"},{"type":"null"}]},"visibility":{"description":"New audience. People who may not see the room any longer receive `room_deleted`.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive who join from now on, unless they choose others.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts from now on.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part from now on.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":[],"$id":"spec://export/RoomsUpdate_body"};
+const schema188 = {"description":"Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomDescription"},{"type":"null"}]},"maxSize":{"description":"New maximum number of people; null for no limit. People who are in the room stay.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomCapacity"},{"type":"null"}]},"visibility":{"description":"New audience. People who may not see the room any longer receive `room_deleted`.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive who join from now on, unless they choose others.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts from now on.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part from now on.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":[],"$id":"spec://export/RoomsUpdate_body"};
 
 function validate95(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8452,7 +8483,7 @@ validate94.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:/
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate94.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema169.enum},message:"must be equal to one of the allowed values"}];
+validate94.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema172.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs18 === errors;
@@ -8555,8 +8586,8 @@ return errors === 0;
 }
 
 export const RoomsTrigger_body = validate105;
-const schema197 = {"description":"An event that a client sends to a room.","type":"object","properties":{"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["event"],"$id":"spec://export/RoomsTrigger_body"};
-const schema199 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
+const schema200 = {"description":"An event that a client sends to a room.","type":"object","properties":{"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["event"],"$id":"spec://export/RoomsTrigger_body"};
+const schema202 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
 const pattern57 = new RegExp("^[ -~]*$", "");
 
 function validate105(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -8686,11 +8717,11 @@ return errors === 0;
 }
 
 export const ApiKeysCreate_body = validate106;
-const schema200 = {"description":"Request body for creating an API key.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key. The caller must have all of them. Whatever its permissions are, a key cannot manage API keys and roles.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. Everywhere by default.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"minItems":1,"maxItems":50},"expiresAt":{"description":"Time at which the key expires. By default it does not expire.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["name","permissions"],"$id":"spec://export/ApiKeysCreate_body"};
-const schema201 = {"description":"Name of an API key, which describes its purpose.","type":"string","minLength":1,"maxLength":200};
-const schema202 = {"description":"Permissions that roles grant to the members of a tenant.","type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
-const schema203 = {"description":"IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`.","type":"string","minLength":2,"maxLength":64,"pattern":"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"};
-const schema204 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
+const schema203 = {"description":"Request body for creating an API key.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key. The caller must have all of them. Whatever its permissions are, a key cannot manage API keys and roles.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. Everywhere by default.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"minItems":1,"maxItems":50},"expiresAt":{"description":"Time at which the key expires. By default it does not expire.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["name","permissions"],"$id":"spec://export/ApiKeysCreate_body"};
+const schema204 = {"description":"Name of an API key, which describes its purpose.","type":"string","minLength":1,"maxLength":200};
+const schema205 = {"description":"Permissions that roles grant to the members of a tenant.","type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
+const schema206 = {"description":"IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`.","type":"string","minLength":2,"maxLength":64,"pattern":"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"};
+const schema207 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
 const pattern58 = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", "");
 const pattern59 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$", "");
 
@@ -8759,7 +8790,7 @@ validate106.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate106.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema202.enum},message:"must be equal to one of the allowed values"}];
+validate106.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema205.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs6 === errors;
@@ -8881,7 +8912,7 @@ return errors === 0;
 }
 
 export const ApiKeysUpdate_body = validate107;
-const schema205 = {"description":"Request body for changing an API key. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key, as for a new key.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. An empty list allows all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"maxItems":50},"expiresAt":{"description":"Time at which the key expires; null if it does not expire.","anyOf":[{"$ref":"spec://protocol/#/$defs/Instant"},{"type":"null"}]}},"required":[],"$id":"spec://export/ApiKeysUpdate_body"};
+const schema208 = {"description":"Request body for changing an API key. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key, as for a new key.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. An empty list allows all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"maxItems":50},"expiresAt":{"description":"Time at which the key expires; null if it does not expire.","anyOf":[{"$ref":"spec://protocol/#/$defs/Instant"},{"type":"null"}]}},"required":[],"$id":"spec://export/ApiKeysUpdate_body"};
 
 function validate107(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysUpdate_body" */;
@@ -8942,7 +8973,7 @@ validate107.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate107.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema202.enum},message:"must be equal to one of the allowed values"}];
+validate107.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema205.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs6 === errors;
@@ -9112,7 +9143,7 @@ return errors === 0;
 }
 
 export const ApiKeysRotate_body = validate108;
-const schema210 = {"description":"Request body for rotating an API key.","type":"object","properties":{"overlapMinutes":{"description":"Time for which the previous secret stays valid, in minutes.","type":"integer","minimum":0,"maximum":10080,"default":0}},"required":[],"$id":"spec://export/ApiKeysRotate_body"};
+const schema213 = {"description":"Request body for rotating an API key.","type":"object","properties":{"overlapMinutes":{"description":"Time for which the previous secret stays valid, in minutes.","type":"integer","minimum":0,"maximum":10080,"default":0}},"required":[],"$id":"spec://export/ApiKeysRotate_body"};
 
 function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysRotate_body" */;
@@ -9154,7 +9185,7 @@ return errors === 0;
 }
 
 export const RolesWrite_body = validate109;
-const schema211 = {"description":"Request body for creating or replacing a role.","type":"object","properties":{"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["permissions"],"$id":"spec://export/RolesWrite_body"};
+const schema214 = {"description":"Request body for creating or replacing a role.","type":"object","properties":{"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["permissions"],"$id":"spec://export/RolesWrite_body"};
 
 function validate109(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RolesWrite_body" */;
@@ -9207,7 +9238,7 @@ validate109.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate109.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema202.enum},message:"must be equal to one of the allowed values"}];
+validate109.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema205.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid1 = _errs5 === errors;
@@ -9240,8 +9271,8 @@ return errors === 0;
 }
 
 export const JobsRetryAll_body = validate110;
-const schema213 = {"description":"Request body for running dead jobs again.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"}},"required":["type"],"$id":"spec://export/JobsRetryAll_body"};
-const schema214 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const schema216 = {"description":"Request body for running dead jobs again.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"}},"required":["type"],"$id":"spec://export/JobsRetryAll_body"};
+const schema217 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
 const pattern62 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$", "");
 
 function validate110(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -9284,8 +9315,8 @@ return errors === 0;
 }
 
 export const SkillsEnable_body = validate111;
-const schema215 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsEnable_body"};
-const schema217 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema218 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsEnable_body"};
+const schema220 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate111(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsEnable_body" */;
@@ -9354,7 +9385,7 @@ return errors === 0;
 }
 
 export const SkillsDisable_body = validate112;
-const schema218 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsDisable_body"};
+const schema221 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsDisable_body"};
 
 function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsDisable_body" */;
@@ -9423,7 +9454,7 @@ return errors === 0;
 }
 
 export const SkillsReset_body = validate113;
-const schema221 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsReset_body"};
+const schema224 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsReset_body"};
 
 function validate113(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsReset_body" */;
@@ -9492,11 +9523,11 @@ return errors === 0;
 }
 
 export const SignInProvidersWrite_body = validate114;
-const schema224 = {"description":"Request body for creating or replacing a single sign-on provider.","type":"object","properties":{"company":{"description":"Name on the sign-in page. By default the name of the provider.","$ref":"spec://protocol/#/$defs/CompanyName"},"issuer":{"description":"The provider's issuer. The gateway finds its endpoints by OpenID Connect Discovery.","$ref":"spec://protocol/#/$defs/IssuerUrl"},"clientId":{"description":"ID of the gateway at the provider.","$ref":"spec://protocol/#/$defs/ClientId"},"clientSecret":{"description":"Secret of the gateway at the provider. It is stored encrypted and never returned. Can be omitted if the provider exists with this\nissuer and client ID: it then keeps its secret.","type":"string","minLength":1,"maxLength":2000},"role":{"description":"Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["issuer","clientId"],"$id":"spec://export/SignInProvidersWrite_body"};
-const schema225 = {"description":"Name of a company on the sign-in page, for example `Acme`.","type":"string","minLength":1,"maxLength":100};
-const schema226 = {"description":"HTTP URL of an OpenID Connect issuer, without query and fragment.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#]+$"};
-const schema227 = {"description":"ID by which an application is registered at an issuer.","type":"string","minLength":1,"maxLength":500};
-const schema228 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema227 = {"description":"Request body for creating or replacing a single sign-on provider.","type":"object","properties":{"company":{"description":"Name on the sign-in page. By default the name of the provider.","$ref":"spec://protocol/#/$defs/CompanyName"},"issuer":{"description":"The provider's issuer. The gateway finds its endpoints by OpenID Connect Discovery.","$ref":"spec://protocol/#/$defs/IssuerUrl"},"clientId":{"description":"ID of the gateway at the provider.","$ref":"spec://protocol/#/$defs/ClientId"},"clientSecret":{"description":"Secret of the gateway at the provider. It is stored encrypted and never returned. Can be omitted if the provider exists with this\nissuer and client ID: it then keeps its secret.","type":"string","minLength":1,"maxLength":2000},"role":{"description":"Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["issuer","clientId"],"$id":"spec://export/SignInProvidersWrite_body"};
+const schema228 = {"description":"Name of a company on the sign-in page, for example `Acme`.","type":"string","minLength":1,"maxLength":100};
+const schema229 = {"description":"HTTP URL of an OpenID Connect issuer, without query and fragment.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#]+$"};
+const schema230 = {"description":"ID by which an application is registered at an issuer.","type":"string","minLength":1,"maxLength":500};
+const schema231 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 const pattern69 = new RegExp("^https?://[^\\s?#]+$", "");
 const pattern70 = new RegExp("^[a-z][a-z0-9_-]*$", "");
 
@@ -9672,7 +9703,7 @@ return errors === 0;
 }
 
 export const CredentialsWrite_body = validate115;
-const schema229 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/CredentialsWrite_body"};
+const schema232 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/CredentialsWrite_body"};
 
 function validate115(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsWrite_body" */;
@@ -9720,7 +9751,7 @@ return errors === 0;
 }
 
 export const CredentialsRotate_body = validate116;
-const schema230 = {"description":"Request body for a rotation of the encryption key.","type":"object","properties":{"allTenants":{"description":"Whether to rotate the key for all tenants of the gateway. Only operators can do this.","type":"boolean","default":false}},"required":[],"$id":"spec://export/CredentialsRotate_body"};
+const schema233 = {"description":"Request body for a rotation of the encryption key.","type":"object","properties":{"allTenants":{"description":"Whether to rotate the key for all tenants of the gateway. Only operators can do this.","type":"boolean","default":false}},"required":[],"$id":"spec://export/CredentialsRotate_body"};
 
 function validate116(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsRotate_body" */;
@@ -9746,7 +9777,7 @@ return errors === 0;
 }
 
 export const PersonalCredentialsWrite_body = validate117;
-const schema231 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/PersonalCredentialsWrite_body"};
+const schema234 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/PersonalCredentialsWrite_body"};
 
 function validate117(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalCredentialsWrite_body" */;
@@ -9794,7 +9825,7 @@ return errors === 0;
 }
 
 export const PersonalSignInsStart_body = validate118;
-const schema232 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/PersonalSignInsStart_body"};
+const schema235 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/PersonalSignInsStart_body"};
 
 function validate118(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalSignInsStart_body" */;
@@ -9881,7 +9912,7 @@ return errors === 0;
 }
 
 export const PersonalSignInsSendCode_body = validate119;
-const schema234 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/PersonalSignInsSendCode_body"};
+const schema237 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/PersonalSignInsSendCode_body"};
 
 function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalSignInsSendCode_body" */;
@@ -9935,8 +9966,8 @@ return errors === 0;
 }
 
 export const InvitationsCreate_body = validate120;
-const schema235 = {"description":"Request body for inviting somebody.","type":"object","properties":{"email":{"description":"Address of the invited person. By default, everybody with the token can accept the invitation.","$ref":"spec://protocol/#/$defs/EmailAddress"},"role":{"description":"Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.","$ref":"spec://protocol/#/$defs/RoleName"},"expiresInHours":{"description":"Time until the invitation expires, in hours.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["role"],"$id":"spec://export/InvitationsCreate_body"};
-const schema236 = {"description":"Email address.","type":"string","maxLength":320,"pattern":"^[^@\\s]+@[^@\\s]+$"};
+const schema238 = {"description":"Request body for inviting somebody.","type":"object","properties":{"email":{"description":"Address of the invited person. By default, everybody with the token can accept the invitation.","$ref":"spec://protocol/#/$defs/EmailAddress"},"role":{"description":"Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.","$ref":"spec://protocol/#/$defs/RoleName"},"expiresInHours":{"description":"Time until the invitation expires, in hours.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["role"],"$id":"spec://export/InvitationsCreate_body"};
+const schema239 = {"description":"Email address.","type":"string","maxLength":320,"pattern":"^[^@\\s]+@[^@\\s]+$"};
 const pattern73 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
 
 function validate120(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -10051,7 +10082,7 @@ return errors === 0;
 }
 
 export const InvitationsAccept_body = validate121;
-const schema238 = {"description":"Request body for accepting an invitation.","type":"object","properties":{"token":{"description":"The invitation's token.","type":"string","minLength":1,"maxLength":200}},"required":["token"],"$id":"spec://export/InvitationsAccept_body"};
+const schema241 = {"description":"Request body for accepting an invitation.","type":"object","properties":{"token":{"description":"The invitation's token.","type":"string","minLength":1,"maxLength":200}},"required":["token"],"$id":"spec://export/InvitationsAccept_body"};
 
 function validate121(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/InvitationsAccept_body" */;
@@ -10099,9 +10130,9 @@ return errors === 0;
 }
 
 export const IntegrationsWrite_body = validate122;
-const schema239 = {"description":"Request body for connecting a service. Secrets that are omitted stay unchanged, settings that are omitted are reset.","type":"object","properties":{"token":{"description":"Access token of the service. Required for a new connection, and for another `url`.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"appToken":{"description":"App-level token of Slack, by which the gateway receives events without a public address.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"signingSecret":{"description":"Secret with which Slack or Linear signs the requests that it sends to the gateway.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"url":{"description":"URL of the service's API, for an installation of one's own such as GitHub Enterprise Server. By default the public service.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#@]+$"},"agentType":{"description":"Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of these sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"strangers":{"description":"Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,\nsuch people are rejected.","$ref":"spec://protocol/#/$defs/UserId"},"label":{"description":"Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.","$ref":"spec://protocol/#/$defs/LinearName"},"workingState":{"description":"State in Linear to which an issue moves when the agent begins to work. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"},"doneState":{"description":"State in Linear to which an issue moves when the agent has answered. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"}},"required":[],"$id":"spec://export/IntegrationsWrite_body"};
-const schema240 = {"description":"Secret of a connection. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
-const schema246 = {"description":"Name of a label or a state in Linear.","type":"string","minLength":1,"maxLength":100};
+const schema242 = {"description":"Request body for connecting a service. Secrets that are omitted stay unchanged, settings that are omitted are reset.","type":"object","properties":{"token":{"description":"Access token of the service. Required for a new connection, and for another `url`.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"appToken":{"description":"App-level token of Slack, by which the gateway receives events without a public address.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"signingSecret":{"description":"Secret with which Slack or Linear signs the requests that it sends to the gateway.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"url":{"description":"URL of the service's API, for an installation of one's own such as GitHub Enterprise Server. By default the public service.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#@]+$"},"agentType":{"description":"Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of these sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"strangers":{"description":"Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,\nsuch people are rejected.","$ref":"spec://protocol/#/$defs/UserId"},"label":{"description":"Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.","$ref":"spec://protocol/#/$defs/LinearName"},"workingState":{"description":"State in Linear to which an issue moves when the agent begins to work. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"},"doneState":{"description":"State in Linear to which an issue moves when the agent has answered. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"}},"required":[],"$id":"spec://export/IntegrationsWrite_body"};
+const schema243 = {"description":"Secret of a connection. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
+const schema249 = {"description":"Name of a label or a state in Linear.","type":"string","minLength":1,"maxLength":100};
 const pattern75 = new RegExp("^https?://[^\\s?#@]+$", "");
 
 function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -10411,12 +10442,12 @@ return errors === 0;
 }
 
 export const WebhooksCreate_body = validate123;
-const schema249 = {"description":"Request body for creating a webhook.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"$ref":"spec://protocol/#/$defs/WebhookDescription"}},"required":["url","types"],"$id":"spec://export/WebhooksCreate_body"};
-const schema250 = {"description":"URL that receives POST requests, without a user name and fragment.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"};
-const schema253 = {"description":"Description of the purpose of a webhook.","type":"string","minLength":1,"maxLength":500};
+const schema252 = {"description":"Request body for creating a webhook.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"$ref":"spec://protocol/#/$defs/WebhookDescription"}},"required":["url","types"],"$id":"spec://export/WebhooksCreate_body"};
+const schema253 = {"description":"URL that receives POST requests, without a user name and fragment.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"};
+const schema256 = {"description":"Description of the purpose of a webhook.","type":"string","minLength":1,"maxLength":500};
 const pattern78 = new RegExp("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$", "");
-const schema251 = {"description":"Prefixes of the types of entries that a webhook receives.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":50};
-const schema252 = {"description":"Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions.","type":"string","pattern":"^[a-z][a-z0-9_.]{0,99}$"};
+const schema254 = {"description":"Prefixes of the types of entries that a webhook receives.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":50};
+const schema255 = {"description":"Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions.","type":"string","pattern":"^[a-z][a-z0-9_.]{0,99}$"};
 const pattern79 = new RegExp("^[a-z][a-z0-9_.]{0,99}$", "");
 
 function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -10563,7 +10594,7 @@ return errors === 0;
 }
 
 export const WebhooksUpdate_body = validate126;
-const schema254 = {"description":"Request body for changing a webhook. Omitted fields stay unchanged.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/WebhookDescription"},{"type":"null"}]},"enabled":{"description":"Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.","type":"boolean"}},"required":[],"$id":"spec://export/WebhooksUpdate_body"};
+const schema257 = {"description":"Request body for changing a webhook. Omitted fields stay unchanged.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/WebhookDescription"},{"type":"null"}]},"enabled":{"description":"Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.","type":"boolean"}},"required":[],"$id":"spec://export/WebhooksUpdate_body"};
 
 function validate127(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -10776,10 +10807,10 @@ return errors === 0;
 }
 
 export const TenantsCreate_body = validate129;
-const schema259 = {"description":"Request body for creating a tenant.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/TenantId"},"name":{"description":"Display name. The ID by default.","$ref":"spec://protocol/#/$defs/TenantName"},"note":{"description":"Empty by default.","$ref":"spec://protocol/#/$defs/TenantNote"}},"required":["id"],"$id":"spec://export/TenantsCreate_body"};
-const schema260 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema261 = {"description":"Display name of a tenant. It has no control characters, and no white space at its ends.","type":"string","minLength":1,"maxLength":100,"pattern":"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"};
-const schema262 = {"description":"Text about a tenant that only operators see, for example the reason of a suspension.","type":"string","maxLength":2000};
+const schema262 = {"description":"Request body for creating a tenant.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/TenantId"},"name":{"description":"Display name. The ID by default.","$ref":"spec://protocol/#/$defs/TenantName"},"note":{"description":"Empty by default.","$ref":"spec://protocol/#/$defs/TenantNote"}},"required":["id"],"$id":"spec://export/TenantsCreate_body"};
+const schema263 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema264 = {"description":"Display name of a tenant. It has no control characters, and no white space at its ends.","type":"string","minLength":1,"maxLength":100,"pattern":"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"};
+const schema265 = {"description":"Text about a tenant that only operators see, for example the reason of a suspension.","type":"string","maxLength":2000};
 const pattern82 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
 const pattern83 = new RegExp("^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$", "");
 
@@ -10886,7 +10917,7 @@ return errors === 0;
 }
 
 export const TenantsUpdate_body = validate130;
-const schema263 = {"description":"Request body for changing a tenant. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/TenantName"},"note":{"$ref":"spec://protocol/#/$defs/TenantNote"}},"required":[],"$id":"spec://export/TenantsUpdate_body"};
+const schema266 = {"description":"Request body for changing a tenant. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/TenantName"},"note":{"$ref":"spec://protocol/#/$defs/TenantNote"}},"required":[],"$id":"spec://export/TenantsUpdate_body"};
 
 function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsUpdate_body" */;
@@ -10961,7 +10992,7 @@ return errors === 0;
 }
 
 export const TenantsPurge_body = validate131;
-const schema266 = {"description":"Request body for purging a tenant.","type":"object","properties":{"name":{"description":"The current name of the tenant, as a confirmation.","$ref":"spec://protocol/#/$defs/TenantName"}},"required":["name"],"$id":"spec://export/TenantsPurge_body"};
+const schema269 = {"description":"Request body for purging a tenant.","type":"object","properties":{"name":{"description":"The current name of the tenant, as a confirmation.","$ref":"spec://protocol/#/$defs/TenantName"}},"required":["name"],"$id":"spec://export/TenantsPurge_body"};
 
 function validate131(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsPurge_body" */;
@@ -11015,9 +11046,9 @@ return errors === 0;
 }
 
 export const FlagsWrite_body = validate132;
-const schema268 = {"description":"All flags of the gateway.","type":"object","properties":{"flags":{"description":"Flags with different names. Responses order them by name.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Flag"},"maxItems":200}},"required":["flags"],"$id":"spec://export/FlagsWrite_body"};
-const schema269 = {"description":"A switch that is on for a share of the tenants.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/FlagName"},"percentage":{"description":"Share of the tenants for which the flag is on, in percent. A hash of the flag's name and the tenant's ID selects them, so raising the\npercentage switches the flag off for none.","type":"number","minimum":0,"maximum":100},"description":{"description":"Purpose of the flag.","type":"string","maxLength":2000},"onFor":{"description":"Tenants for which the flag is on, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000},"offFor":{"description":"Tenants for which the flag is off, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name","percentage"]};
-const schema270 = {"description":"Name of a flag, for example `new-editor`.","type":"string","pattern":"^[a-z][a-z0-9._-]{0,63}$"};
+const schema271 = {"description":"All flags of the gateway.","type":"object","properties":{"flags":{"description":"Flags with different names. Responses order them by name.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Flag"},"maxItems":200}},"required":["flags"],"$id":"spec://export/FlagsWrite_body"};
+const schema272 = {"description":"A switch that is on for a share of the tenants.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/FlagName"},"percentage":{"description":"Share of the tenants for which the flag is on, in percent. A hash of the flag's name and the tenant's ID selects them, so raising the\npercentage switches the flag off for none.","type":"number","minimum":0,"maximum":100},"description":{"description":"Purpose of the flag.","type":"string","maxLength":2000},"onFor":{"description":"Tenants for which the flag is on, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000},"offFor":{"description":"Tenants for which the flag is off, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name","percentage"]};
+const schema273 = {"description":"Name of a flag, for example `new-editor`.","type":"string","pattern":"^[a-z][a-z0-9._-]{0,63}$"};
 const pattern86 = new RegExp("^[a-z][a-z0-9._-]{0,63}$", "");
 
 function validate133(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -11263,8 +11294,8 @@ return errors === 0;
 }
 
 export const BillingGrant_body = validate135;
-const schema273 = {"description":"Request body for granting credits.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"note":{"description":"Reason of the grant, for example the number of an invoice.","type":"string","maxLength":500,"default":""}},"required":["amount"],"$id":"spec://export/BillingGrant_body"};
-const schema274 = {"description":"Positive amount of credits, exact to a millionth.","type":"string","pattern":"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"};
+const schema276 = {"description":"Request body for granting credits.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"note":{"description":"Reason of the grant, for example the number of an invoice.","type":"string","maxLength":500,"default":""}},"required":["amount"],"$id":"spec://export/BillingGrant_body"};
+const schema277 = {"description":"Positive amount of credits, exact to a millionth.","type":"string","pattern":"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"};
 const pattern89 = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
 
 function validate135(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -11332,9 +11363,9 @@ return errors === 0;
 }
 
 export const BillingWriteBudget_body = validate136;
-const schema275 = {"description":"Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged.","type":"object","properties":{"tenant":{"description":"Limits for the tenant as a whole.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"eachMember":{"description":"Default limits for members without individual ones.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"members":{"description":"Limits for certain members, by user ID. At most `memberLimits`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/SpendingLimits"}}},"required":[],"$id":"spec://export/BillingWriteBudget_body"};
-const schema276 = {"description":"Limits by day and month.","type":"object","properties":{"day":{"$ref":"spec://protocol/#/$defs/SpendingLimit"},"month":{"$ref":"spec://protocol/#/$defs/SpendingLimit"}},"required":[]};
-const schema277 = {"description":"Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.","type":"object","properties":{"soft":{"description":"Amount above which the journal gets an entry `budget.exceeded`, once in each day or month.","$ref":"spec://protocol/#/$defs/CreditAmount"},"hard":{"description":"Amount that is not exceeded: turns that would exceed it fail with `BUDGET_EXCEEDED`.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":[]};
+const schema278 = {"description":"Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged.","type":"object","properties":{"tenant":{"description":"Limits for the tenant as a whole.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"eachMember":{"description":"Default limits for members without individual ones.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"members":{"description":"Limits for certain members, by user ID. At most `memberLimits`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/SpendingLimits"}}},"required":[],"$id":"spec://export/BillingWriteBudget_body"};
+const schema279 = {"description":"Limits by day and month.","type":"object","properties":{"day":{"$ref":"spec://protocol/#/$defs/SpendingLimit"},"month":{"$ref":"spec://protocol/#/$defs/SpendingLimit"}},"required":[]};
+const schema280 = {"description":"Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.","type":"object","properties":{"soft":{"description":"Amount above which the journal gets an entry `budget.exceeded`, once in each day or month.","$ref":"spec://protocol/#/$defs/CreditAmount"},"hard":{"description":"Amount that is not exceeded: turns that would exceed it fail with `BUDGET_EXCEEDED`.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":[]};
 
 function validate138(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11506,23 +11537,23 @@ return errors === 0;
 }
 
 export const AutomationsCreate_body = validate144;
-const schema280 = {"description":"Request body for creating an automation.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work. By default that of the project, or the default agent of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"prompt":{"description":"Prompt of each run. Required unless there are `steps`.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession","default":"new"},"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers","default":[]},"webhookSecret":{"description":"Secret of the webhook trigger. Required for every scheme except `none`.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"description":"By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.","$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy","default":"one"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes","default":60},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport","default":"never"},"maxCost":{"description":"Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if\nan agent of the automation has no price.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":["name"],"$id":"spec://export/AutomationsCreate_body"};
-const schema281 = {"description":"Name of an automation.","type":"string","minLength":1,"maxLength":200};
-const schema284 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
-const schema308 = {"description":"Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run.","type":"string","enum":["own","new"]};
-const schema326 = {"description":"Secret with which a service signs its requests. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
-const schema327 = {"description":"Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not\nended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.","type":"string","enum":["skip","queue","allow"]};
-const schema328 = {"description":"Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the\noldest first.","type":"string","enum":["none","one","all"]};
-const schema329 = {"description":"Maximum duration of a run in minutes. A run that exceeds it is stopped and fails. Time in which a workflow waits for the decision of a person\ndoes not count.","type":"integer","minimum":1,"maximum":1440};
-const schema330 = {"description":"Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or\nunless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that\nsomebody has to know.","type":"string","enum":["never","always","findings"]};
-const schema285 = {"description":"Steps of a workflow. Each follows all steps to which it refers.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationStep"},"minItems":1,"maxItems":20};
-const schema286 = {"description":"Step of a workflow.","if":{"$ref":"spec://plain/#/$defs/AgentStep"},"then":{"$ref":"spec://protocol/#/$defs/AgentStep"},"else":{"if":{"$ref":"spec://plain/#/$defs/ApprovalStep"},"then":{"$ref":"spec://protocol/#/$defs/ApprovalStep"},"else":{"anyOf":[{"$ref":"spec://plain/#/$defs/AgentStep"},{"$ref":"spec://plain/#/$defs/ApprovalStep"}]}}};
-const schema288 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://plain/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://plain/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://plain/#/$defs/StepName"}},"required":["type","name","prompt"]};
-const schema289 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
-const schema292 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
-const schema293 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
+const schema283 = {"description":"Request body for creating an automation.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work. By default that of the project, or the default agent of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"prompt":{"description":"Prompt of each run. Required unless there are `steps`.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession","default":"new"},"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers","default":[]},"webhookSecret":{"description":"Secret of the webhook trigger. Required for every scheme except `none`.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"description":"By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.","$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy","default":"one"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes","default":60},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport","default":"never"},"maxCost":{"description":"Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if\nan agent of the automation has no price.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":["name"],"$id":"spec://export/AutomationsCreate_body"};
+const schema284 = {"description":"Name of an automation.","type":"string","minLength":1,"maxLength":200};
+const schema287 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
+const schema311 = {"description":"Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run.","type":"string","enum":["own","new"]};
+const schema329 = {"description":"Secret with which a service signs its requests. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
+const schema330 = {"description":"Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not\nended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.","type":"string","enum":["skip","queue","allow"]};
+const schema331 = {"description":"Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the\noldest first.","type":"string","enum":["none","one","all"]};
+const schema332 = {"description":"Maximum duration of a run in minutes. A run that exceeds it is stopped and fails. Time in which a workflow waits for the decision of a person\ndoes not count.","type":"integer","minimum":1,"maximum":1440};
+const schema333 = {"description":"Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or\nunless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that\nsomebody has to know.","type":"string","enum":["never","always","findings"]};
+const schema288 = {"description":"Steps of a workflow. Each follows all steps to which it refers.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationStep"},"minItems":1,"maxItems":20};
+const schema289 = {"description":"Step of a workflow.","if":{"$ref":"spec://plain/#/$defs/AgentStep"},"then":{"$ref":"spec://protocol/#/$defs/AgentStep"},"else":{"if":{"$ref":"spec://plain/#/$defs/ApprovalStep"},"then":{"$ref":"spec://protocol/#/$defs/ApprovalStep"},"else":{"anyOf":[{"$ref":"spec://plain/#/$defs/AgentStep"},{"$ref":"spec://plain/#/$defs/ApprovalStep"}]}}};
+const schema291 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://plain/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://plain/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://plain/#/$defs/StepName"}},"required":["type","name","prompt"]};
+const schema292 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
+const schema295 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
+const schema296 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
 const pattern94 = new RegExp("^[a-z][a-z0-9_]{0,39}$", "");
-const schema290 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://plain/#/$defs/StepName"},"maxItems":20};
+const schema293 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://plain/#/$defs/StepName"},"maxItems":20};
 
 function validate149(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11730,9 +11761,9 @@ validate148.errors = vErrors;
 return errors === 0;
 }
 
-const schema295 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://protocol/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://protocol/#/$defs/StepName"}},"required":["type","name","prompt"]};
-const schema296 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
-const schema297 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://protocol/#/$defs/StepName"},"maxItems":20};
+const schema298 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://protocol/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://protocol/#/$defs/StepName"}},"required":["type","name","prompt"]};
+const schema299 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
+const schema300 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://protocol/#/$defs/StepName"},"maxItems":20};
 
 function validate153(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11940,7 +11971,7 @@ validate152.errors = vErrors;
 return errors === 0;
 }
 
-const schema302 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://plain/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720}},"required":["type","name","question"]};
+const schema305 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://plain/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720}},"required":["type","name","question"]};
 
 function validate156(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12073,7 +12104,7 @@ validate156.errors = vErrors;
 return errors === 0;
 }
 
-const schema305 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["type","name","question"]};
+const schema308 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["type","name","question"]};
 
 function validate159(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12386,10 +12417,10 @@ validate145.errors = vErrors;
 return errors === 0;
 }
 
-const schema309 = {"description":"Triggers of an automation. Without any, it runs only on request.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationTrigger"},"maxItems":10};
-const schema310 = {"description":"Condition for starting runs.","anyOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
-const schema311 = {"description":"Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times\nthat occur twice run once. Patterns for every hour, or every second hour and so on, follow real time instead.","type":"object","properties":{"type":{"type":"string","const":"schedule"},"cron":{"$ref":"spec://protocol/#/$defs/CronPattern"},"timeZone":{"description":"Time zone of the pattern.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["type","cron","timeZone"]};
-const schema312 = {"description":"Cron pattern with five fields: minute, hour, day of the month, month, day of the week. For example, `0 9 * * MON-FRI` is 9:00 on\nweekdays.","type":"string","minLength":1,"maxLength":200};
+const schema312 = {"description":"Triggers of an automation. Without any, it runs only on request.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationTrigger"},"maxItems":10};
+const schema313 = {"description":"Condition for starting runs.","anyOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
+const schema314 = {"description":"Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times\nthat occur twice run once. Patterns for every hour, or every second hour and so on, follow real time instead.","type":"object","properties":{"type":{"type":"string","const":"schedule"},"cron":{"$ref":"spec://protocol/#/$defs/CronPattern"},"timeZone":{"description":"Time zone of the pattern.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["type","cron","timeZone"]};
+const schema315 = {"description":"Cron pattern with five fields: minute, hour, day of the month, month, day of the week. For example, `0 9 * * MON-FRI` is 9:00 on\nweekdays.","type":"string","minLength":1,"maxLength":200};
 
 function validate168(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12487,9 +12518,9 @@ validate168.errors = vErrors;
 return errors === 0;
 }
 
-const schema314 = {"description":"Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start\ninstead, on each day.","type":"object","properties":{"type":{"type":"string","const":"interval"},"seconds":{"description":"Time from one run to the next, in seconds.","type":"integer","minimum":1,"maximum":31536000},"activeHours":{"description":"Hours of the day in which runs may start. By default always.","$ref":"spec://protocol/#/$defs/ActiveHours"}},"required":["type","seconds"]};
-const schema315 = {"description":"Hours of the day in which runs may start.","type":"object","properties":{"from":{"description":"Start time.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"days":{"description":"Days on which the hours begin. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Weekday"},"minItems":1,"maxItems":7},"timeZone":{"description":"Time zone of the hours.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["from","to","timeZone"]};
-const schema318 = {"description":"Day of the week.","type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
+const schema317 = {"description":"Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start\ninstead, on each day.","type":"object","properties":{"type":{"type":"string","const":"interval"},"seconds":{"description":"Time from one run to the next, in seconds.","type":"integer","minimum":1,"maximum":31536000},"activeHours":{"description":"Hours of the day in which runs may start. By default always.","$ref":"spec://protocol/#/$defs/ActiveHours"}},"required":["type","seconds"]};
+const schema318 = {"description":"Hours of the day in which runs may start.","type":"object","properties":{"from":{"description":"Start time.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"days":{"description":"Days on which the hours begin. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Weekday"},"minItems":1,"maxItems":7},"timeZone":{"description":"Time zone of the hours.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["from","to","timeZone"]};
+const schema321 = {"description":"Day of the week.","type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
 function validate171(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12571,7 +12602,7 @@ validate171.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec:
 return false;
 }
 if(!(((((((data3 === "MON") || (data3 === "TUE")) || (data3 === "WED")) || (data3 === "THU")) || (data3 === "FRI")) || (data3 === "SAT")) || (data3 === "SUN"))){
-validate171.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/enum",keyword:"enum",params:{allowedValues: schema318.enum},message:"must be equal to one of the allowed values"}];
+validate171.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/enum",keyword:"enum",params:{allowedValues: schema321.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid3 = _errs9 === errors;
@@ -12714,7 +12745,7 @@ validate170.errors = vErrors;
 return errors === 0;
 }
 
-const schema320 = {"description":"Starts a run for each new entry of the tenant's journal that the creator of the automation may read. Automations can trigger each other, or\nthemselves: such a chain ends after three runs.","type":"object","properties":{"type":{"type":"string","const":"event"},"types":{"description":"Prefixes of the types of entries.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":20}},"required":["type","types"]};
+const schema323 = {"description":"Starts a run for each new entry of the tenant's journal that the creator of the automation may read. Automations can trigger each other, or\nthemselves: such a chain ends after three runs.","type":"object","properties":{"type":{"type":"string","const":"event"},"types":{"description":"Prefixes of the types of entries.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":20}},"required":["type","types"]};
 
 function validate174(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12807,10 +12838,10 @@ validate174.errors = vErrors;
 return errors === 0;
 }
 
-const schema322 = {"description":"Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.","type":"object","properties":{"type":{"type":"string","const":"webhook"},"scheme":{"$ref":"spec://protocol/#/$defs/WebhookScheme"},"conditions":{"description":"Conditions that a request has to meet. Others start no run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WebhookCondition"},"maxItems":10}},"required":["type","scheme"]};
-const schema323 = {"description":"Rules by which a service signs its requests. With `none`, only the secret in the URL protects the automation.","type":"string","enum":["none","github","slack","stripe","standard"]};
-const schema324 = {"description":"Condition for a request of another service: one of its fields has one of several values.","type":"object","properties":{"field":{"description":"Name of the field as in a placeholder, for example `body.action` or `headers.x-github-event`.","type":"string","maxLength":200,"pattern":"^(body|headers)([.][A-Za-z0-9_-]+)+$"},"values":{"description":"Values, of which the field must have one. Compared as text, so `7` and `true` also match a number and a boolean.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ConditionValue"},"minItems":1,"maxItems":20}},"required":["field","values"]};
-const schema325 = {"description":"Text that a field of a request may have.","type":"string","maxLength":200};
+const schema325 = {"description":"Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.","type":"object","properties":{"type":{"type":"string","const":"webhook"},"scheme":{"$ref":"spec://protocol/#/$defs/WebhookScheme"},"conditions":{"description":"Conditions that a request has to meet. Others start no run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WebhookCondition"},"maxItems":10}},"required":["type","scheme"]};
+const schema326 = {"description":"Rules by which a service signs its requests. With `none`, only the secret in the URL protects the automation.","type":"string","enum":["none","github","slack","stripe","standard"]};
+const schema327 = {"description":"Condition for a request of another service: one of its fields has one of several values.","type":"object","properties":{"field":{"description":"Name of the field as in a placeholder, for example `body.action` or `headers.x-github-event`.","type":"string","maxLength":200,"pattern":"^(body|headers)([.][A-Za-z0-9_-]+)+$"},"values":{"description":"Values, of which the field must have one. Compared as text, so `7` and `true` also match a number and a boolean.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ConditionValue"},"minItems":1,"maxItems":20}},"required":["field","values"]};
+const schema328 = {"description":"Text that a field of a request may have.","type":"string","maxLength":200};
 const pattern109 = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$", "");
 
 function validate177(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -12951,7 +12982,7 @@ validate176.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://pr
 return false;
 }
 if(!(((((data1 === "none") || (data1 === "github")) || (data1 === "slack")) || (data1 === "stripe")) || (data1 === "standard"))){
-validate176.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/enum",keyword:"enum",params:{allowedValues: schema323.enum},message:"must be equal to one of the allowed values"}];
+validate176.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/enum",keyword:"enum",params:{allowedValues: schema326.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -13272,7 +13303,7 @@ validate144.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://p
 return false;
 }
 if(!((data5 === "own") || (data5 === "new"))){
-validate144.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema308.enum},message:"must be equal to one of the allowed values"}];
+validate144.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema311.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs14 === errors;
@@ -13320,7 +13351,7 @@ validate144.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://p
 return false;
 }
 if(!(((data8 === "skip") || (data8 === "queue")) || (data8 === "allow"))){
-validate144.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema327.enum},message:"must be equal to one of the allowed values"}];
+validate144.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema330.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs21 === errors;
@@ -13336,7 +13367,7 @@ validate144.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://p
 return false;
 }
 if(!(((data9 === "none") || (data9 === "one")) || (data9 === "all"))){
-validate144.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema328.enum},message:"must be equal to one of the allowed values"}];
+validate144.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema331.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -13371,7 +13402,7 @@ validate144.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://pr
 return false;
 }
 if(!(((data11 === "never") || (data11 === "always")) || (data11 === "findings"))){
-validate144.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema330.enum},message:"must be equal to one of the allowed values"}];
+validate144.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema333.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs30 === errors;
@@ -13421,7 +13452,7 @@ return errors === 0;
 }
 
 export const AutomationsPreview_body = validate182;
-const schema332 = {"description":"Request body for previewing triggers.","type":"object","properties":{"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers"},"count":{"description":"Number of times.","type":"integer","minimum":1,"maximum":100,"default":10}},"required":["triggers"],"$id":"spec://export/AutomationsPreview_body"};
+const schema335 = {"description":"Request body for previewing triggers.","type":"object","properties":{"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers"},"count":{"description":"Number of times.","type":"integer","minimum":1,"maximum":100,"default":10}},"required":["triggers"],"$id":"spec://export/AutomationsPreview_body"};
 
 function validate183(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13519,7 +13550,7 @@ return errors === 0;
 }
 
 export const AutomationsUpdate_body = validate186;
-const schema334 = {"description":"Request body for changing an automation. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work; null for the default agent.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"projectId":{"description":"Project of the sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"prompt":{"description":"Prompt of each run. Replaces the steps of a workflow.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"All steps of a workflow. They replace the prompt.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession"},"triggers":{"description":"All triggers. Intervals restart.","$ref":"spec://protocol/#/$defs/AutomationTriggers"},"webhookSecret":{"description":"Secret of the webhook trigger.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes"},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport"},"maxCost":{"description":"Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CreditAmount"},{"type":"null"}]}},"required":[],"$id":"spec://export/AutomationsUpdate_body"};
+const schema337 = {"description":"Request body for changing an automation. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work; null for the default agent.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"projectId":{"description":"Project of the sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"prompt":{"description":"Prompt of each run. Replaces the steps of a workflow.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"All steps of a workflow. They replace the prompt.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession"},"triggers":{"description":"All triggers. Intervals restart.","$ref":"spec://protocol/#/$defs/AutomationTriggers"},"webhookSecret":{"description":"Secret of the webhook trigger.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes"},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport"},"maxCost":{"description":"Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CreditAmount"},{"type":"null"}]}},"required":[],"$id":"spec://export/AutomationsUpdate_body"};
 
 function validate187(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13860,7 +13891,7 @@ validate186.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://p
 return false;
 }
 if(!((data5 === "own") || (data5 === "new"))){
-validate186.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema308.enum},message:"must be equal to one of the allowed values"}];
+validate186.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema311.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -13917,7 +13948,7 @@ validate186.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://p
 return false;
 }
 if(!(((data8 === "skip") || (data8 === "queue")) || (data8 === "allow"))){
-validate186.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema327.enum},message:"must be equal to one of the allowed values"}];
+validate186.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema330.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs29 === errors;
@@ -13934,7 +13965,7 @@ validate186.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://p
 return false;
 }
 if(!(((data9 === "none") || (data9 === "one")) || (data9 === "all"))){
-validate186.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema328.enum},message:"must be equal to one of the allowed values"}];
+validate186.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema331.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs32 === errors;
@@ -13979,7 +14010,7 @@ validate186.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://pr
 return false;
 }
 if(!(((data11 === "never") || (data11 === "always")) || (data11 === "findings"))){
-validate186.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema330.enum},message:"must be equal to one of the allowed values"}];
+validate186.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema333.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs38 === errors;
@@ -14087,7 +14118,7 @@ return errors === 0;
 }
 
 export const AutomationRunStepsDecide_body = validate193;
-const schema348 = {"description":"Request body for deciding a step.","type":"object","properties":{"approved":{"description":"Whether the run continues.","type":"boolean"},"comment":{"description":"Comment for the steps that follow.","type":"string","maxLength":10000,"default":""}},"required":["approved"],"$id":"spec://export/AutomationRunStepsDecide_body"};
+const schema351 = {"description":"Request body for deciding a step.","type":"object","properties":{"approved":{"description":"Whether the run continues.","type":"boolean"},"comment":{"description":"Comment for the steps that follow.","type":"string","maxLength":10000,"default":""}},"required":["approved"],"$id":"spec://export/AutomationRunStepsDecide_body"};
 
 function validate193(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationRunStepsDecide_body" */;
@@ -14144,8 +14175,8 @@ return errors === 0;
 }
 
 export const ExportsCreate_body = validate194;
-const schema349 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"],"$id":"spec://export/ExportsCreate_body"};
-const schema350 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+const schema352 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"],"$id":"spec://export/ExportsCreate_body"};
+const schema353 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
 function validate194(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ExportsCreate_body" */;
@@ -14167,7 +14198,7 @@ validate194.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://prot
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate194.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema350.enum},message:"must be equal to one of the allowed values"}];
+validate194.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema353.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -14213,7 +14244,7 @@ return errors === 0;
 }
 
 export const ImportsCreate_body = validate195;
-const schema352 = {"description":"Request body for an import.","type":"object","properties":{"fileId":{"description":"An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.","$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether to check everything and change nothing.","type":"boolean","default":false},"copyExisting":{"description":"Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.","type":"boolean","default":false},"agentType":{"description":"Agent that continues conversations of other products. By default that of sessions which are created without one.","$ref":"spec://protocol/#/$defs/AgentType"}},"required":["fileId"],"$id":"spec://export/ImportsCreate_body"};
+const schema355 = {"description":"Request body for an import.","type":"object","properties":{"fileId":{"description":"An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.","$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether to check everything and change nothing.","type":"boolean","default":false},"copyExisting":{"description":"Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.","type":"boolean","default":false},"agentType":{"description":"Agent that continues conversations of other products. By default that of sessions which are created without one.","$ref":"spec://protocol/#/$defs/AgentType"}},"required":["fileId"],"$id":"spec://export/ImportsCreate_body"};
 
 function validate195(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ImportsCreate_body" */;
@@ -14320,7 +14351,7 @@ return errors === 0;
 }
 
 export const GithubCreateIssue_body = validate196;
-const schema355 = {"description":"Request body for creating an issue.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""}},"required":["title"],"$id":"spec://export/GithubCreateIssue_body"};
+const schema358 = {"description":"Request body for creating an issue.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""}},"required":["title"],"$id":"spec://export/GithubCreateIssue_body"};
 
 function validate196(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreateIssue_body" */;
@@ -14394,7 +14425,7 @@ return errors === 0;
 }
 
 export const GithubComment_body = validate197;
-const schema358 = {"description":"Request body for commenting on an issue or pull request.","type":"object","properties":{"body":{"description":"Text in Markdown.","type":"string","maxLength":65536,"minLength":1}},"required":["body"],"$id":"spec://export/GithubComment_body"};
+const schema361 = {"description":"Request body for commenting on an issue or pull request.","type":"object","properties":{"body":{"description":"Text in Markdown.","type":"string","maxLength":65536,"minLength":1}},"required":["body"],"$id":"spec://export/GithubComment_body"};
 
 function validate197(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubComment_body" */;
@@ -14442,7 +14473,7 @@ return errors === 0;
 }
 
 export const GithubCreatePullRequest_body = validate198;
-const schema359 = {"description":"Request body for creating a pull request from a branch that is at GitHub.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title","head","base"],"$id":"spec://export/GithubCreatePullRequest_body"};
+const schema362 = {"description":"Request body for creating a pull request from a branch that is at GitHub.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title","head","base"],"$id":"spec://export/GithubCreatePullRequest_body"};
 
 function validate198(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreatePullRequest_body" */;
@@ -14597,7 +14628,7 @@ return errors === 0;
 }
 
 export const CheckoutsCreatePullRequest_body = validate199;
-const schema364 = {"description":"Request body for creating a pull request from the workspace of a session.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"base":{"description":"Branch that the changes are for. By default the one that the session began with.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title"],"$id":"spec://export/CheckoutsCreatePullRequest_body"};
+const schema367 = {"description":"Request body for creating a pull request from the workspace of a session.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"base":{"description":"Branch that the changes are for. By default the one that the session began with.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title"],"$id":"spec://export/CheckoutsCreatePullRequest_body"};
 
 function validate199(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CheckoutsCreatePullRequest_body" */;

@@ -6,6 +6,8 @@ export const SCALARS = {
   AddressRange: { pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", minLength: 2, maxLength: 64 },
   /** Agent type: the name of an entry in the agent catalogue. */
   AgentType: { pattern: "^[a-z0-9][a-z0-9._-]*$", minLength: 1, maxLength: 64 },
+  /** An argument, or the value of a variable or key, of an agent that a tenant adds. */
+  AgentValue: { maxLength: 16384 },
   /** ID of an API key, assigned by the gateway. It is also the part of the key after `dim_`, by which people recognize it. */
   ApiKeyId: { pattern: "^[a-z0-9]{8}$" },
   /** Name of an API key, which describes its purpose. */

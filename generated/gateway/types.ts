@@ -398,11 +398,11 @@ export interface AgentDefinition {
   /** Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`. */
   command?: string;
   /** Command-line arguments. Only with `command`. */
-  args?: string[];
+  args?: AgentValue[];
   /** ID of the authentication method to use if the agent requires authentication. Only with `command`. */
   authMethod?: string;
   /** Environment variables of a program. They are not encrypted: use `credentials` for secrets. */
-  env?: Record<string, string>;
+  env?: Record<string, AgentValue>;
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   credentials?: CredentialName[];
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
@@ -673,6 +673,9 @@ export interface AgentStep {
 
 /** Agent type: the name of an entry in the agent catalogue. */
 export type AgentType = string;
+
+/** An argument, or the value of a variable or key, of an agent that a tenant adds. */
+export type AgentValue = string;
 
 /**
  * Content of the file named by `AGENTS_FILE`: agent types and their configuration. Entries replace built-in ones of the
@@ -4562,11 +4565,11 @@ export interface NewAgent {
   /** Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`. */
   command?: string;
   /** Command-line arguments. Only with `command`. */
-  args?: string[];
+  args?: AgentValue[];
   /** ID of the authentication method to use if the agent requires authentication. Only with `command`. */
   authMethod?: string;
   /** Environment variables of a program. They are not encrypted: use `credentials` for secrets. */
-  env?: Record<string, string>;
+  env?: Record<string, AgentValue>;
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   credentials?: CredentialName[];
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
@@ -4580,7 +4583,7 @@ export interface NewAgent {
   /** Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned. */
   key?: string;
   /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
-  keys?: Record<string, string>;
+  keys?: Record<string, AgentValue>;
 }
 
 /** Request body for answering a question or permission request. */

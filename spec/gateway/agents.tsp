@@ -414,14 +414,14 @@ model AgentDefinition {
 
   /** Command-line arguments. Only with `command`. */
   @maxItems(200)
-  args?: string[];
+  args?: AgentValue[];
 
   /** ID of the authentication method to use if the agent requires authentication. Only with `command`. */
   @maxLength(200)
   authMethod?: string;
 
   /** Environment variables of a program. They are not encrypted: use `credentials` for secrets. */
-  env?: Record<string>;
+  env?: Record<AgentValue>;
 
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   @maxItems(50)
@@ -495,3 +495,7 @@ model Agent {
   /** Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes. */
   settings?: AgentSettings;
 }
+
+/** An argument, or the value of a variable or key, of an agent that a tenant adds. */
+@maxLength(16384)
+scalar AgentValue extends string;

@@ -41,7 +41,7 @@ model NewAgent {
   key?: string;
 
   /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
-  keys?: Record<string>;
+  keys?: Record<AgentValue>;
 }
 
 /** Data of the journal's entries about the agents of a tenant. Their subject is `agents/{agentType}`. */

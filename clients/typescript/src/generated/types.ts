@@ -209,11 +209,11 @@ export interface AgentDefinition {
   /** Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`. */
   command?: string;
   /** Command-line arguments. Only with `command`. */
-  args?: string[];
+  args?: AgentValue[];
   /** ID of the authentication method to use if the agent requires authentication. Only with `command`. */
   authMethod?: string;
   /** Environment variables of a program. They are not encrypted: use `credentials` for secrets. */
-  env?: Record<string, string>;
+  env?: Record<string, AgentValue>;
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   credentials?: CredentialName[];
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
@@ -470,6 +470,9 @@ export interface AgentStep {
 
 /** Agent type: the name of an entry in the agent catalogue. */
 export type AgentType = string;
+
+/** An argument, or the value of a variable or key, of an agent that a tenant adds. */
+export type AgentValue = string;
 
 /**
  * Answers a question or permission request of the agent. A question takes `answers`, or `optionId` if it offers
@@ -3720,11 +3723,11 @@ export interface NewAgent {
   /** Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`. */
   command?: string;
   /** Command-line arguments. Only with `command`. */
-  args?: string[];
+  args?: AgentValue[];
   /** ID of the authentication method to use if the agent requires authentication. Only with `command`. */
   authMethod?: string;
   /** Environment variables of a program. They are not encrypted: use `credentials` for secrets. */
-  env?: Record<string, string>;
+  env?: Record<string, AgentValue>;
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   credentials?: CredentialName[];
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
@@ -3738,7 +3741,7 @@ export interface NewAgent {
   /** Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned. */
   key?: string;
   /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
-  keys?: Record<string, string>;
+  keys?: Record<string, AgentValue>;
 }
 
 /** Request body for answering a question or permission request. */

@@ -38,6 +38,7 @@ from .types import (
     AgentSettings,
     AgentSignIn,
     AgentType,
+    AgentValue,
     AnswerReceipt,
     ApiKey,
     ApiKeyId,
@@ -3517,16 +3518,16 @@ class AgentsOperations:
         instructions: Optional[str] = None,
         program_id: Optional[str] = None,
         command: Optional[str] = None,
-        args: Optional[Sequence[str]] = None,
+        args: Optional[Sequence[AgentValue]] = None,
         auth_method: Optional[str] = None,
-        env: Optional[Mapping[str, str]] = None,
+        env: Optional[Mapping[str, AgentValue]] = None,
         credentials: Optional[Sequence[CredentialName]] = None,
         title: Optional[str] = None,
         description: Optional[str] = None,
         default_settings: Optional[SettingValues] = None,
         default: Optional[bool] = None,
         key: Optional[str] = None,
-        keys: Optional[Mapping[str, str]] = None,
+        keys: Optional[Mapping[str, AgentValue]] = None,
     ) -> Versioned[Agent]:
         """Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
         agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.

@@ -848,6 +848,9 @@ class ModelChoice(TypedDict):
 CredentialName: TypeAlias = str
 """Name of a credential, and of the environment variable by which agents receive it."""
 
+AgentValue: TypeAlias = str
+"""An argument, or the value of a variable or key, of an agent that a tenant adds."""
+
 OptionValue: TypeAlias = str
 """Text value of an agent's option."""
 
@@ -898,11 +901,11 @@ class AgentDefinition(TypedDict):
     """ID of a program that the gateway lists."""
     command: NotRequired[str]
     """Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`."""
-    args: NotRequired[list[str]]
+    args: NotRequired[list[AgentValue]]
     """Command-line arguments. Only with `command`."""
     authMethod: NotRequired[str]
     """ID of the authentication method to use if the agent requires authentication. Only with `command`."""
-    env: NotRequired[dict[str, str]]
+    env: NotRequired[dict[str, AgentValue]]
     """Environment variables of a program. They are not encrypted: use `credentials` for secrets."""
     credentials: NotRequired[list[CredentialName]]
     """Names of the tenant's credentials that the agent receives as environment variables."""
@@ -5193,11 +5196,11 @@ class NewAgent(TypedDict):
     """ID of a program that the gateway lists."""
     command: NotRequired[str]
     """Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`."""
-    args: NotRequired[list[str]]
+    args: NotRequired[list[AgentValue]]
     """Command-line arguments. Only with `command`."""
     authMethod: NotRequired[str]
     """ID of the authentication method to use if the agent requires authentication. Only with `command`."""
-    env: NotRequired[dict[str, str]]
+    env: NotRequired[dict[str, AgentValue]]
     """Environment variables of a program. They are not encrypted: use `credentials` for secrets."""
     credentials: NotRequired[list[CredentialName]]
     """Names of the tenant's credentials that the agent receives as environment variables."""
@@ -5211,7 +5214,7 @@ class NewAgent(TypedDict):
     """Whether this is the tenant's default agent. If several are marked, the one that was written last is used."""
     key: NotRequired[str]
     """Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned."""
-    keys: NotRequired[dict[str, str]]
+    keys: NotRequired[dict[str, AgentValue]]
     """Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned."""
 
 
