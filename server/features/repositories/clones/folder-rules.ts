@@ -1,4 +1,4 @@
-import { readFile, stat } from "node:fs/promises";
+import { access, constants, readFile, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
@@ -8,12 +8,25 @@ import { folderHooksPath, userGit } from "../origins/user-git.ts";
 import { addSections, readConfig } from "./clone-config.ts";
 import { textOrNull } from "./git-data.ts";
 
+/** Hooks that can reject a commit. */
+const COMMIT_HOOKS = ["pre-commit", "commit-msg"];
+
 /** Lets a clone run the hooks that its folder runs, if they are among its files and it names no others. */
 export async function copyHooksPath(folder: string, clone: string): Promise<void> {
   const hooksPath = await folderHooksPath(folder).catch(() => null);
-  if (hooksPath === null || /^\s*hookspath\s*=/im.test(await readConfig(clone))) return;
+  if (hooksPath === null || (await namesHooks(clone))) return;
   const entry = await statWorkspaceEntry(clone, hooksPath).catch(() => null);
   if (entry?.isDirectory()) await addSections(clone, { core: { hooksPath } });
+}
+
+/** Returns a note if a folder checks its commits with hooks that a new clone lacks. */
+export async function missingHooks(folder: string, clone: string): Promise<string[]> {
+  const path = await textOrNull(userGit(folder, []), ["rev-parse", "--git-path", "hooks"]);
+  if (path === null || (await namesHooks(clone))) return [];
+  const checks = await Promise.allSettled(COMMIT_HOOKS.map((name) => access(resolve(folder, path, name), constants.X_OK)));
+  const names = COMMIT_HOOKS.filter((_, index) => checks[index]?.status === "fulfilled");
+  if (names.length === 0) return [];
+  return [`Commits of this session skip the folder's untracked hooks: ${names.join(", ")}. A set-up command can install them.`];
 }
 
 /**
@@ -36,4 +49,8 @@ export async function copyIgnoreRules(folder: string, clone: string): Promise<vo
 async function readRules(file: string): Promise<Buffer> {
   const facts = await stat(file).catch(() => null);
   return (facts?.isFile() && facts.size <= LIMITS.fileBytes ? await readFile(file).catch(() => null) : null) ?? Buffer.alloc(0);
+}
+
+async function namesHooks(clone: string): Promise<boolean> {
+  return /^\s*hookspath\s*=/im.test(await readConfig(clone));
 }

@@ -20,7 +20,7 @@ import { cloneMirror, moveClone } from "./clone.ts";
 import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
 import type { ClonePlace } from "./clone-place.ts";
 import { copyFiles } from "./copy-files.ts";
-import { copyHooksPath, copyIgnoreRules } from "./folder-rules.ts";
+import { copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
 import { addLargeFiles } from "./large-files.ts";
 import { planSetup } from "./setup-record.ts";
 import { UNKNOWN_REF } from "./source-finder.ts";
@@ -110,6 +110,7 @@ export class WorkspaceFiller {
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
           if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited)));
           if (folder !== null) await copyHooksPath(folder, root);
+          if (folder !== null && !isRestored && !origin?.setupCommand) notes.push(...(await missingHooks(folder, root)));
         });
         if (isRestored) return undefined;
         // Nothing may change the folder between its check and its move.
