@@ -68,7 +68,7 @@ export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: De
         ) : outcome.unchanged && how !== "branch" ? (
           text.alreadyDelivered
         ) : (
-          <DeliveryOutcome how={how} branch={outcome.branch} />
+          <DeliveryOutcome session={session} how={how} branch={outcome.branch} />
         )}
       </div>
       {outcome === null && how !== "apply" && reviewed.hasUncommitted && <LeftOut onCommit={onCommit} />}
@@ -99,7 +99,7 @@ export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: De
 }
 
 /** The place that has the work now. For a branch in the folder, also the command that checks it out. */
-export function DeliveryOutcome({ how, branch = "" }: { how: How; branch: string | undefined }): JSX.Element {
+export function DeliveryOutcome({ session, how, branch = "" }: { session: Session; how: How; branch: string | undefined }): JSX.Element {
   return (
     <div class="delivery-outcome">
       <p>{visibleText(text.outcomes[how](branch))}</p>
@@ -109,6 +109,7 @@ export function DeliveryOutcome({ how, branch = "" }: { how: How; branch: string
           <CopyButton content={switchCommand(branch)} />
         </p>
       )}
+      {how === "branch" && session.source?.includeUncommitted && <p>{text.stashFirst}</p>}
     </div>
   );
 }

@@ -121,7 +121,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isInHeader, on
         </p>
       )}
       {delivery !== undefined && next === undefined && pullRequest === undefined && task === null && (
-        <DeliveryOutcome how={delivery.how} branch={delivery.branch} />
+        <DeliveryOutcome session={session} how={delivery.how} branch={delivery.branch} />
       )}
     </>
   );

@@ -101,6 +101,7 @@ export const reviewText = {
   askToMerge: "Ask the agent to merge",
   mergePrompt: (base: string) => `Fetch origin, merge origin/${base} into this branch, resolve the conflicts, and commit the result.`,
   alreadyDelivered: "Nothing has changed, because your folder already has this work.",
+  stashFirst: "The session began with your uncommitted files. If git refuses to overwrite them, set them aside first: git stash -u",
   outcomes: {
     branch: (branch = "") => `Your folder has the branch ${branch}. To work on it there:`,
     merge: (branch = "") => `The commits were merged into ${branch} in your folder.`,
