@@ -51,6 +51,7 @@ import "./rest/session-queue.tsp";
 import "./rest/session-settings.tsp";
 import "./rest/session-files.tsp";
 import "./rest/session-rewinds.tsp";
+import "./rest/session-previews.tsp";
 import "./rest/session-processes.tsp";
 import "./rest/repositories.tsp";
 import "./rest/session-changes.tsp";

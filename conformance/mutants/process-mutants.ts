@@ -10,4 +10,13 @@ export const PROCESS_MUTANTS: readonly Mutant[] = [
     answer: (request, answer) =>
       request.path.endsWith("/processes") && answer.status === 200 ? { ...answer, body: { items: [] } } : answer,
   })),
+  onHttp({ name: "ports-unlisted", rule: "WS-PORTS-1", about: "Lists no port." }, () => ({
+    answer: (request, answer) =>
+      request.path.endsWith("/processes") && answer.status === 200
+        ? { ...answer, body: { ...(answer.body as object), ports: [] } }
+        : answer,
+  })),
+  onHttp({ name: "preview-without-target", rule: "REST-PREVIEW-1", about: "Accepts a preview without a port or a path." }, () => ({
+    answer: (request, answer) => (request.path.endsWith("/previews") && answer.status === 400 ? { ...answer, status: 201 } : answer),
+  })),
 ];

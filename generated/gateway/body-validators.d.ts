@@ -12,6 +12,7 @@ export declare const SessionsRestoreFile_body: Validator;
 export declare const SessionsFork_body: Validator;
 export declare const SessionQueueUpdate_body: Validator;
 export declare const SessionSettingsUpdate_body: Validator;
+export declare const SessionPreviewsCreate_body: Validator;
 export declare const SessionProcessesCreate_body: Validator;
 export declare const RepositoriesCreate_body: Validator;
 export declare const RepositoriesUpdate_body: Validator;

@@ -56,6 +56,7 @@ import type {
   Ping,
   PlanUpdated,
   Pong,
+  PortsUpdated,
   ProcessExited,
   ProcessOutput,
   ProcessScreen,
@@ -234,6 +235,7 @@ export type AnyServerEvent =
   | ProcessExited
   | ProcessScreen
   | ProcessesUpdated
+  | PortsUpdated
   | AgentRetrying
   | AgentStarting
   | ContextRestored

@@ -204,6 +204,14 @@ export const LIMITS = {
   processInputBytes: 1048576,
   /** Maximum number of lines above the screen in the snapshot of a terminal. It has fewer if it would exceed `eventBytes`. In lines. */
   processScrollback: 2000,
+  /** Maximum number of listening ports that are reported for a session. The lowest ones are. In ports. */
+  sessionPorts: 32,
+  /** Time in which the link to a preview has to be opened. In ms. */
+  previewLink: 60000,
+  /** Time for which a browser can use a preview after it has opened the link. In ms. */
+  previewAccess: 43200000,
+  /** Maximum number of open requests and WebSockets in the previews of a session. Further ones get status 503. In connections. */
+  previewConnections: 512,
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. In events. */
   triggersPerWindow: 600,
   /** Time for which a room keeps all its events, including those without `history`. A room with very many events keeps them shorter. In ms. */

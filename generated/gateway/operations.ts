@@ -139,6 +139,7 @@ import type {
   NewRoom,
   NewRoomEvent,
   NewSession,
+  NewSessionPreview,
   NewSessionProcess,
   NewSessionPullRequest,
   NewSignInProvider,
@@ -199,6 +200,7 @@ import type {
   SessionId,
   SessionPage,
   SessionPatch,
+  SessionPreview,
   SessionProcess,
   SessionProcessList,
   SessionPullRequest,
@@ -662,6 +664,13 @@ export interface SessionRewindsPreviewInput {
 }
 
 export type SessionRewindsPreviewResult = { status: 200; body: RewindPreview };
+
+export interface SessionPreviewsCreateInput {
+  sessionId: SessionId;
+  body: NewSessionPreview;
+}
+
+export type SessionPreviewsCreateResult = { status: 201; body: SessionPreview };
 
 export interface SessionProcessesListInput {
   sessionId: SessionId;
@@ -2930,6 +2939,15 @@ export interface SessionRewindsOperations<Call> {
   readonly preview: (input: SessionRewindsPreviewInput, call: Call) => Promise<SessionRewindsPreviewResult>;
 }
 
+export interface SessionPreviewsOperations<Call> {
+  /**
+   * Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
+   * `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE` in
+   * a cluster, and outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
+   */
+  readonly create: (input: SessionPreviewsCreateInput, call: Call) => Promise<SessionPreviewsCreateResult>;
+}
+
 export interface SessionProcessesOperations<Call> {
   /** Lists the processes of a session, including those that have exited. */
   readonly list: (input: SessionProcessesListInput, call: Call) => Promise<SessionProcessesListResult>;
@@ -3930,6 +3948,7 @@ export interface Operations<Call> {
   readonly sessionSettings: SessionSettingsOperations<Call>;
   readonly sessionFiles: SessionFilesOperations<Call>;
   readonly sessionRewinds: SessionRewindsOperations<Call>;
+  readonly sessionPreviews: SessionPreviewsOperations<Call>;
   readonly sessionProcesses: SessionProcessesOperations<Call>;
   readonly repositories: RepositoriesOperations<Call>;
   readonly folders: FoldersOperations<Call>;

@@ -63,6 +63,7 @@ export declare const SessionFilesAt_query: Validator;
 export declare const SessionFilesKept_path: Validator;
 export declare const SessionRewindsPreview_path: Validator;
 export declare const SessionRewindsPreview_query: Validator;
+export declare const SessionPreviewsCreate_path: Validator;
 export declare const SessionProcessesList_path: Validator;
 export declare const SessionProcessesCreate_path: Validator;
 export declare const SessionProcessesCreate_header: Validator;

@@ -37,6 +37,7 @@ export const PATHS = {
   "SessionFiles.at": "/api/v1/sessions/{sessionId}/files/at/{iteration}",
   "SessionFiles.kept": "/api/v1/sessions/{sessionId}/files/kept/{hash}",
   "SessionRewinds.preview": "/api/v1/sessions/{sessionId}/rewind",
+  "SessionPreviews.create": "/api/v1/sessions/{sessionId}/previews",
   "SessionProcesses.list": "/api/v1/sessions/{sessionId}/processes",
   "SessionProcesses.create": "/api/v1/sessions/{sessionId}/processes",
   "SessionProcesses.delete": "/api/v1/sessions/{sessionId}/processes/{processId}",

@@ -185,6 +185,7 @@ import type {
   PlanUpdated,
   PlannedRuns,
   Pong,
+  PortsUpdated,
   Preferences,
   ProblemDetails,
   ProcessExited,
@@ -263,6 +264,7 @@ import type {
   SessionOption,
   SessionOptionChoice,
   SessionPage,
+  SessionPreview,
   SessionProcess,
   SessionProcessList,
   SessionPullRequest,
@@ -474,6 +476,10 @@ export function serializeProcessesUpdated(value: Untyped<ProcessesUpdated>): str
   return "{\"type\":\"processes.updated\",\"sessionId\":\"" + value.sessionId + "\",\"processes\":" + `[${value.processes.map(serializeSessionProcess).join(",")}]` + "}";
 }
 
+export function serializePortsUpdated(value: Untyped<PortsUpdated>): string {
+  return "{\"type\":\"ports.updated\",\"sessionId\":\"" + value.sessionId + "\",\"ports\":" + jsonOf(value.ports) + "}";
+}
+
 export function serializeHistory(value: Untyped<History>): string {
   let json = "{\"type\":\"history\",\"sessionId\":\"" + value.sessionId + "\",\"messages\":" + `[${value.messages.map(serializeHistoryMessage).join(",")}]` + ",\"nextBeforeSeq\":" + (value.nextBeforeSeq === null ? "null" : jsonNumber(value.nextBeforeSeq));
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
@@ -681,8 +687,14 @@ export function serializeRewindPreview(value: RewindPreview): string {
   return json + "}";
 }
 
+export function serializeSessionPreview(value: SessionPreview): string {
+  return "{\"url\":" + JSON.stringify(value.url) + ",\"expiresAt\":\"" + value.expiresAt + "\"}";
+}
+
 export function serializeSessionProcessList(value: SessionProcessList): string {
-  return "{\"items\":" + `[${value.items.map(serializeSessionProcess).join(",")}]` + "}";
+  let json = "{\"items\":" + `[${value.items.map(serializeSessionProcess).join(",")}]`;
+  if (value.ports !== undefined) json += ",\"ports\":" + jsonOf(value.ports);
+  return json + "}";
 }
 
 export function serializeSessionProcess(value: SessionProcess): string {

@@ -48,6 +48,7 @@ const TRANSPORTS: Layers = [
   [
     { name: "acp", holds: "the Agent Client Protocol at /acp" },
     { name: "socket-io", holds: "connections to /socket.io" },
+    { name: "previews", holds: "requests for the hosts of previews" },
   ],
   [{ name: "rest", holds: "the HTTP server: REST, documents, the welcome page" }],
 ];

@@ -23,6 +23,7 @@ import { uploadsModule } from "../files/uploads/uploads-module.ts";
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { peopleModule } from "../identity/people/people-module.ts";
 import { EditorProjects } from "../sessions/editor-projects.ts";
+import { previewsModule } from "../sessions/previews/previews-module.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
 import { createSessionParts } from "../sessions/session-parts.ts";
 import { sessionsModule } from "../sessions/sessions-module.ts";
@@ -95,7 +96,21 @@ export async function createModules(core: Core, port: number, connections: () =>
   const rooms = use("rooms", roomsModule, sessions, people, settings, automations, { predefined, shared: shared?.rooms ?? null });
   const tenants = use("tenants", tenantsModule, parts, people, jobs, { identity, cluster });
   const gateways = use("gateways", gatewaysModule, parts, jobs, { port, inCluster: shared?.gateway ?? null });
-  const services = { people, sessions, settings, jobs, audit, integrations, notifications, automations, rooms, tenants, gateways };
+  const previews = use("previews", previewsModule, parts, people);
+  const services = {
+    people,
+    sessions,
+    settings,
+    jobs,
+    audit,
+    integrations,
+    notifications,
+    automations,
+    rooms,
+    tenants,
+    gateways,
+    previews,
+  };
 
   // All modules, in the order in which their hooks run. Add a new one to `features.ts`.
   const all = [
@@ -111,6 +126,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     jobs,
     notifications,
     automations,
+    previews,
     ...Object.entries(features).map(([name, create]) => ({ ...create(contextOf(name), { ...services, parts, credential }), name })),
     rooms,
     // The last one that sweeps, because moving files to a bucket can take long.

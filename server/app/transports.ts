@@ -13,6 +13,7 @@ import { OriginPolicy } from "../transports/http/origin-policy.ts";
 import { ReverseProxies } from "../transports/http/reverse-proxies.ts";
 import { Lifecycle } from "../transports/pipeline/lifecycle.ts";
 import { type MessageOutcome, MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
+import { PreviewServer } from "../transports/previews/preview-server.ts";
 import { createHttpServer } from "../transports/rest/http-server.ts";
 import { Idempotency } from "../transports/rest/idempotency.ts";
 import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
@@ -150,6 +151,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     log,
     webSockets: [sockets, acpSockets],
     socketIo,
+    previews: new PreviewServer({ ...modules.previews, log }),
     onOutcome: ({ operation, status, durationMs }) => {
       metrics.requests.inc({ operation, status });
       metrics.requestDuration.observe({ operation }, durationMs / 1000);

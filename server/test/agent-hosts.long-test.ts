@@ -155,7 +155,7 @@ test("a gateway that ends leaves no agent, no host and no socket", async () => {
   const { gateway, client, sockets, hosts, agents } = await stage("permission");
   await client.next("permission_requested");
   expect(agents()).toHaveLength(1);
-  expect(await sockets()).toHaveLength(2);
+  expect(await sockets()).toHaveLength(3);
   expect(await gateway.end("SIGTERM")).toBe(0);
   await expect.poll(() => [...hosts(), ...agents()]).toEqual([]);
   expect(await sockets()).toEqual([]);

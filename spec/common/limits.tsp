@@ -296,6 +296,18 @@ enum Limit {
   /** Maximum number of lines above the screen in the snapshot of a terminal. It has fewer if it would exceed `eventBytes`. */
   @unit("lines") processScrollback: 2000,
 
+  /** Maximum number of listening ports that are reported for a session. The lowest ones are. */
+  @unit("ports") sessionPorts: 32,
+
+  /** Time in which the link to a preview has to be opened. */
+  @unit("ms") previewLink: 60000,
+
+  /** Time for which a browser can use a preview after it has opened the link. */
+  @unit("ms") previewAccess: 43200000,
+
+  /** Maximum number of open requests and WebSockets in the previews of a session. Further ones get status 503. */
+  @unit("connections") previewConnections: 512,
+
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. */
   @unit("events") triggersPerWindow: 600,
 

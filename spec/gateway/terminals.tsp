@@ -12,6 +12,11 @@ scalar TerminalColumns extends int32;
 @maxValue(500)
 scalar TerminalRows extends int32;
 
+/** Number of a TCP port. */
+@minValue(1)
+@maxValue(65535)
+scalar TcpPort extends int32;
+
 /** A shell or command that runs on a terminal in the workspace of a session. */
 model SessionProcess {
   id: ProcessId;
@@ -136,9 +141,26 @@ model ProcessesUpdated {
   processes: SessionProcess[];
 }
 
+/**
+ * A program of a session has begun or ceased to listen on a port. Sent to the connections that have joined the session and may use its
+ * processes. The list of the session's processes has the current ports.
+ */
+@event
+@chapter("Terminals")
+model PortsUpdated {
+  type: "ports.updated";
+  sessionId: SessionId;
+
+  /** At most `sessionPorts` ports, in ascending order. */
+  ports: TcpPort[];
+}
+
 /** Terminals and the processes that run on them. */
 @requirements("gateway-v2")
 enum TerminalRules {
   /** After `attach_process`, a connection receives a snapshot with the earlier output of the process, and then its further output. */
   `WS-PROCESS-1`,
+
+  /** If a process listens on a port of the loopback address, `ports.updated` and the list of processes have that port. */
+  `WS-PORTS-1`,
 }

@@ -8,6 +8,9 @@ namespace Diminuendo;
 model SessionProcessList {
   /** At most `sessionProcesses` processes, oldest first. */
   items: SessionProcess[];
+
+  /** Ports on which programs of the session listen, as in `ports.updated`. Absent if there are none. */
+  ports?: TcpPort[];
 }
 
 /** Request body for starting a process. */

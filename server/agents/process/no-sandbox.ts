@@ -2,10 +2,18 @@ import { randomUUID } from "node:crypto";
 import { type Command, ProcessGroup, type RunningProcess } from "../process/process-group.ts";
 import { ancestorsOf } from "../process/process-table.ts";
 import { findMarked, killStrays, markEnvironment, signalProcesses } from "../process/stray-processes.ts";
+import { machinePorts } from "./machine-ports.ts";
+import { OwnPorts } from "./own-ports.ts";
 import type { Sandbox, SandboxProcess } from "./sandbox.ts";
 
 /** Runs programs directly on the gateway's machine, with all rights of its user. Finds their processes by a variable. */
 export class NoSandbox implements Sandbox {
+  readonly ports = new OwnPorts(
+    machinePorts(
+      () => this.#mayHaveProcesses,
+      () => findMarked(this.#id),
+    ),
+  );
   readonly #id = randomUUID();
   readonly #start: Sandbox["start"];
   #mayHaveProcesses = false;

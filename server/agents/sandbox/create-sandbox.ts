@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { withSignIns } from "../home/with-sign-ins.ts";
+import type { Isolation } from "../process/isolation.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
@@ -30,7 +31,12 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
 /** Creates the sandbox of a session. It uses no resources before its first program. The caller closes it. */
 export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.provisions;
-  if (isolation === undefined) return withSignIns(new NoSandbox(options.startUnisolated), home, options.warn);
+  const sandbox = isolation === undefined ? new NoSandbox(options.startUnisolated) : createIsolated(options, isolation);
+  options.share?.sharing.ports.set(options.share.role, sandbox.ports);
+  return withSignIns(sandbox, home, options.warn);
+}
+
+function createIsolated(options: SandboxOptions, isolation: Isolation): RunnerSandbox {
   const { share } = options;
   if (share?.role === "agent") share.sharing.report = options.report;
   const report: SandboxOptions["report"] = (event) => (share?.sharing ?? options).report(event);
@@ -39,7 +45,7 @@ export function createSandbox(options: SandboxOptions): Sandbox {
   const isReplaced = (variable: string) => replacedVariables(keys).includes(variable);
   if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation, isReplaced, proxiedHosts: proxiedHosts(keys) }));
   if (share?.role !== "terminals" && hasModelKeys(keys)) parts.push(new KeyProxy(keys));
-  return withSignIns(new RunnerSandbox({ ...options, entry: mountedEntry(options), isolation, home, parts }, share), home, options.warn);
+  return new RunnerSandbox({ ...options, entry: mountedEntry(options), isolation, home: options.provisions.home, parts }, share);
 }
 
 /** Returns the entry whose paths the sandbox contains. Those that a tenant names could lead to the operator's keys. */

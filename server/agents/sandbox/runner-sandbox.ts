@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { whenNotHeld, workGuard } from "../../core/util/work-guard.ts";
 import { MissingProgramError } from "../process/missing-program.ts";
+import type { SessionPorts } from "../process/own-ports.ts";
 import type { Command, RunningProcess } from "../process/process-group.ts";
 import type { Sandbox, SandboxProcess } from "../process/sandbox.ts";
 import { killFound } from "../process/stray-processes.ts";
@@ -24,6 +25,10 @@ interface Stay {
 export class RunnerSandbox implements Sandbox {
   /** The sandboxes that use each run, including those that are leaving it. */
   static readonly #users = new WeakMap<SandboxRun, Set<RunnerSandbox>>();
+  readonly ports: SessionPorts = {
+    list: async () => (await this.#ifOpen((runner) => runner.ports.list())) ?? [],
+    connect: async (port) => (await this.#ifOpen((runner) => runner.ports.connect(port))) ?? null,
+  };
   readonly #options: RunnerSandboxOptions;
   readonly #share: SandboxShare | undefined;
   #stay: Stay | undefined;

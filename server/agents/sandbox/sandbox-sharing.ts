@@ -1,3 +1,4 @@
+import type { SessionPorts } from "../process/own-ports.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import type { RunnerSandbox } from "./runner-sandbox.ts";
 
@@ -19,6 +20,8 @@ export interface SandboxShare {
 export class SandboxSharing {
   /** Receives the events about the sandbox as a whole, which can outlive the agent that has opened it. */
   report: (event: AgentEvent) => void = () => undefined;
+  /** The ports of the latest `Sandbox` of each role, also without isolation. */
+  readonly ports = new Map<SandboxRole, SessionPorts>();
   readonly #latest: Partial<Record<SandboxRole, RunnerSandbox>> = {};
 
   /** Whether terminals have been started. */

@@ -73,6 +73,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     allowedOrigins: [],
     trustedProxies: [],
     publicUrl: null,
+    previewDomain: null,
     readLimit: null,
     writeLimit: null,
     expensiveLimit: null,

@@ -1,4 +1,5 @@
 import { isAddressRange } from "./address-ranges.ts";
+import { readPreviewDomain } from "./preview-domain.ts";
 import { list, type Variables, valueOrDefault } from "./variables.ts";
 
 /** Network configuration. */
@@ -11,11 +12,13 @@ export interface NetworkConfig {
   trustedProxies: readonly string[];
   /** URL at which users reach the gateway; null if it is the listening address. */
   publicUrl: string | null;
+  /** Domain below which previews have their hosts; null if it is not configured. */
+  previewDomain: string | null;
 }
 
 const LOOPBACK = /^(localhost|127(\.\d{1,3}){3}|::1)$/;
 
-/** Reads `PORT`, `HOST`, `ALLOWED_ORIGINS`, `TRUSTED_PROXIES` and `PUBLIC_URL`. */
+/** Reads `PORT`, `HOST`, `ALLOWED_ORIGINS`, `TRUSTED_PROXIES`, `PUBLIC_URL` and `PREVIEW_DOMAIN`. */
 export function readNetwork(env: Variables, devMode: boolean, problems: string[]): NetworkConfig {
   // Accept an IPv6 address in brackets, as in a URL.
   const host = (env["HOST"] || (devMode ? "127.0.0.1" : "0.0.0.0")).replace(/^\[(.+)\]$/, "$1");
@@ -30,6 +33,7 @@ export function readNetwork(env: Variables, devMode: boolean, problems: string[]
     allowedOrigins: origins(env, problems),
     trustedProxies: proxies(env, problems),
     publicUrl: publicUrl(env, problems),
+    previewDomain: readPreviewDomain(env, [env["PUBLIC_URL"] ?? "", ...list(env, "ALLOWED_ORIGINS")], problems),
   };
 }
 

@@ -39,6 +39,10 @@ const NETWORK = {
     about:
       "origins of other web pages that may connect (CORS), separated by commas. The gateway's own pages always may, and in [dev mode](../operate/security.md#development-mode) those on `localhost`",
   },
+  PREVIEW_DOMAIN: {
+    ifUnset: "localhost in dev mode, else no previews",
+    about: "separate domain below which [previews](../guides/previews.md#set-up-a-domain) have their hosts, like `example-previews.net`",
+  },
   TRUSTED_PROXIES: {
     about:
       "addresses and ranges (`10.0.0.0/8`, `fd00::/8`) of [reverse proxies](../operate/reverse-proxy.md), separated by commas. Forwarding headers from other addresses are ignored",

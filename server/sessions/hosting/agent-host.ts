@@ -4,9 +4,10 @@ import { createServer, type Server, type Socket } from "node:net";
 import type { HostCall, HostOutcome, HostPermit } from "../../../generated/gateway/types.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
-import { type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
+import { type FromHost, HOST_PROTOCOL, portsSocket, type ToHost, takenSocket } from "./host-protocol.ts";
 import { HostedSession, type HostServices } from "./hosted-session.ts";
 import { JsonChannel } from "./json-channel.ts";
+import { createTunnelServer } from "./port-tunnel.ts";
 import { ProcessHost } from "./process-host.ts";
 
 /** In a cluster: lets the agents of an agent host work only while no other gateway can have taken their sessions over. */
@@ -49,6 +50,7 @@ export class AgentHost {
   readonly #version = ownVersion();
   readonly #server: Server;
   readonly #takenServer: Server;
+  readonly #portsServer = createTunnelServer((sessionId, port) => this.#processes.connect(sessionId, port));
   readonly #checks: NodeJS.Timeout;
   #gateway: JsonChannel<FromHost, ToHost> | null = null;
   /** Time at which the agents end unless a gateway connects. */
@@ -76,7 +78,10 @@ export class AgentHost {
     return new Promise((resolve, reject) => {
       this.#server.once("error", reject);
       this.#takenServer.once("error", reject);
-      this.#takenServer.listen(takenSocket(socket), () => this.#server.listen(socket, resolve));
+      this.#portsServer.once("error", reject);
+      this.#portsServer.listen(portsSocket(socket), () =>
+        this.#takenServer.listen(takenSocket(socket), () => this.#server.listen(socket, resolve)),
+      );
     });
   }
 
@@ -209,6 +214,7 @@ export class AgentHost {
     clearInterval(this.#checks);
     this.#server.close();
     this.#takenServer.close();
+    this.#portsServer.close();
     await rm(this.#options.socket, { force: true });
     this.#options.onDone();
   }

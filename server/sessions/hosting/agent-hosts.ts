@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { resolve } from "node:path";
+import type { Duplex } from "node:stream";
 import { fileURLToPath } from "node:url";
 import type { AgentConfig, HostedAgent, HostedProcesses } from "../../../generated/gateway/types.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
@@ -7,7 +8,9 @@ import type { Isolation } from "../../agents/process/isolation.ts";
 import { podiumVariables } from "../../core/config/podium.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
 import type { HostLink } from "./host-link.ts";
+import { portsSocket } from "./host-protocol.ts";
 import { HostSockets, KEPT } from "./host-sockets.ts";
+import { openTunnel } from "./port-tunnel.ts";
 import type { ProcessLink, ProcessListener } from "./process-link.ts";
 import { entryDigest, isolationDigest } from "./start-digests.ts";
 
@@ -104,6 +107,26 @@ export class AgentHosts {
     return [...this.#links.values()].flatMap(({ processes }) => [...processes.sessions.values()]);
   }
 
+  /** The sessions that have an agent or processes in an agent host. */
+  get sessionIds(): Set<string> {
+    return new Set(this.#links.values().flatMap(({ sessionIds }) => sessionIds));
+  }
+
+  /** Returns the ports on which the programs of a session listen. Never rejects: hosts of earlier versions have none. */
+  async portsOf(sessionId: string): Promise<number[]> {
+    const asking = this.#hosting(sessionId).map(([, { processes }]) => processes.call(sessionId, "ports").catch(() => []));
+    return (await Promise.all(asking)).flat();
+  }
+
+  /** Connects to one of these ports. Returns null for any other. */
+  async connect(sessionId: string, port: number): Promise<Duplex | null> {
+    for (const [name] of this.#hosting(sessionId)) {
+      const connection = await openTunnel(portsSocket(this.#sockets.pathOf(name)), sessionId, port);
+      if (connection !== null) return connection;
+    }
+    return null;
+  }
+
   /** Sets the receiver of everything that agent hosts report about processes. */
   onProcesses(listener: ProcessListener): void {
     this.#processListener = listener;
@@ -158,6 +181,11 @@ export class AgentHosts {
   leave(): void {
     this.#keeper?.leave();
     for (const link of this.#links.values()) link.leave();
+  }
+
+  #hosting(sessionId: string): [name: string, link: HostLink][] {
+    const has = (link: HostLink) => link.processes.sessions.has(sessionId) || link.isListening(sessionId);
+    return [...this.#links].filter(([, link]) => link.version !== undefined && has(link));
   }
 
   #withProcesses(sessionId: string): HostLink | undefined {

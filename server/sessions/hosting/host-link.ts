@@ -134,6 +134,11 @@ export class HostLink {
     return this.#listeners.has(sessionId);
   }
 
+  /** The sessions that have processes here, or whose latest agent was started or continued here. */
+  get sessionIds(): string[] {
+    return [...this.processes.sessions.keys(), ...this.#listeners.keys()];
+  }
+
   listen(sessionId: string, listener: HostListener): void {
     this.#listeners.set(sessionId, listener);
   }

@@ -13,6 +13,11 @@ export function takenSocket(socket: string): string {
   return `${socket}-taken`;
 }
 
+/** Returns the path of the socket for connections to the ports of sessions. It is no longer than that of `takenSocket`. */
+export function portsSocket(socket: string): string {
+  return `${socket}-ports`;
+}
+
 /** Version of the messages. */
 export const HOST_PROTOCOL = 1;
 

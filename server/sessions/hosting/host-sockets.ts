@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { HostLink } from "./host-link.ts";
-import { takenSocket } from "./host-protocol.ts";
+import { portsSocket, takenSocket } from "./host-protocol.ts";
 
 /** Longest path of a socket that every system accepts, in bytes. */
 const MAX_SOCKET_PATH_BYTES = 100;
@@ -49,7 +49,7 @@ export class HostSockets {
   /** Lets no gateway find an agent host any more. */
   async remove(name: string): Promise<void> {
     const socket = this.pathOf(name);
-    for (const path of [socket, takenSocket(socket)]) await rm(path, { force: true });
+    for (const path of [socket, takenSocket(socket), portsSocket(socket)]) await rm(path, { force: true });
   }
 }
 

@@ -1,3 +1,4 @@
+import type { Duplex } from "node:stream";
 import type { HostedProcesses, HostProcessCall, HostProcessResult } from "../../../generated/gateway/types.ts";
 import type { SandboxSharing } from "../../agents/sandbox/sandbox-sharing.ts";
 import { outcomeOf } from "./calls.ts";
@@ -22,6 +23,11 @@ export class ProcessHost {
 
   sharingOf(sessionId: string): SandboxSharing {
     return this.#of(sessionId).sharing;
+  }
+
+  /** See `SessionTerminals`. */
+  async connect(sessionId: string, port: number): Promise<Duplex | null> {
+    return this.#sessions.get(sessionId)?.connect(port) ?? null;
   }
 
   /** Never rejects. */

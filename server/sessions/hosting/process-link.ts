@@ -29,10 +29,10 @@ export class ProcessLink {
     sessionId: string,
     method: Method,
     ...args: Parameters<ProcessMethods[Method]>
-  ): Promise<void> {
+  ): Promise<Awaited<ReturnType<ProcessMethods[Method]>>> {
     const result = this.#calls.make(method, args, (call) => this.#send({ type: "process_call", sessionId, ...call }));
     const late = () => new GatewayError("AGENT_UNAVAILABLE", "The process that runs the terminals does not answer.");
-    await withTimeout(result, method === "start" ? START_MS : CALL_MS, late);
+    return (await withTimeout(result, method === "start" ? START_MS : CALL_MS, late)) as Awaited<ReturnType<ProcessMethods[Method]>>;
   }
 
   receive(message: ProcessMessage): void {

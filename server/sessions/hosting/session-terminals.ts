@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import type { Duplex } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentConfig, HostedProcesses, ScreenUpdate, SessionProcess } from "../../../generated/gateway/types.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
@@ -34,7 +35,7 @@ export interface ProcessOrder extends Size {
 }
 
 /** Methods that the gateway calls. */
-export type ProcessMethods = Pick<SessionTerminals, "start" | "write" | "resize" | "requestSnapshot" | "remove" | "end">;
+export type ProcessMethods = Pick<SessionTerminals, "start" | "write" | "resize" | "requestSnapshot" | "remove" | "end" | "ports">;
 
 interface Terminal {
   view: SessionProcess;
@@ -122,6 +123,20 @@ export class SessionTerminals {
       await this.#closeUnused();
       this.#gateway.send(this.summary);
     });
+  }
+
+  /** Returns the ports on which the terminals or the agent listen. */
+  async ports(): Promise<number[]> {
+    return (await Promise.all(this.sharing.ports.values().map((ports) => ports.list()))).flat();
+  }
+
+  /** Connects to one of these ports. Returns null for any other. */
+  async connect(port: number): Promise<Duplex | null> {
+    for (const ports of this.sharing.ports.values()) {
+      const connection = await ports.connect(port);
+      if (connection !== null) return connection;
+    }
+    return null;
   }
 
   get #running(): Terminal[] {

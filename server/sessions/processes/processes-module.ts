@@ -1,5 +1,7 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { Member } from "../../core/request/membership.ts";
+import type { PortWatcher } from "../previews/port-watcher.ts";
+import type { PreviewTargets } from "../previews/preview-targets.ts";
 import type { SessionParts } from "../session-parts.ts";
 import { startInBackground } from "./background-commands.ts";
 import { ProcessReaper } from "./process-reaper.ts";
@@ -12,18 +14,19 @@ const REAP_MS = 2_000;
 
 interface ProcessesModuleOptions {
   readonly parts: SessionParts;
+  readonly previews: { readonly ports: PortWatcher; readonly targets: PreviewTargets };
   readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null> };
 }
 
 /** Serves the terminals of sessions. */
-export function processesModule({ storage, config, gate, log, now }: ModuleContext, { parts, people }: ProcessesModuleOptions) {
+export function processesModule({ storage, config, gate, log, now }: ModuleContext, { parts, people, previews }: ProcessesModuleOptions) {
   const { hosts, directory, broadcaster } = parts;
   const service = new ProcessesService(hosts, broadcaster);
   const starter = new ProcessStarter({ ...parts, storage, isDevelopment: config.devMode });
   const reaper = new ProcessReaper({
     hosts,
     async isInUse({ tenantId, sessionId }, since) {
-      if (service.isWatched(sessionId)) return true;
+      if (service.isWatched(sessionId) || previews.targets.isInUse(sessionId, since)) return true;
       const session = await directory.loaded(tenantId, sessionId);
       return session !== undefined && (session.state.active !== null || session.record.updatedAt > since);
     },
@@ -43,7 +46,7 @@ export function processesModule({ storage, config, gate, log, now }: ModuleConte
     if (!isStopped) timer = setTimeout(() => reaper.run().then(schedule), REAP_MS).unref();
   };
   return {
-    operations: { sessionProcesses: new SessionProcessesOperations({ storage, hosts, starter, service, now }) },
+    operations: { sessionProcesses: new SessionProcessesOperations({ storage, hosts, starter, service, ports: previews.ports, now }) },
     messages: { processes: service },
     start: async () => schedule(),
     async stop() {

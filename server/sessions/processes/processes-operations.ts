@@ -4,6 +4,7 @@ import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
+import type { PortWatcher } from "../previews/port-watcher.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { ProcessStarter } from "./process-starter.ts";
 import type { ProcessesService } from "./processes-service.ts";
@@ -13,6 +14,7 @@ export interface SessionProcessesOptions {
   readonly hosts: Pick<AgentHosts, "processesOf">;
   readonly starter: ProcessStarter;
   readonly service: ProcessesService;
+  readonly ports: Pick<PortWatcher, "refresh">;
   readonly now: () => number;
 }
 
@@ -25,8 +27,9 @@ export class SessionProcessesOperations implements rest.SessionProcessesOperatio
   }
 
   async list({ sessionId }: rest.SessionProcessesListInput, _call: SessionCall) {
+    const ports = await this.#options.ports.refresh(sessionId);
     const items = this.#options.hosts.processesOf(sessionId)?.sessions.get(sessionId)?.items ?? [];
-    return { status: 200, body: { items } } as const;
+    return { status: 200, body: { items, ...(ports.length > 0 && { ports }) } } as const;
   }
 
   async create({ body: { command, columns, rows } }: rest.SessionProcessesCreateInput, call: SessionCall) {

@@ -42,7 +42,7 @@ test("browsers get the console at all of its addresses, and it may load nothing 
     expect(response.headers.get("cache-control")).toBe("no-cache");
     expect(response.headers.get("content-security-policy")).toBe(
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; img-src 'self' data: blob:; " +
-        "connect-src 'self'; manifest-src 'self'; " +
+        "connect-src 'self'; frame-src http://*.localhost:*; manifest-src 'self'; " +
         "worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types console",
     );
     const assets = await assetsOf(gateway, path);

@@ -12,6 +12,7 @@ export interface ConsoleOptions {
   readonly signIn: () => Promise<SignIn | null>;
   /** The gateway's own identity provider; null if people have their accounts elsewhere. */
   readonly identity: object | null;
+  readonly previews: { readonly frameSource: string | null };
 }
 
 /** Page of the link of an invitation. */
@@ -21,7 +22,7 @@ const ACCOUNT_PAGES = [JOIN, "/sign-in", "/account", "/device", "/reset-password
 const YEAR_S = 31_536_000;
 
 /** Serves the web console, and its assets. `/` is the console for browsers, and describes the gateway to programs. */
-export function addConsole(app: FastifyInstance, { proxies, signIn, identity }: ConsoleOptions): void {
+export function addConsole(app: FastifyInstance, { proxies, signIn, identity, previews }: ConsoleOptions): void {
   let loading: Promise<ConsoleFiles> | undefined;
   const files = () => {
     loading ??= ConsoleFiles.load();
@@ -33,7 +34,7 @@ export function addConsole(app: FastifyInstance, { proxies, signIn, identity }: 
     return reply
       .headers({
         "content-type": "text/html; charset=utf-8",
-        "content-security-policy": policy(signingIn),
+        "content-security-policy": policy(signingIn, previews.frameSource),
         "x-content-type-options": "nosniff",
         "referrer-policy": "no-referrer",
         "cache-control": "no-cache",
@@ -81,7 +82,7 @@ function isBrowser({ headers }: FastifyRequest): boolean {
 }
 
 /** Returns the content security policy. The page sends a sign-in code to the token issuer that sent it. */
-function policy(signIn: SignIn | null): string {
+function policy(signIn: SignIn | null, frameSource: string | null): string {
   const issuers = new Set(signIn?.issuers?.map(({ tokenEndpoint }) => new URL(tokenEndpoint).origin));
   return [
     "default-src 'none'",
@@ -91,6 +92,7 @@ function policy(signIn: SignIn | null): string {
     "font-src 'self'",
     "img-src 'self' data: blob:",
     ["connect-src 'self'", ...issuers].join(" "),
+    ...(frameSource === null ? [] : [`frame-src ${frameSource}`]),
     "manifest-src 'self'",
     "worker-src 'self'",
     "base-uri 'none'",

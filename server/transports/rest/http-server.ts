@@ -24,6 +24,7 @@ import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere, sendProblem } from "../http/send-problem.ts";
 import { rejectExpectation, rejectRequest, rejectSocket, rejectTunnel, rejectUnreadable } from "../http/unroutable.ts";
 import { parseJson } from "../pipeline/decode.ts";
+import type { PreviewServer } from "../previews/preview-server.ts";
 import type { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
 import { addWebSocketRoutes, UPGRADE_CONSTRAINT, type WebSocketEndpoint } from "../websocket/websocket-routes.ts";
 import { addAnswerRoutes } from "./answer-routes.ts";
@@ -64,6 +65,8 @@ export interface HttpServerOptions {
   webSockets: readonly WebSocketEndpoint[];
   /** Serves Socket.IO, whose engine answers polling requests and upgrades by itself. */
   socketIo: Pick<SocketIoEndpoint, "request" | "upgrade">;
+  /** Takes all requests for the hosts of previews. */
+  previews: PreviewServer;
   onOutcome: (outcome: RequestOutcome) => void;
 }
 
@@ -98,8 +101,9 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   };
   const app = Fastify({
     serverFactory: (handler) => {
-      const { server, socketIo } = options;
+      const { server, socketIo, previews } = options;
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
+        if (previews.request(request, response)) return;
         const error = origins.devModeError(request);
         if (error !== null) return rejectRequest(request, response, error);
         request.url = proxies.localUrl(request.url ?? "/");
@@ -112,6 +116,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
         else handle(request, response);
       };
       const upgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
+        if (previews.upgrade(request, socket, head)) return;
         const error = origins.devModeError(request);
         if (error !== null) return rejectSocket(request, socket, error);
         request.url = proxies.localUrl(request.url ?? "/");

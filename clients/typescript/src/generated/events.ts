@@ -36,6 +36,7 @@ import type {
   PermissionRequested,
   PlanUpdated,
   Pong,
+  PortsUpdated,
   ProcessExited,
   ProcessOutput,
   ProcessScreen,
@@ -157,6 +158,7 @@ export interface EventMap {
   "process.exited": ProcessExited;
   "process.screen": ProcessScreen;
   "processes.updated": ProcessesUpdated;
+  "ports.updated": PortsUpdated;
   "agent.retrying": AgentRetrying;
   "agent.starting": AgentStarting;
   "context.restored": ContextRestored;

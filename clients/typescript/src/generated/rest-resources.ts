@@ -152,6 +152,7 @@ import type {
   NewRoom,
   NewRoomEvent,
   NewSession,
+  NewSessionPreview,
   NewSessionProcess,
   NewSessionPullRequest,
   NewSignInProvider,
@@ -218,6 +219,7 @@ import type {
   SessionId,
   SessionPage,
   SessionPatch,
+  SessionPreview,
   SessionProcess,
   SessionProcessList,
   SessionPullRequest,
@@ -615,6 +617,11 @@ export interface SessionRewindsPreviewParams {
   readonly sessionId: SessionId;
   /** First turn to rewind. */
   readonly turnId: TurnId;
+}
+
+export interface SessionPreviewsCreateParams {
+  readonly sessionId: SessionId;
+  readonly body: NewSessionPreview;
 }
 
 export interface SessionProcessesListParams {
@@ -2673,6 +2680,25 @@ export class SessionRewindsRest {
    */
   preview(input: SessionRewindsPreviewParams, options?: RequestOptions): Promise<Answer<RewindPreview>> {
     return this.#rest.request<RewindPreview>({"method":"GET","path":"/api/v1/sessions/{sessionId}/rewind","body":"json","query":["turnId"]}, input, options);
+  }
+}
+
+export class SessionPreviewsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
+   * `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE` in
+   * a cluster, and outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/previews`.
+   */
+  create(input: SessionPreviewsCreateParams, options?: RequestOptions): Promise<Answer<SessionPreview>> {
+    return this.#rest.request<SessionPreview>({"method":"POST","path":"/api/v1/sessions/{sessionId}/previews","body":"json","statuses":[201]}, input, options);
   }
 }
 
@@ -5133,6 +5159,7 @@ export class RestResources {
   readonly sessionSettings: SessionSettingsRest;
   readonly sessionFiles: SessionFilesRest;
   readonly sessionRewinds: SessionRewindsRest;
+  readonly sessionPreviews: SessionPreviewsRest;
   readonly sessionProcesses: SessionProcessesRest;
   readonly repositories: RepositoriesRest;
   readonly folders: FoldersRest;
@@ -5192,6 +5219,7 @@ export class RestResources {
     this.sessionSettings = new SessionSettingsRest(rest);
     this.sessionFiles = new SessionFilesRest(rest);
     this.sessionRewinds = new SessionRewindsRest(rest);
+    this.sessionPreviews = new SessionPreviewsRest(rest);
     this.sessionProcesses = new SessionProcessesRest(rest);
     this.repositories = new RepositoriesRest(rest);
     this.folders = new FoldersRest(rest);

@@ -1,9 +1,10 @@
 import type { Duplex } from "node:stream";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
+import { OwnPorts } from "../../process/own-ports.ts";
 import type { Command, ExitStatus, RunningProcess } from "../../process/process-group.ts";
 import type { SandboxProcess } from "../../process/sandbox.ts";
 import type { Parser, RunnerConnection } from "./runner-connection.ts";
-import { exitStatusOf, portOf, processesOf, processIdOf } from "./runner-replies.ts";
+import { exitStatusOf, inodesOf, portOf, processesOf, processIdOf, socketTableOf } from "./runner-replies.ts";
 import { RunnerStream } from "./runner-stream.ts";
 
 /** Time in ms for the first reply, which includes the start of a container, and for later ones. */
@@ -15,6 +16,16 @@ const KILLED: ExitStatus = { exitCode: null, signal: "SIGKILL" };
 
 /** Requests to `runner.mjs`. They reject with an `AgentError` if the sandbox ends. */
 export class RunnerClient {
+  /** Its requests have no time limit: looking at a busy sandbox must not end it. */
+  readonly ports = new OwnPorts({
+    socketTable: () => this.#ask("socketTable", {}, socketTableOf),
+    ownSockets: (inodes) => this.#ask("ownSockets", { inodes }, inodesOf),
+    connect: async (port) => {
+      const stream = this.#connection.request(`/connect/${port}`);
+      await this.#connection.response(stream);
+      return new RunnerStream(stream);
+    },
+  });
   readonly #connection: RunnerConnection;
   readonly #stopped: () => Promise<void>;
   readonly #replyMs: number;
@@ -95,9 +106,12 @@ export class RunnerClient {
   }
 
   async #call<T>(name: string, body: object, parse: Parser<T>, ms = this.#replyMs): Promise<T> {
+    return this.#connection.within(ms, this.#ask(name, body, parse));
+  }
+
+  async #ask<T>(name: string, body: object, parse: Parser<T>): Promise<T> {
     const connection = this.#connection;
     const stream = connection.request(`/${name}`, body);
-    const reply = connection.response(stream).then(() => connection.reply(stream, parse));
-    return connection.within(ms, reply);
+    return connection.response(stream).then(() => connection.reply(stream, parse));
   }
 }

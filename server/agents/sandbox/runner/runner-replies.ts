@@ -26,6 +26,14 @@ export function portOf({ port }: Reply): number | null {
   return isBetween(port, 1, 65_535) ? port : null;
 }
 
+export function socketTableOf({ table }: Reply): string | null {
+  return typeof table === "string" ? table : null;
+}
+
+export function inodesOf({ inodes }: Reply): string[] | null {
+  return Array.isArray(inodes) && inodes.every((inode) => typeof inode === "string") ? inodes : null;
+}
+
 export function processIdOf({ pid }: IncomingHttpHeaders): number | null {
   return isProcessId(Number(pid)) ? Number(pid) : null;
 }

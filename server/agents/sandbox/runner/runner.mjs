@@ -5,9 +5,9 @@
 
 // `import` would also load every lazy part of these modules.
 const { spawn } = process.getBuiltinModule("node:child_process");
-const { readdirSync, readFileSync } = process.getBuiltinModule("node:fs");
+const { readdirSync, readFileSync, readlinkSync } = process.getBuiltinModule("node:fs");
 const { performServerHandshake } = process.getBuiltinModule("node:http2");
-const { createServer } = process.getBuiltinModule("node:net");
+const { connect, createServer } = process.getBuiltinModule("node:net");
 const { Duplex } = process.getBuiltinModule("node:stream");
 
 /** @typedef {import("node:http2").ServerHttp2Stream} Stream */
@@ -21,6 +21,8 @@ const CHECKS = 100;
 const OUTPUT_MS = 50;
 /** Time in ms after which the first program has usually started. */
 const STARTED_MS = 1_000;
+/** Maximum number of listening sockets in a reply. */
+const MAX_LISTENERS = 10_000;
 
 let sandboxId = "";
 /** @type {Map<string, Stream>} Streams for programs that have not started yet, by path. */
@@ -64,6 +66,19 @@ const CALLS = {
     return { processes };
   },
 
+  socketTable() {
+    const lines = ["tcp", "tcp6"].flatMap((name) => attempt(() => readFileSync(`/proc/net/${name}`, "utf8"), "").split("\n"));
+    const listening = lines.filter((line) => line.includes(" 0A "));
+    return { table: listening.length > MAX_LISTENERS ? "" : listening.join("\n") };
+  },
+
+  /** @param {{ inodes: string[] }} request */
+  ownSockets({ inodes }) {
+    const paths = ownProcesses().flatMap(({ id }) => attempt(() => readdirSync(`/proc/${id}/fd`), []).map((fd) => `/proc/${id}/fd/${fd}`));
+    const open = new Set(paths.map((path) => attempt(() => readlinkSync(path), "")));
+    return { inodes: inodes.filter((inode) => open.has(`socket:[${inode}]`)) };
+  },
+
   /** @param {{ port: number }} request */
   listen({ port }) {
     const waiting = { sockets: [], streams: [] };
@@ -89,6 +104,9 @@ async function serve(stream, path) {
   } else if (name === "accept") {
     listeners.get(key).streams.push(stream);
     relay(listeners.get(key));
+  } else if (name === "connect") {
+    const socket = await connectTo("127.0.0.1", Number(key)).catch(() => connectTo("::1", Number(key)));
+    relay({ sockets: [socket], streams: [stream] });
   } else {
     const request = await bodyOf(stream);
     const response = await (name === "start" ? start(stream, key, request) : CALLS[name](request));
@@ -138,6 +156,13 @@ function takePipe(path) {
 function forward(output, stream) {
   output.on("error", () => stream.end()).pipe(stream);
   stream.on("close", () => output.destroy()).resume();
+}
+
+/** @param {string} host @param {number} port */
+function connectTo(host, port) {
+  return new Promise((resolve, reject) => {
+    const socket = connect({ host, port, allowHalfOpen: true, noDelay: true }, () => resolve(socket)).on("error", reject);
+  });
 }
 
 /** Joins the next connection of a listener with the next request for one. */

@@ -286,6 +286,18 @@ PROCESS_INPUT_BYTES: Final = 1048576
 PROCESS_SCROLLBACK: Final = 2000
 """Maximum number of lines above the screen in the snapshot of a terminal. It has fewer if it would exceed `eventBytes`. In lines."""
 
+SESSION_PORTS: Final = 32
+"""Maximum number of listening ports that are reported for a session. The lowest ones are. In ports."""
+
+PREVIEW_LINK: Final = 60000
+"""Time in which the link to a preview has to be opened. In ms."""
+
+PREVIEW_ACCESS: Final = 43200000
+"""Time for which a browser can use a preview after it has opened the link. In ms."""
+
+PREVIEW_CONNECTIONS: Final = 512
+"""Maximum number of open requests and WebSockets in the previews of a session. Further ones get status 503. In connections."""
+
 TRIGGERS_PER_WINDOW: Final = 600
 """Maximum number of events that a connection can send to rooms within `messageWindow`. In events."""
 

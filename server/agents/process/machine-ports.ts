@@ -1,0 +1,34 @@
+import { once } from "node:events";
+import { readdir, readFile, readlink } from "node:fs/promises";
+import { connect, type Socket } from "node:net";
+import type { PortSource } from "./own-ports.ts";
+
+/**
+ * Returns the network of the gateway's machine. It has no ports on systems without `/proc`.
+ *
+ * @param processes returns the IDs of the processes whose ports count
+ */
+export function machinePorts(hasProcesses: () => boolean, processes: () => Promise<number[]>): PortSource {
+  return {
+    async socketTable() {
+      if (!hasProcesses()) return "";
+      return (await Promise.all(["tcp", "tcp6"].map((name) => readFile(`/proc/net/${name}`, "utf8").catch(() => "")))).join("\n");
+    },
+    async ownSockets(inodes) {
+      const open = new Set((await Promise.all((await processes()).map(openFilesOf))).flat());
+      return inodes.filter((inode) => open.has(`socket:[${inode}]`));
+    },
+    connect: (port) => connectTo("127.0.0.1", port).catch(() => connectTo("::1", port)),
+  };
+}
+
+async function openFilesOf(id: number): Promise<string[]> {
+  const names = await readdir(`/proc/${id}/fd`).catch(() => []);
+  return Promise.all(names.map((name) => readlink(`/proc/${id}/fd/${name}`).catch(() => "")));
+}
+
+async function connectTo(host: string, port: number): Promise<Socket> {
+  const socket = connect({ host, port, allowHalfOpen: true, noDelay: true });
+  await once(socket, "connect");
+  return socket.on("error", () => undefined);
+}

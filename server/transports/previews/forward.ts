@@ -1,0 +1,54 @@
+import { type ClientRequest, type IncomingMessage, type OutgoingHttpHeaders, type ServerResponse, request as send } from "node:http";
+import { type Duplex, pipeline } from "node:stream";
+import { joinStreams } from "../../core/util/join-streams.ts";
+import type { PreviewGrant } from "../../sessions/previews/preview-grants.ts";
+import { requestHeaders, responseHeaders } from "./preview-headers.ts";
+
+const UPGRADE = { connection: "Upgrade", upgrade: "websocket" };
+
+/** Passes a request to a server, and streams the response back. Resolves with false if the server has sent no valid response. */
+export function forwardRequest(request: IncomingMessage, response: ServerResponse, grant: PreviewGrant, server: Duplex): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const outgoing = begin(request, server, requestHeaders(request.headers, grant), () => resolve(false));
+    outgoing.once("response", (answer) => {
+      const { statusCode = 0, headers } = answer;
+      if (statusCode < 200) return resolve(false);
+      try {
+        response.writeHead(statusCode, responseHeaders(headers, grant)).flushHeaders();
+      } catch (error) {
+        return reject(error);
+      }
+      pipeline(answer, response, () => undefined);
+      resolve(true);
+    });
+    // A server may answer without reading the body.
+    request.pipe(outgoing).once("close", () => request.unpipe(outgoing).resume());
+  });
+}
+
+/** Passes the opening of a WebSocket to a server, and joins the connections. Resolves with false unless the server accepts it. */
+export function forwardUpgrade(request: IncomingMessage, socket: Duplex, grant: PreviewGrant, server: Duplex): Promise<boolean> {
+  return new Promise((resolve) => {
+    const outgoing = begin(request, server, { ...requestHeaders(request.headers, grant), ...UPGRADE }, () => resolve(false));
+    outgoing.once("response", () => resolve(false));
+    outgoing.once("upgrade", ({ headers }, _server, head) => {
+      socket.write(headOf("101 Switching Protocols", { ...responseHeaders(headers, grant), ...UPGRADE }), "latin1");
+      socket.write(head);
+      joinStreams(socket, server);
+      resolve(true);
+    });
+    outgoing.end();
+  });
+}
+
+/** Returns the status line and the headers of a response, for a connection that the HTTP server has handed over. */
+export function headOf(status: string, headers: OutgoingHttpHeaders): string {
+  const lines = Object.entries(headers).flatMap(([name, values]) => [values].flat().map((value) => `${name}: ${value}\r\n`));
+  return `HTTP/1.1 ${status}\r\n${lines.join("")}\r\n`;
+}
+
+function begin({ method, url: path }: IncomingMessage, server: Duplex, headers: OutgoingHttpHeaders, onEnd: () => void): ClientRequest {
+  return send({ method, path, headers, createConnection: () => server })
+    .on("error", onEnd)
+    .once("close", onEnd);
+}

@@ -1,0 +1,38 @@
+import type { OutgoingHttpHeaders } from "node:http";
+import { htmlPage } from "../../core/util/html-page.ts";
+
+const STYLE =
+  "body{margin:0;min-height:100vh;display:grid;place-items:center;font:15px/1.5 system-ui,sans-serif}" +
+  "main{max-width:28rem;padding:1.5rem;text-align:center}h1{font-size:1.1rem}";
+/** Time in seconds after which a page that waits for a server loads again. */
+const RETRY_S = 2;
+
+/** A response of the gateway itself on the host of a preview. */
+export interface PreviewPage {
+  readonly status: number;
+  readonly headers: OutgoingHttpHeaders;
+  readonly body: string;
+}
+
+export const NOT_OPEN = noticePage(401, "This preview is not open", "Open it again from its session. Each link works only once.");
+export const FOREIGN = noticePage(403, "Request rejected", "Pages of other sites cannot use this preview.");
+
+/** Returns the page for a port without a server. */
+export function waitingPage(port: number): PreviewPage {
+  const text = "Start the server in a terminal of the session, or ask the agent to. This page then shows it.";
+  const page = noticePage(502, `Nothing answers on port ${port}`, text);
+  return { ...page, headers: { ...page.headers, refresh: String(RETRY_S) } };
+}
+
+/** Returns a page with a short text. Any page may frame it. */
+export function noticePage(status: number, title: string, text: string): PreviewPage {
+  const main = `<h1>${title}</h1>\n<p>${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</p>`;
+  const body = htmlPage({ title, style: STYLE, main });
+  const headers = {
+    "content-type": "text/html; charset=utf-8",
+    "content-length": Buffer.byteLength(body),
+    "content-security-policy": "default-src 'none'; style-src 'unsafe-inline'",
+    "cache-control": "no-store",
+  };
+  return { status, headers, body };
+}

@@ -1,0 +1,123 @@
+import { type IncomingMessage, type ServerResponse, STATUS_CODES } from "node:http";
+import type { Duplex } from "node:stream";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { PreviewGrant, PreviewGrants } from "../../sessions/previews/preview-grants.ts";
+import type { PreviewHosts } from "../../sessions/previews/preview-hosts.ts";
+import type { PreviewTarget, PreviewTargets } from "../../sessions/previews/preview-targets.ts";
+import { LINK_PATH } from "../../sessions/previews/previews-operations.ts";
+import { toProblem } from "../http/problem.ts";
+import { forwardRequest, forwardUpgrade, headOf } from "./forward.ts";
+import { cookieHeader, isForeign, secretsOf } from "./preview-headers.ts";
+import { FOREIGN, NOT_OPEN, noticePage, type PreviewPage, waitingPage } from "./preview-pages.ts";
+import { sendFile } from "./send-file.ts";
+
+export interface PreviewServerOptions {
+  readonly hosts: PreviewHosts;
+  readonly grants: PreviewGrants;
+  readonly targets: PreviewTargets;
+  readonly log: Pick<Logger, "warn">;
+}
+
+/** The two kinds of requests, which differ in how they are answered. */
+interface Exchange {
+  readonly request: IncomingMessage;
+  /** The response, or the connection of an upgrade. */
+  readonly client: ServerResponse | Duplex;
+  readonly sendPage: (page: PreviewPage) => void;
+  /** Undefined for an upgrade. */
+  readonly sendFile?: (grant: PreviewGrant, target: PreviewTarget) => Promise<void>;
+  readonly forward: (grant: PreviewGrant, server: Duplex) => Promise<boolean>;
+}
+
+/** Answers all requests for the hosts of previews. None of them reaches the gateway's own routes. */
+export class PreviewServer {
+  readonly #options: PreviewServerOptions;
+
+  constructor(options: PreviewServerOptions) {
+    this.#options = options;
+  }
+
+  /** See `PreviewHosts`. */
+  get frameSource(): string | null {
+    return this.#options.hosts.frameSource;
+  }
+
+  /** Returns false, and does nothing, if the request is for another host. */
+  request(request: IncomingMessage, response: ServerResponse): boolean {
+    const hostName = this.#options.hosts.nameOf(request.headers.host);
+    if (hostName === null) return false;
+    void this.#answer(hostName, {
+      request,
+      client: response,
+      sendPage: ({ status, headers, body }) => (response.headersSent ? response.destroy() : response.writeHead(status, headers).end(body)),
+      sendFile: (grant, target) => sendFile(request, response, grant, target),
+      forward: (grant, server) => forwardRequest(request, response, grant, server),
+    });
+    return true;
+  }
+
+  /** Returns false, and does nothing, if the upgrade is for another host. */
+  upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): boolean {
+    const hostName = this.#options.hosts.nameOf(request.headers.host);
+    if (hostName === null) return false;
+    socket.on("error", () => socket.destroy()).unshift(head);
+    void this.#answer(hostName, {
+      request,
+      client: socket,
+      sendPage: ({ status, headers, body }) =>
+        socket.end(headOf(`${status} ${STATUS_CODES[status]}`, { ...headers, connection: "close" }) + body, () => socket.destroy()),
+      forward: (grant, server) => forwardUpgrade(request, socket, grant, server),
+    });
+    return true;
+  }
+
+  async #answer(hostName: string, exchange: Exchange): Promise<void> {
+    const { url = "", method } = exchange.request;
+    const isLink = method === "GET" && url.startsWith(LINK_PATH);
+    try {
+      const page = isLink ? this.#openLink(url.slice(LINK_PATH.length), hostName) : await this.#serve(hostName, exchange);
+      if (page !== null) exchange.sendPage(page);
+    } catch (error) {
+      const isKnown = error instanceof GatewayError;
+      if (!isKnown) this.#options.log.warn({ error }, "serving a preview failed");
+      const [status, text] = isKnown ? [toProblem(error, "").status, error.message] : [502, "The request failed. Try again."];
+      exchange.sendPage(noticePage(status, "This page is not available", text));
+    }
+  }
+
+  #openLink(secret: string, hostName: string): PreviewPage {
+    const opened = this.#options.grants.redeem(secret, hostName);
+    if (opened === null) return NOT_OPEN;
+    const location = new URL(`${opened.grant.origin}${opened.grant.page}`).href;
+    return { status: 303, headers: { location, "set-cookie": cookieHeader(opened.cookie), "cache-control": "no-store" }, body: "" };
+  }
+
+  /** Returns the page to send; null if the request is answered. @throws GatewayError */
+  async #serve(hostName: string, { request, client, sendFile, forward }: Exchange): Promise<PreviewPage | null> {
+    const { grants, targets } = this.#options;
+    const [grant] = secretsOf(request.headers).flatMap((secret) => grants.byCookie(secret, hostName) ?? []);
+    if (grant === undefined) return NOT_OPEN;
+    if (isForeign(request.headers, grant)) return FOREIGN;
+    if (!request.url?.startsWith("/")) throw new GatewayError("INVALID_MESSAGE", "The address is not valid.");
+    const closing = new AbortController();
+    const close = () => closing.abort();
+    // A response that waits behind another one on its connection does not report the end of that connection.
+    for (const emitter of new Set([client, request.socket])) {
+      emitter.once("close", close);
+      closing.signal.addEventListener("abort", () => emitter.off("close", close));
+    }
+    const forget = grants.onEnd(grant, () => request.socket.destroy());
+    closing.signal.addEventListener("abort", forget);
+    const target = await targets.admit(grant, closing.signal);
+    if (grant.port === null) {
+      if (sendFile === undefined) throw new GatewayError("NOT_FOUND", "A preview of files has no WebSockets.");
+      return sendFile(grant, target).then(() => null);
+    }
+    const server = await target.connect(grant.port);
+    if (server === null) return waitingPage(grant.port);
+    if (closing.signal.aborted) server.destroy();
+    else closing.signal.addEventListener("abort", () => server.destroy());
+    return server.destroyed || (await forward(grant, server)) ? null : waitingPage(grant.port);
+  }
+}
