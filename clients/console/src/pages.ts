@@ -16,6 +16,7 @@ export * from "./mcp/pages.ts";
 export * from "./notifications/pages.ts";
 export * from "./operations/pages.ts";
 export * from "./pane/pages.ts";
+export * from "./preview/pages.ts";
 export * from "./projects/pages.ts";
 export * from "./repositories/pages.ts";
 export * from "./rooms/pages.ts";

@@ -1,8 +1,11 @@
 import { type ComponentChildren, createContext, type JSX } from "preact";
 import { useContext, useState } from "preact/hooks";
 import { connection } from "../gateway/client.ts";
+import { mayChange } from "../gateway/may-change.ts";
 import { sessions } from "../gateway/sessions.ts";
+import { placeOfUrl, queryOf } from "../page/preview-place.ts";
 import { route } from "../page/router.ts";
+import type { Route } from "../page/routes.ts";
 import { Link } from "../ui/link.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { type LinkTarget, linkTarget, slugOf } from "./link-target.ts";
@@ -35,13 +38,29 @@ function useTarget(address: string): { target: LinkTarget | null; sessionId: str
   return { target: linkTarget(address, { path: origin.path, cwd }), sessionId };
 }
 
-/** A link to the web, to a heading of the text or to a file of the workspace. With any other address it is text. */
+/** Returns the preview of an address on the loopback of a session; null for other addresses, and for those who cannot open it. */
+function previewOf(url: string, sessionId = ""): Route | null {
+  const place = placeOfUrl(url);
+  const session = sessions.peek()?.get(sessionId)?.session;
+  if (place === null || session === undefined || !mayChange(session) || new URL(url).origin === location.origin) return null;
+  return { page: "preview", sessionId, query: queryOf(place) };
+}
+
+/** A link to the web, to a preview, to a heading of the text or to a file of the workspace. With any other address it is text. */
 export function MarkdownLink({ address, title, children }: LinkProps): JSX.Element {
   const { target, sessionId } = useTarget(address);
   const isNested = useContext(WithinLink);
   const content = <WithinLink.Provider value={true}>{children}</WithinLink.Provider>;
   if (isNested) return content;
   if (target?.kind === "web") {
+    const preview = previewOf(target.url, sessionId);
+    if (preview !== null) {
+      return (
+        <Link to={preview} title={title}>
+          {content}
+        </Link>
+      );
+    }
     return (
       <a href={target.url} title={title} target="_blank" rel="noreferrer">
         {content}

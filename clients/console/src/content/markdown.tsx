@@ -17,6 +17,8 @@ import "../styles/markdown.css";
 const FRONT_MATTER = /^---\r?\n([\w-]+:.*?)\r?\n---(?=\r?\n|$)/s;
 /** Code that names a line of a file in a folder, such as `src/cart.js:33`. */
 const POSITION = /^[^\s:*]*\/[^\s:*/]+\.[a-z]\w*:\d+(?:[:-]\d+)?$/i;
+/** Code that is the address of a server in the session. */
+const LOCAL_URL = /^http:\/\/(?:localhost|127\.0\.0\.1):\d+(?:\/\S*)?$/;
 const LINE_BREAK = /^<br ?\/?>$/i;
 
 /** Markdown as elements. No text becomes HTML, so there is nothing to sanitise. */
@@ -145,7 +147,7 @@ function inline(tokens: readonly Token[] = []): ComponentChildren {
       case "codespan": {
         const { text } = token as Tokens.Codespan;
         const element = <code>{text}</code>;
-        return POSITION.test(text) ? <MarkdownLink address={text}>{element}</MarkdownLink> : element;
+        return POSITION.test(text) || LOCAL_URL.test(text) ? <MarkdownLink address={text}>{element}</MarkdownLink> : element;
       }
       case "formula":
         return formula(token as FormulaToken);

@@ -4,6 +4,7 @@ import { Markdown } from "../content/markdown.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
 import { quote } from "../page/drafts.ts";
 import { attempt } from "../page/problems.ts";
+import { PreviewFrame } from "../preview/preview-frame.tsx";
 import { filesText as text } from "../texts/files.ts";
 import { bytes } from "../texts/format.ts";
 import { PART_BYTES, type PresentContent } from "./load-content.ts";
@@ -13,7 +14,7 @@ import type { WorkspaceFile } from "./workspace-file.ts";
 interface FileContentProps {
   readonly file: WorkspaceFile;
   readonly content: PresentContent;
-  /** Whether Markdown and SVG are shown as text. */
+  /** Whether Markdown, SVG and HTML are shown as text. */
   readonly isSource: boolean;
   /** See `SourceView`. */
   readonly line: number | undefined;
@@ -25,10 +26,15 @@ export function isMarkdown(path: string): boolean {
   return /\.(md|markdown)$/i.test(path);
 }
 
-/** The content of a file, in the form that suits its type. Nothing in it is run: HTML is shown as text, and SVG as an image. */
+export function isHtml(path: string): boolean {
+  return /\.html?$/i.test(path);
+}
+
+/** The content of a file, in the form that suits its type. Nothing in it runs on the console's origin: SVG is an image, HTML a preview. */
 export function FileContent({ file: { sessionId, path }, content, isSource, line, target, canQuote }: FileContentProps): JSX.Element {
   const { size, image, isPart, text: decoded } = content;
   if (image !== null && !isSource) return <ImageView key={image} source={image} path={path} size={size} />;
+  if (isHtml(path) && !isSource) return <PreviewFrame sessionId={sessionId} target={{ path }} title={path} revision={content.etag} />;
   if (decoded === null) {
     return (
       <div class="file-note">

@@ -6,6 +6,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
+import { NewTabButton } from "../preview/preview-frame.tsx";
 import { filesText as text } from "../texts/files.ts";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
@@ -14,7 +15,7 @@ import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { Editing } from "./editing.tsx";
-import { FileContent, isMarkdown } from "./file-content.tsx";
+import { FileContent, isHtml, isMarkdown } from "./file-content.tsx";
 import { nameOf } from "./tree-rows.ts";
 import { Versions } from "./versions.tsx";
 import type { WorkspaceFile } from "./workspace-file.ts";
@@ -37,7 +38,8 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
   const present = content?.kind === "file" ? content : null;
   const line = Number.parseInt(query.get("line") ?? "", 10) || undefined;
   const [chosen, setChosen] = useState<{ readonly mode: Mode; readonly query: URLSearchParams }>();
-  const hasPreview = present?.text != null && (present.image !== null || (isMarkdown(path) && !present.isPart));
+  const isPage = isHtml(path) && isChangeable && present?.text != null;
+  const hasPreview = present?.text != null && (isPage || present.image !== null || (isMarkdown(path) && !present.isPart));
   const changed = view.files.find((one) => one.path === path);
   const isDeleted = content?.kind === "missing" && changed !== undefined;
   const linked = query.has("versions") || isDeleted ? "versions" : line === undefined ? "content" : "source";
@@ -66,6 +68,7 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
           choices={modes.map((value) => ({ value, name: value === "content" && hasPreview ? text.rendered : text.modes[value] }))}
           onChange={(next) => setChosen({ mode: next, query })}
         />
+        {isPage && <NewTabButton sessionId={sessionId} target={{ path }} />}
         {isEditable && (
           <button type="button" class="icon-button" aria-label={text.editFile} title={text.editFile} onClick={() => file.beginEdit()}>
             <Icon name="edit" size={15} />
@@ -77,7 +80,14 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
       {mode === "versions" ? (
         <Versions sessionId={sessionId} path={path} view={view} isDeleted={content?.kind === "missing"} isChangeable={isChangeable} />
       ) : present !== null ? (
-        <FileContent file={file} content={present} isSource={mode === "source"} line={line} target={query} canQuote={isChangeable} />
+        <FileContent
+          file={file}
+          content={present}
+          isSource={mode === "source" || (isHtml(path) && !isPage)}
+          line={line}
+          target={query}
+          canQuote={isChangeable}
+        />
       ) : content !== null ? (
         <p class="file-note">{text.missingFile}</p>
       ) : (

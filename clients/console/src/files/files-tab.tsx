@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { Session } from "#sdk";
 import { changeOf, type SessionView } from "#sdk/view";
-import { identity, may } from "../gateway/client.ts";
+import { mayChange } from "../gateway/may-change.ts";
 import { addressOf } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
 import { filesText as text } from "../texts/files.ts";
@@ -38,7 +38,6 @@ export function FilesTab({ session, view, route }: FilesTabProps): JSX.Element {
   useRefresh(frame, refresh, [tree, view.files, view.workspaceEvents, finishedTools, session.source?.state]);
   useEffect(() => void file?.reload(), [file]);
   useEffect(() => tree.reveal(isFolder ? `${path}/` : (path ?? "")), [tree, route, isFolder]);
-  const isForeign = session.isPersonal === true && session.createdBy !== identity.value?.userId;
   const unsaved = unsavedPaths(sessionId);
   return (
     <div ref={frame} class="files-frame">
@@ -52,13 +51,7 @@ export function FilesTab({ session, view, route }: FilesTabProps): JSX.Element {
         {file === null || isFolder ? (
           <p class="file-view file-note">{text.chooseFile}</p>
         ) : (
-          <FileView
-            key={`${sessionId} ${path}`}
-            file={file}
-            view={view}
-            query={query}
-            isChangeable={may("session:write") && !session.archived && !isForeign}
-          />
+          <FileView key={`${sessionId} ${path}`} file={file} view={view} query={query} isChangeable={mayChange(session)} />
         )}
       </div>
     </div>

@@ -59,6 +59,7 @@ export function Pane({ session, view, pane: { isOpen, isCovering, visited }, cha
               <Drawing node={tab.icon} size={14} />
               {tab.name}
               {tab.page === "changes" && changes > 0 && ` ${changes}`}
+              {tab.Mark !== undefined && <tab.Mark sessionId={sessionId} />}
             </Link>
           ))}
         </nav>

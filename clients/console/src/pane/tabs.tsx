@@ -1,4 +1,5 @@
 import type { IconNode } from "lucide";
+import AppWindow from "lucide/dist/esm/icons/app-window.mjs";
 import FileDiff from "lucide/dist/esm/icons/file-diff.mjs";
 import FolderTree from "lucide/dist/esm/icons/folder-tree.mjs";
 import ListChecks from "lucide/dist/esm/icons/list-checks.mjs";
@@ -17,6 +18,8 @@ export interface PaneTab {
   readonly icon: IconNode;
   /** Fills the height of its container. */
   readonly Content: FunctionComponent<TabProps>;
+  /** Shown after its name. */
+  readonly Mark?: FunctionComponent<{ sessionId: string }>;
   /** Whether it can be shown below the other tabs. */
   readonly canDock?: boolean;
   /** Default: it is offered in every session. */
@@ -32,6 +35,15 @@ export const TABS: readonly PaneTab[] = [
     name: text.terminalTab,
     icon: SquareTerminal,
     Content: later(async () => (await import("../terminal/terminal-tab.tsx")).TerminalTab),
+    canDock: true,
+    isOffered: mayChange,
+  },
+  {
+    page: "preview",
+    name: text.previewTab,
+    icon: AppWindow,
+    Content: later(async () => (await import("../preview/preview-tab.tsx")).PreviewTab),
+    Mark: later(async () => (await import("../preview/listening-mark.tsx")).ListeningMark, true),
     canDock: true,
     isOffered: mayChange,
   },

@@ -6,19 +6,25 @@ import { rest } from "../gateway/rest.ts";
 interface Processes {
   /** Null until they are loaded. */
   readonly processes: readonly SessionProcess[] | null;
+  /** The ports on which something listens, in ascending order. */
+  readonly ports: readonly number[];
   readonly failure: string | null;
   readonly reload: () => void;
 }
 
-/** Follows the processes of a session that is joined. */
+/** Follows the processes and ports of a session that is joined. */
 export function useProcesses(sessionId: string): Processes {
-  const [state, setState] = useState<Omit<Processes, "reload">>({ processes: null, failure: null });
+  const [state, setState] = useState<Omit<Processes, "reload" | "ports">>({ processes: null, failure: null });
+  const [ports, setPorts] = useState<readonly number[]>([]);
   const [attempt, setAttempt] = useState(0);
   const reload = () => setAttempt((count) => count + 1);
   useEffect(() => {
-    let isOutdated = false;
+    let [isOutdated, arePortsOutdated] = [false, false];
     rest.sessionProcesses.list({ sessionId }).then(
-      ({ body: { items } }) => isOutdated || setState({ processes: items, failure: null }),
+      ({ body }) => {
+        if (!isOutdated) setState({ processes: body.items, failure: null });
+        if (!arePortsOutdated) setPorts(body.ports ?? []);
+      },
       ({ message }: Error) => isOutdated || setState((before) => ({ ...before, failure: message })),
     );
     const stops = [
@@ -28,11 +34,16 @@ export function useProcesses(sessionId: string): Processes {
         isOutdated = true;
         setState({ processes: event.processes, failure: null });
       }),
+      client.on("ports.updated", (event) => {
+        if (event.sessionId !== sessionId) return;
+        arePortsOutdated = true;
+        setPorts(event.ports);
+      }),
     ];
     return () => {
-      isOutdated = true;
+      [isOutdated, arePortsOutdated] = [true, true];
       for (const stop of stops) stop();
     };
   }, [sessionId, attempt]);
-  return { ...state, reload };
+  return { ...state, ports, reload };
 }

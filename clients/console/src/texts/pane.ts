@@ -11,6 +11,8 @@ export const paneText = {
   undock: (tab: string) => `Show ${tab} in full height`,
   filesTab: "Files",
   terminalTab: "Terminal",
+  previewTab: "Preview",
+  isListening: "running",
   emptyPlan: "The agent has made no plan.",
 
   pendingComments: "Comments that go with the next message",

@@ -1,0 +1,76 @@
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import type { Session } from "#sdk";
+import { createRepository, registerRepository, runShell, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
+import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
+
+const VITE = join(dirname(fileURLToPath(import.meta.resolve("vite/package.json"))), "bin/vite.js");
+const page = (body: string) => `<!doctype html><html lang="en"><title>Shop</title><link rel="icon" href="data:,">${body}`;
+const SHOP = {
+  "package.json": JSON.stringify({ scripts: { dev: `"${process.execPath}" "${VITE}" --host 127.0.0.1 --port 0` } }),
+  ".gitignore": "node_modules\n",
+  "index.html": page('<h1></h1><script type="module" src="/main.js"></script>'),
+  "main.js": 'document.querySelector("h1").textContent = "Two mugs at " + location.pathname;\nimport.meta.hot.accept();\n',
+  "report/index.html": page('<h1>Empty</h1><script src="fill.js"></script>'),
+  "report/fill.js": 'document.querySelector("h1").textContent = "Sales";\n',
+};
+
+test("Vite starts from the preview and updates a module in it, HTML is rendered, and neither can use the API", async () => {
+  const folder = await createRepository(SHOP);
+  const gateway = await startTestGateway({ catalogue: shellAgents(), env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const body = { agentType: "shell", name: "Shop", source: { repositoryId } };
+  const { id } = (await (await gateway.request("POST", "/api/v1/sessions", { body })).json()) as Session;
+  const client = await gateway.connect();
+  await client.join(id);
+  await runShell(client, id, "true");
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/preview`);
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  const heading = page.frameLocator("iframe:visible").getByRole("heading");
+  await button("Start with npm run dev").click();
+  await heading.getByText("Two mugs at /").waitFor();
+  const port = await page.getByLabel("Port", { exact: true }).inputValue();
+
+  // The mark is lost if the page loads again.
+  await heading.evaluate((element) => element.setAttribute("data-mark", "kept"));
+  await button("Show Preview below").click();
+  await runShell(client, id, `sed -i s/Two/Three/ main.js; echo See http://localhost:${port}/cart`);
+  await heading.getByText("Three mugs at /").waitFor();
+  expect(await heading.getAttribute("data-mark")).toBe("kept");
+  expect(await findingsInBothThemes(page)).toEqual([]);
+
+  await page.getByRole("link", { name: `http://localhost:${port}/cart` }).click();
+  await heading.getByText("Three mugs at /cart").waitFor();
+  await page.getByLabel("Path or address").fill("orders");
+  await page.keyboard.press("Enter");
+  await heading.getByText("Three mugs at /orders").waitFor();
+  const [tab] = await Promise.all([page.context().waitForEvent("page"), button("Open in a new tab").click()]);
+  await tab.getByText("Three mugs at /orders").waitFor();
+  await tab.close();
+  await page.setViewportSize(PHONE);
+  await expectNoOverflow(page);
+  expect(await findingsInBothThemes(page)).toEqual([]);
+  expect(complaints).toEqual([]);
+
+  const tryApi = () =>
+    heading.evaluate(async (_, url) => {
+      const read = (address: string) => fetch(address).then((response) => response.text(), String);
+      await fetch(`${url}/api/v1/sessions`, { method: "POST", mode: "no-cors", body: '{"agentType": "shell"}' }).catch(String);
+      const socket = new WebSocket(`${url.replace("http", "ws")}/ws`);
+      const opening = new Promise((resolve) => ["open", "error"].map((type) => socket.addEventListener(type, () => resolve(type))));
+      return { texts: (await read(`${url}/api/v1/sessions`)) + (await read("/api/v1/sessions")), socket: await opening };
+    }, gateway.url);
+  const refused = { texts: expect.not.stringContaining(id), socket: "error" };
+  expect(await tryApi()).toEqual(refused);
+
+  await page.goto(`${gateway.url}/s/${id}/files/report/index.html`);
+  await heading.getByText("Sales").waitFor();
+  expect(await tryApi()).toEqual(refused);
+  expect(await (await gateway.request("GET", "/api/v1/sessions")).json()).toMatchObject({ items: [{ id }] });
+  await page.locator(".file-bar").getByText("Source").click();
+  await page.locator(".source", { hasText: "<h1>Empty</h1>" }).waitFor();
+});

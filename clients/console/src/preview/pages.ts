@@ -1,0 +1,3 @@
+import { page } from "../page-declaration.ts";
+
+export const preview = page({ paths: ["s/:sessionId/preview"] });

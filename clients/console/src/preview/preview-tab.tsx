@@ -1,0 +1,113 @@
+import RotateCw from "lucide/dist/esm/icons/rotate-cw.mjs";
+import type { JSX } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import { type PreviewPlace, placeOfInput, placeOfQuery, queryOf } from "../page/preview-place.ts";
+import { addressOf, open } from "../page/router.ts";
+import type { TabProps } from "../page/tab-props.ts";
+import { useProcesses } from "../terminal/use-processes.ts";
+import { previewText as text } from "../texts/preview.ts";
+import { Failure } from "../ui/failure.tsx";
+import { Drawing } from "../ui/icon.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { NewTabButton, PreviewFrame } from "./preview-frame.tsx";
+import { StartOffer } from "./start-offer.tsx";
+
+/** The application that listens in a session. The query of its route may have `port` and `page`; otherwise it shows the first port. */
+export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
+  const { id: sessionId } = session;
+  const { processes, ports, failure, reload } = useProcesses(sessionId);
+  const [reloads, setReloads] = useState(0);
+  // A route that the browser has opened has its query only in the address.
+  const query = useMemo(() => route.query ?? (addressOf(route) === location.pathname ? location.search : ""), [route]);
+  const first = useFirstPort(ports);
+  const place = placeOfQuery(query) ?? (first === undefined ? null : { port: first, page: "/" });
+  const go = (next: PreviewPlace) => {
+    open({ page: "preview", sessionId, query: queryOf(next) }, true);
+    setReloads(reloads + 1);
+  };
+  const offer = processes !== null && (
+    <StartOffer sessionId={sessionId} processes={processes} revision={`${view.activeTurn?.id} ${session.source?.state} ${reloads}`} />
+  );
+  return (
+    <section class="preview" aria-label={text.previewTab}>
+      <div class="preview-bar">
+        <button type="button" class="icon-button" aria-label={text.reload} title={text.reload} onClick={() => setReloads(reloads + 1)}>
+          <Drawing node={RotateCw} size={14} />
+        </button>
+        <Address place={place} ports={ports} onGo={go} />
+        {place !== null && <NewTabButton sessionId={sessionId} target={place} />}
+      </div>
+      {failure !== null && <Failure message={failure} onRetry={reload} />}
+      {processes === null && place === null && failure === null && <Skeleton lines={4} />}
+      {processes !== null && ports.length === 0 && (
+        <div class={place === null ? "preview-empty" : "preview-notice"}>
+          {place === null && <h2>{text.nothingListens}</h2>}
+          {offer}
+        </div>
+      )}
+      {place !== null && (
+        <PreviewFrame key="frame" sessionId={sessionId} target={place} title={text.frameOf(place.port)} revision={reloads} />
+      )}
+    </section>
+  );
+}
+
+/** Returns the port that was first, for as long as it listens. */
+function useFirstPort(ports: readonly number[]): number | undefined {
+  const first = useRef<number | undefined>(undefined);
+  first.current = ports.find((port) => port === first.current) ?? ports[0];
+  return first.current;
+}
+
+interface AddressProps {
+  readonly place: PreviewPlace | null;
+  readonly ports: readonly number[];
+  readonly onGo: (place: PreviewPlace) => void;
+}
+
+function Address({ place, ports, onGo }: AddressProps): JSX.Element {
+  const [typed, setTyped] = useState<string | null>(null);
+  const value = typed ?? place?.page ?? "";
+  const submit = (event: SubmitEvent & { currentTarget: HTMLFormElement }) => {
+    event.preventDefault();
+    const next = placeOfInput(value, place?.port);
+    if (next === null) {
+      event.currentTarget.querySelector("input")?.setCustomValidity(text.badAddress);
+      event.currentTarget.reportValidity();
+      return;
+    }
+    setTyped(null);
+    onGo(next);
+  };
+  return (
+    <form class="preview-address" noValidate onSubmit={submit}>
+      {place !== null && (
+        <select
+          aria-label={text.port}
+          value={place.port}
+          onChange={({ currentTarget }) => onGo({ port: Number(currentTarget.value), page: "/" })}
+        >
+          {[...new Set([...ports, place.port])].map((port) => (
+            <option key={port} value={port}>
+              {text.portNumber(port)}
+            </option>
+          ))}
+        </select>
+      )}
+      <input
+        key="address"
+        aria-label={text.address}
+        placeholder={text.addressExample}
+        value={value}
+        inputMode="url"
+        autocapitalize="off"
+        autocomplete="off"
+        spellcheck={false}
+        onInput={({ currentTarget }) => {
+          currentTarget.setCustomValidity("");
+          setTyped(currentTarget.value);
+        }}
+      />
+    </form>
+  );
+}
