@@ -59,9 +59,9 @@ async function review(page: Page): Promise<void> {
   await screen.getByText(/\S/).first().waitFor();
   await page.keyboard.type("PS1='shop $ '; clear\n");
   await screen.getByText(/^shop \$/).waitFor();
-  await page.keyboard.type("node --test --test-reporter=spec | head -1; git status -s\n");
+  await page.keyboard.type("node --test --test-reporter=spec | grep -e quantity -e pass; git status -s\n");
   await screen.getByText("test/").waitFor();
-  await page.locator(".diff-tools").getByText("Split").click();
+  await page.getByRole("radio", { name: "Split" }).click();
   await page.getByRole("button", { name: "Line 7: comment", exact: true }).first().click();
   await page.getByPlaceholder("What should change here?").fill("Saved carts have no quantity. Default to 1.");
   await click("button", "Done");

@@ -71,6 +71,6 @@ test("Vite starts from the preview and updates a module in it, HTML is rendered,
   await heading.getByText("Sales").waitFor();
   expect(await tryApi()).toEqual(refused);
   expect(await (await gateway.request("GET", "/api/v1/sessions")).json()).toMatchObject({ items: [{ id }] });
-  await page.locator(".file-bar").getByText("Source").click();
+  await page.getByRole("radio", { name: "Source" }).click();
   await page.locator(".source", { hasText: "<h1>Empty</h1>" }).waitFor();
 });

@@ -51,9 +51,11 @@ export function StartOffer({ sessionId, processes, revision }: StartOfferProps):
             {text.askAgent}
           </button>
         )}
-        <Link to={{ page: "terminal", sessionId }} class="button">
-          {last === undefined ? text.openTerminal : text.showOutput}
-        </Link>
+        {last !== undefined && (
+          <Link to={{ page: "terminal", sessionId }} class="button">
+            {text.showOutput}
+          </Link>
+        )}
       </div>
       <Problem message={problem} />
     </div>

@@ -12,12 +12,11 @@ export const previewText = {
   badAddress: "Enter a path, a port, or an address such as localhost:3000/path.",
   frameOf: (port: number) => `Application on port ${port}`,
   nothingListens: "No application is running",
-  howToStart: "Start a server in this session, and its page appears here.",
+  howToStart: "Start a server, and its page appears here.",
   run: (command: string) => `Start with ${command}`,
   waiting: (command = "") => `Waiting for ${command} to open a port…`,
   exited: (command = "", code: number | null = null) => (code === null ? `${command} was killed.` : `${command} exited with code ${code}.`),
   askAgent: "Ask the agent",
   startPrompt: "Start the development server in the background, and tell me its address.",
-  openTerminal: "Open a terminal",
   showOutput: "Show its output",
 } as const;
