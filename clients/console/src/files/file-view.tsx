@@ -38,7 +38,8 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
   const present = content?.kind === "file" ? content : null;
   const line = Number.parseInt(query.get("line") ?? "", 10) || undefined;
   const [chosen, setChosen] = useState<{ readonly mode: Mode; readonly query: URLSearchParams }>();
-  const isPage = isHtml(path) && isChangeable && present?.text != null;
+  // Previews serve no hidden files.
+  const isPage = isHtml(path) && !/(?:^|\/)\./.test(path) && isChangeable && present?.text != null;
   const hasPreview = present?.text != null && (isPage || present.image !== null || (isMarkdown(path) && !present.isPart));
   const changed = view.files.find((one) => one.path === path);
   const isDeleted = content?.kind === "missing" && changed !== undefined;
@@ -57,6 +58,11 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
     };
     return <Editing file={file} title={title} line={line} onClose={close} />;
   }
+  const edit = ({ currentTarget }: { currentTarget: HTMLElement }) => {
+    // The editor does not take the focus from the tree, and not every click moves it to a button.
+    currentTarget.focus();
+    file.beginEdit();
+  };
   const modes: Mode[] = hasPreview ? ["content", "source", "versions"] : ["content", "versions"];
   return (
     <section class="file-view" aria-label={path}>
@@ -70,7 +76,7 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
         />
         {isPage && <NewTabButton sessionId={sessionId} target={{ path }} />}
         {isEditable && (
-          <button type="button" class="icon-button" aria-label={text.editFile} title={text.editFile} onClick={() => file.beginEdit()}>
+          <button type="button" class="icon-button" aria-label={text.editFile} title={text.editFile} onClick={edit}>
             <Icon name="edit" size={15} />
           </button>
         )}
