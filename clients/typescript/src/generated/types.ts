@@ -4056,6 +4056,16 @@ export interface NewSession {
   mcpServerNames?: McpServerName[];
 }
 
+/** Request body for opening a preview. It has either `port` or `path`. */
+export interface NewSessionPreview {
+  /** Port of an HTTP server of the session. It does not have to listen yet. */
+  port?: TcpPort;
+  /** With `port`: the path to which the link leads, with its query and fragment. By default `/`. */
+  page?: string;
+  /** File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones. */
+  path?: string;
+}
+
 /** Request body for starting a process. */
 export interface NewSessionProcess {
   /** Command for the shell, on one line. By default the shell is interactive. */
@@ -4322,6 +4332,17 @@ export interface Pong {
   ts: UnixMillis;
   /** The `ts` of the `ping`, unchanged. */
   clientTs?: number;
+}
+
+/**
+ * A program of a session has begun or ceased to listen on a port. Sent to the connections that have joined the session and may use its
+ * processes. The list of the session's processes has the current ports.
+ */
+export interface PortsUpdated {
+  type: "ports.updated";
+  sessionId: SessionId;
+  /** At most `sessionPorts` ports, in ascending order. */
+  ports: TcpPort[];
 }
 
 /** Preferences of the caller. `config/*` on `/acp` accesses the same entries in the scope `user`. */
@@ -5768,6 +5789,14 @@ export interface SessionPatch {
   metadata?: Record<string, unknown>;
 }
 
+/** A link to a preview. */
+export interface SessionPreview {
+  /** Opens the preview in a browser, once. Its host serves only this port of this session, or only its files. */
+  url: string;
+  /** Time until which the link can be opened. */
+  expiresAt: Instant;
+}
+
 /** A shell or command that runs on a terminal in the workspace of a session. */
 export interface SessionProcess {
   id: ProcessId;
@@ -5785,6 +5814,8 @@ export interface SessionProcess {
 export interface SessionProcessList {
   /** At most `sessionProcesses` processes, oldest first. */
   items: SessionProcess[];
+  /** Ports on which programs of the session listen, as in `ports.updated`. Absent if there are none. */
+  ports?: TcpPort[];
 }
 
 /** The pull request of a session. GitLab calls it a merge request. */
@@ -6373,6 +6404,9 @@ export interface TakeoverReceiver {
   /** Number of claims that it has taken over. */
   count: Count;
 }
+
+/** Number of a TCP port. */
+export type TcpPort = number;
 
 /** A tenant as operators see it. It contains nothing that the tenant's people or agents wrote. */
 export interface Tenant {

@@ -245,6 +245,7 @@ from .types import (
     SessionId,
     SessionName,
     SessionPage,
+    SessionPreview,
     SessionProcess,
     SessionProcessList,
     SessionPullRequest,
@@ -267,6 +268,7 @@ from .types import (
     TakeoverMove,
     TakeoverMovePage,
     TakeoverPage,
+    TcpPort,
     Tenant,
     TenantId,
     TenantMcpServer,
@@ -2029,6 +2031,51 @@ class SessionRewindsOperations:
         )
         answer = await self._requester.request(request)
         body: RewindPreview = answer.body
+        return body
+
+
+class SessionPreviewsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def create(
+        self,
+        *,
+        session_id: SessionId,
+        port: Optional[TcpPort] = None,
+        page: Optional[str] = None,
+        path: Optional[str] = None,
+    ) -> SessionPreview:
+        """Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
+        `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE` in
+        a cluster, and outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
+
+        `POST /api/v1/sessions/{sessionId}/previews`. Requires `session:write`.
+
+        Arguments:
+
+        - port: Port of an HTTP server of the session. It does not have to listen yet.
+        - page: With `port`: the path to which the link leads, with its query and fragment. By default `/`.
+        - path: File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/previews",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            statuses=[201],
+            body=gathered(
+                {},
+                {
+                    "port": port,
+                    "page": page,
+                    "path": path,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SessionPreview = answer.body
         return body
 
 
@@ -10574,6 +10621,7 @@ class GatewayOperations:
         self.session_settings = SessionSettingsOperations(requester)
         self.session_files = SessionFilesOperations(requester)
         self.session_rewinds = SessionRewindsOperations(requester)
+        self.session_previews = SessionPreviewsOperations(requester)
         self.session_processes = SessionProcessesOperations(requester)
         self.repositories = RepositoriesOperations(requester)
         self.folders = FoldersOperations(requester)

@@ -5631,6 +5631,21 @@ class NewSession(TypedDict):
     """
 
 
+TcpPort: TypeAlias = int
+"""Number of a TCP port."""
+
+
+class NewSessionPreview(TypedDict):
+    """Request body for opening a preview. It has either `port` or `path`."""
+
+    port: NotRequired[TcpPort]
+    """Port of an HTTP server of the session. It does not have to listen yet."""
+    page: NotRequired[str]
+    """With `port`: the path to which the link leads, with its query and fragment. By default `/`."""
+    path: NotRequired[str]
+    """File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones."""
+
+
 TerminalColumns: TypeAlias = int
 """Width of a terminal, in characters."""
 
@@ -5847,6 +5862,17 @@ class Pong(TypedDict):
     """Current time of the server, in Unix milliseconds."""
     clientTs: NotRequired[float]
     """The `ts` of the `ping`, unchanged."""
+
+
+class PortsUpdated(TypedDict):
+    """A program of a session has begun or ceased to listen on a port. Sent to the connections that have joined the session and may use its
+    processes. The list of the session's processes has the current ports.
+    """
+
+    type: Literal["ports.updated"]
+    sessionId: SessionId
+    ports: list[TcpPort]
+    """At most `sessionPorts` ports, in ascending order."""
 
 
 class Preferences(TypedDict):
@@ -6725,11 +6751,22 @@ class SessionPatch(TypedDict):
     """Custom data of the client. Replaces the previous data as a whole."""
 
 
+class SessionPreview(TypedDict):
+    """A link to a preview."""
+
+    url: str
+    """Opens the preview in a browser, once. Its host serves only this port of this session, or only its files."""
+    expiresAt: Instant
+    """Time until which the link can be opened."""
+
+
 class SessionProcessList(TypedDict):
     """The processes of a session."""
 
     items: list[SessionProcess]
     """At most `sessionProcesses` processes, oldest first."""
+    ports: NotRequired[list[TcpPort]]
+    """Ports on which programs of the session listen, as in `ports.updated`. Absent if there are none."""
 
 
 class SessionSynced(TypedDict):
