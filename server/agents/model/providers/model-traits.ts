@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ModelEndpoint, ModelTraits } from "../model-request.ts";
-import { fetchWithin } from "../requests/endpoint-fetch.ts";
+import { fetchWithin } from "./fetch-within.ts";
 import { withHeaders } from "./language-model.ts";
 import { OllamaApi } from "./ollama-api.ts";
 import { PROVIDERS, type Provider } from "./providers.ts";

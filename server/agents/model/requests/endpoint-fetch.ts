@@ -1,6 +1,7 @@
 import { CircuitState, ConsecutiveBreaker, circuitBreaker, handleWhen } from "cockatiel";
-import { HostNotPermittedError, restrictedRequest, streamingFetch } from "../../../core/security/restricted-fetch.ts";
+import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
 import type { ModelEndpoint } from "../model-request.ts";
+import { fetchWithin } from "../providers/fetch-within.ts";
 
 /** Number of failures in a row after which an endpoint counts as unavailable. */
 const FAILURES = 5;
@@ -72,17 +73,6 @@ export class EndpointFetch {
     }
     return breaker;
   }
-}
-
-/** Returns a function like `fetch` that obeys `ModelEndpoint.networks`. */
-export function fetchWithin(networks: ModelEndpoint["networks"]): typeof fetch {
-  if (networks === undefined) return fetch;
-  const restricted = streamingFetch(restrictedRequest(networks));
-  return (input, init) =>
-    restricted(input instanceof Request ? input.url : input, init).catch((cause: unknown) => {
-      // The clients of the providers recognize a failed connection by this error.
-      throw cause instanceof HostNotPermittedError || init?.signal?.aborted ? cause : new TypeError("fetch failed", { cause });
-    });
 }
 
 /** Whether an error says nothing about the endpoint's availability. */
