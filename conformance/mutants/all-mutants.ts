@@ -26,6 +26,7 @@ import { REST_MUTANTS } from "./rest-mutants.ts";
 import { ROOM_MUTANTS } from "./room-mutants.ts";
 import { SEARCH_MUTANTS } from "./search-mutants.ts";
 import { SESSION_MUTANTS } from "./session-mutants.ts";
+import { TENANT_AGENT_MUTANTS } from "./tenant-agent-mutants.ts";
 import { TENANT_MUTANTS } from "./tenant-mutants.ts";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.ts";
 import { TURN_MUTANTS } from "./turn-mutants.ts";
@@ -60,6 +61,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...REGISTRATION_MUTANTS,
   ...ROOM_MUTANTS,
   ...TENANT_MUTANTS,
+  ...TENANT_AGENT_MUTANTS,
   ...GATEWAY_LIST_MUTANTS,
   ...NOTIFICATION_MUTANTS,
   ...AUTOMATION_MUTANTS,

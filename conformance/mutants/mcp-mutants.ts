@@ -1,5 +1,5 @@
 import type { Mutant } from "./mutant.ts";
-import { onHttp, onServerFrame } from "./tamper.ts";
+import { onHttp, onServerFrame, replacedInBody } from "./tamper.ts";
 
 /** Servers that violate the requirements for MCP servers. */
 export const MCP_MUTANTS: readonly Mutant[] = [
@@ -9,6 +9,13 @@ export const MCP_MUTANTS: readonly Mutant[] = [
         ? { ...answer, body: JSON.stringify({ items: [], nextCursor: null }) }
         : answer,
   })),
+  onHttp(
+    { name: "mcp-server-unasked", rule: "REST-MCP-3", about: "Gives a session a server of the tenant that it does not name." },
+    () => ({
+      request: (request) =>
+        request.path === "/api/v1/sessions" ? replacedInBody(request, /"scripted"\}/, '"scripted","mcpServerNames":["docs"]}') : request,
+    }),
+  ),
   onServerFrame(
     { name: "mcp-failure-misnamed", rule: "REST-MCP-2", about: "Names another MCP server than the one that has failed." },
     (frame) => (frame["type"] === "mcp_server.failed" ? { ...frame, name: "another" } : frame),

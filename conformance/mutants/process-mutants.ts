@@ -1,5 +1,5 @@
 import type { Mutant } from "./mutant.ts";
-import { changed, onHttp, onServerFrame } from "./tamper.ts";
+import { changed, onHttp, onServerFrame, replacedInBody } from "./tamper.ts";
 
 /** Servers that violate the requirements for terminals. */
 export const PROCESS_MUTANTS: readonly Mutant[] = [
@@ -17,6 +17,6 @@ export const PROCESS_MUTANTS: readonly Mutant[] = [
         : answer,
   })),
   onHttp({ name: "preview-without-target", rule: "REST-PREVIEW-1", about: "Accepts a preview without a port or a path." }, () => ({
-    answer: (request, answer) => (request.path.endsWith("/previews") && answer.status === 400 ? { ...answer, status: 201 } : answer),
+    request: (request) => (request.path.endsWith("/previews") ? replacedInBody(request, "{}", '{"port":5173}') : request),
   })),
 ];

@@ -1,9 +1,9 @@
 import type { Mutant } from "./mutant.ts";
-import { onHttp } from "./tamper.ts";
+import { onHttp, replacedInBody } from "./tamper.ts";
 
 /** Servers that violate the requirements for registering repositories. */
 export const REGISTRATION_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "repository-with-password", rule: "REST-REPOSITORY-1", about: "Accepts a URL with a password." }, () => ({
-    answer: ({ method, path }, answer) => (method === "POST" && path === "/api/v1/repositories" ? { ...answer, status: 201 } : answer),
+    request: (request) => replacedInBody(request, /(?<=https:\/\/)[^/"@]+@/, ""),
   })),
 ];

@@ -56,3 +56,8 @@ export function withoutParameter(request: PassedRequest, name: string): PassedRe
   url.searchParams.delete(name);
   return { ...request, path: `${url.pathname}${url.search}` };
 }
+
+/** Replaces a part of the body of a request. */
+export function replacedInBody(request: PassedRequest, part: RegExp | string, replacement: string): PassedRequest {
+  return { ...request, body: Buffer.from(request.body.toString().replace(part, replacement)) };
+}
