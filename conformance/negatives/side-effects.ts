@@ -24,6 +24,9 @@ const REGISTRATION = /^POST .*\/repositories$/;
 /** Starting a process runs its command, and only some sessions may. */
 const PROCESS_START = /^POST .*\/processes$/;
 
+/** The fields of an agent depend on its kind, a program needs a sandbox, and the agent would stay in the catalogue. */
+export const AGENT_WRITE = /^PUT .*\/agents\/\{agentType\}$/;
+
 /** Endpoints whose path has a signature, without which every request is rejected. */
 export const SIGNED = /\/links\//;
 
@@ -32,7 +35,8 @@ const LIFETIMES = /\/(expiresAt|ttlMs)$/;
 
 /** Returns true if a value at the limit of a field is always accepted and safe to send. */
 export function isLimitKnown(target: string, field: string): boolean {
-  if (RELATED.test(`${target} ${field}`) || SIGNED.test(target) || REGISTRATION.test(target) || PROCESS_START.test(target)) return false;
+  if (RELATED.test(`${target} ${field}`) || [SIGNED, REGISTRATION, PROCESS_START, AGENT_WRITE].some((one) => one.test(target)))
+    return false;
   return !GIVEN_BY_THE_SERVER.test(field) && !KNOWN_ONLY.test(`${target} ${field}`) && !MEMBERSHIP.test(target) && !LIFETIMES.test(field);
 }
 

@@ -60,6 +60,7 @@ const FRAMES = [
   ["https://", ""],
   ["UTC/", ""],
   ["body.", ""],
+  ["/", ""],
 ] as const;
 
 /** Returns valid texts with this number of code points: with one and with two UTF-16 units each. */
