@@ -1196,6 +1196,10 @@ export type McpServersWriteResult = { status: 200; body: TenantMcpServer; header
 
 export interface McpServersDeleteInput {
   name: McpServerName;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
 }
 
 export type McpServersDeleteResult = { status: 204 };

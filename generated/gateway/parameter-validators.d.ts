@@ -141,6 +141,7 @@ export declare const McpServersRead_path: Validator;
 export declare const McpServersWrite_path: Validator;
 export declare const McpServersWrite_header: Validator;
 export declare const McpServersDelete_path: Validator;
+export declare const McpServersDelete_header: Validator;
 export declare const MeUpdatePreferences_header: Validator;
 export declare const MeListDevices_query: Validator;
 export declare const MeReadDevice_path: Validator;

@@ -169,8 +169,8 @@ interface McpServers {
   @delete
   @route("/{name}")
   @permission(Permission.credentialManage)
-  @raises(ErrorCode.NOT_FOUND)
-  delete(@path name: McpServerName): Deleted | Problem;
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
+  delete(@path name: McpServerName, ...VersionedRequest): Deleted | Problem;
 }
 
 /** MCP servers of sessions, agents and tenants. */

@@ -89,8 +89,8 @@ export class TenantMcpServersOperations implements rest.McpServersOperations<Cal
     return isNew ? created(`mcp-servers/${name}`, version, view) : versioned(version, view);
   }
 
-  async delete({ name }: rest.McpServersDeleteInput, call: Call) {
-    await this.#servers.delete(call, name);
+  async delete({ name, ...preconditions }: rest.McpServersDeleteInput, call: Call) {
+    await this.#servers.delete(call, name, preconditions);
     return { status: 204 } as const;
   }
 }

@@ -104,11 +104,12 @@ export function expectVersion(owner: McpOwner, name: string, id: string | null):
     : { sql: "DELETE FROM mcp_servers WHERE id = ?", params: [id], expectChanges: 1 };
 }
 
-/** Returns the statements that remove a server. They fail if it does not exist. */
-export function deleteServer(origin: Origin, owner: McpOwner, name: string): Statement[] {
+/** Returns the statements that remove a server. They fail if it does not exist, or if its row has another `id`. */
+export function deleteServer(origin: Origin, owner: McpOwner, name: string, id?: string): Statement[] {
   const subject = subjectOf(owner, name);
+  const byName = { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [pathOf(owner), name], expectChanges: 1 };
   return [
-    { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [pathOf(owner), name], expectChanges: 1 },
+    id === undefined ? byName : expectVersion(owner, name, id),
     journalEntry(origin, { type: "mcp_server.deleted", subject, data: { name }, before: { name }, after: null }),
   ];
 }

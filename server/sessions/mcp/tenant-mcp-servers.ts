@@ -78,16 +78,18 @@ export class TenantMcpServers {
       if (version === null && all.length >= LIMITS.mcpServers) {
         throw new GatewayError("INVALID_MESSAGE", `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`);
       }
-      const conflict = new GatewayError("VERSION_CONFLICT", "The MCP server changed in the meantime.");
-      await store.change(tenantId, [expectVersion(TENANT, name, version), ...putServer(origin, TENANT, server)], conflict);
+      await store.change(tenantId, [expectVersion(TENANT, name, version), ...putServer(origin, TENANT, server)], conflict());
       return { version: server.id, view: viewOf(server), isNew: version === null };
     });
   }
 
-  /** @throws GatewayError NOT_FOUND */
-  delete({ membership, origin }: Caller, name: string): Promise<void> {
-    const rejection = new GatewayError("NOT_FOUND", "The tenant has no such MCP server.");
-    return this.#options.store.change(membership.tenantId, deleteServer(origin, TENANT, name), rejection);
+  /** @throws GatewayError NOT_FOUND, VERSION_CONFLICT, PRECONDITION_FAILED */
+  delete({ membership: { tenantId }, origin }: Caller, name: string, preconditions: Preconditions): Promise<void> {
+    return retryOnConflict(async () => {
+      const { version } = await this.read(tenantId, name);
+      checkPreconditions(preconditions, version, "MCP server");
+      await this.#options.store.change(tenantId, deleteServer(origin, TENANT, name, version), conflict());
+    });
   }
 
   /**
@@ -113,6 +115,10 @@ export class TenantMcpServers {
     if (problemsOfServer(config).length > 0) fail("has a credential with a character that its variable or header does not allow.");
     return { config, secrets: values.map(([, value]) => value) };
   }
+}
+
+function conflict(): GatewayError {
+  return new GatewayError("VERSION_CONFLICT", "The MCP server changed in the meantime.");
 }
 
 function viewOf({ name, summary }: SealedServer): TenantMcpServer {

@@ -1040,6 +1040,10 @@ export interface McpServersWriteParams {
 
 export interface McpServersDeleteParams {
   readonly name: McpServerName;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
 }
 
 export type MeReadParams = Record<never, never>;
@@ -3355,7 +3359,7 @@ export class McpServersRest {
    * Requires `credential:manage`. `DELETE /api/v1/mcp-servers/{name}`.
    */
   delete(input: McpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 

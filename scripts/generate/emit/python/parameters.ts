@@ -1,5 +1,5 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { docString, INDENT, listed, pythonLiteral, snakeCase } from "./source.ts";
+import { docString, INDENT, LINE_LENGTH, listed, pythonLiteral, snakeCase } from "./source.ts";
 import { isNullable, pythonType } from "./types.ts";
 
 /** An argument of a generated method. */
@@ -24,7 +24,10 @@ export function declaration({ wireName, schema, isRequired }: Argument): string 
   const name = snakeCase(wireName);
   const type = pythonType(schema, (referenced) => referenced, true);
   if (isRequired) return `${name}: ${type}`;
-  return isNullable(schema) ? `${name}: Union[${type}, Unset] = UNSET` : `${name}: Optional[${type}] = None`;
+  const [open, inner, close] = isNullable(schema) ? ["Union[", `${type}, Unset`, "] = UNSET"] : ["Optional[", type, "] = None"];
+  const line = `${name}: ${open}${inner}${close}`;
+  const indent = INDENT.repeat(2);
+  return `${indent}${line},`.length <= LINE_LENGTH ? line : `${name}: ${open}\n${indent}${INDENT}${inner}\n${indent}${close}`;
 }
 
 /** Returns the expression that collects arguments by their names in the request. */

@@ -8,6 +8,9 @@ const KEYWORDS = new Set(
 
 export const INDENT = "    ";
 
+/** Length of the longest line that the formatter accepts. */
+export const LINE_LENGTH = 140;
+
 /** Returns the source files of a part of a protocol. The gateway has several folders, other protocols have one each. */
 export function sourceOf({ name }: { name: string }, ofGateway: string): string {
   return name === "gateway" ? ofGateway : `spec/${name}/*.tsp`;

@@ -3551,7 +3551,9 @@ class AgentsOperations:
         agent_type: AgentType,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        api: Optional[Literal["ensemble", "openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"]] = None,
+        api: Optional[
+            Literal["ensemble", "openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"]
+        ] = None,
         url: Optional[str] = None,
         model: Optional[str] = None,
         deployment: Optional[str] = None,
@@ -4302,10 +4304,17 @@ class McpServersOperations:
         self,
         *,
         name: McpServerName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end.
 
         `DELETE /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         """
         request = Request(
             "DELETE",
@@ -4313,6 +4322,13 @@ class McpServersOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
             statuses=[204],
         )
         await self._requester.request(request)
