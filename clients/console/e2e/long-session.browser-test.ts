@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, inject, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
+import { Work } from "../../../server/files/workspace/testing/work.ts";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { shareGateway } from "../../testing/gateway-process.ts";
 import { openConsole } from "./console-page.ts";
@@ -57,6 +59,38 @@ test("a long session opens at its end, and shows the rest as people scroll up, w
     await page.waitForTimeout(50);
   }
   expect(await prompts.first().locator("p").textContent()).toBe("tools 30 3 1");
+  expect(complaints).toEqual([]);
+});
+
+test("a reader who leaves for another page while an answer grows comes back to the same line", async () => {
+  const work = await Work.begin(useGateway);
+  const paragraphs = (name: string) => Array.from({ length: 60 }, (_, index) => `${name} ${index}\n\n`).join("");
+  for (const name of ["First", "Second", "Third"]) await work.turn(async ({ output }) => output.text(paragraphs(name)));
+  const { page, complaints } = await openConsole(await useBrowser(), `${work.gateway.url}/s/${work.sessionId}`);
+  const log = page.getByRole("log");
+  // Rectangles would mislead: the paragraphs of a turn that is not drawn extend beyond its estimated height.
+  const topLine = () =>
+    log.evaluate((element) => {
+      const { left, top, width } = element.getBoundingClientRect();
+      const lines = [4, 20].map((offset) => document.elementFromPoint(left + width / 2, top + offset)?.closest("p"));
+      return lines.find(Boolean)?.textContent;
+    });
+  await work.turn(async ({ output }) => {
+    output.text(paragraphs("Running"));
+    await log.getByText("Running 59").hover();
+    await page.mouse.wheel(0, -400);
+    await expect.poll(() => log.evaluate((element) => element.scrollHeight - element.scrollTop - element.clientHeight)).toBeGreaterThan(398);
+    await page.locator(".to-end").waitFor();
+    const line = await topLine();
+    expect(line).toMatch(/^Running/);
+    await page.getByRole("link", { name: "Inbox" }).click();
+    await log.waitFor({ state: "detached" });
+    output.text(paragraphs("Meanwhile"));
+    await page.goBack();
+    output.text(paragraphs("Later"));
+    await log.getByText("Later 59").waitFor();
+    await expect.poll(topLine).toBe(line);
+  });
   expect(complaints).toEqual([]);
 });
 
