@@ -79,7 +79,9 @@ test("a reader who leaves for another page while an answer grows comes back to t
     output.text(paragraphs("Running"));
     await log.getByText("Running 59").hover();
     await page.mouse.wheel(0, -400);
-    await expect.poll(() => log.evaluate((element) => element.scrollHeight - element.scrollTop - element.clientHeight)).toBeGreaterThan(398);
+    await expect
+      .poll(() => log.evaluate((element) => element.scrollHeight - element.scrollTop - element.clientHeight))
+      .toBeGreaterThan(398);
     await page.locator(".to-end").waitFor();
     const line = await topLine();
     expect(line).toMatch(/^Running/);

@@ -22,11 +22,17 @@ export function ServerForm({ stored, onSave }: ServerFormProps): JSX.Element {
       type === "stdio"
         ? { type, command: command.trim(), args: linesOf(args), env: pairsOf(env, "=", text.env) }
         : { type, url, headers: pairsOf(headers, ":", text.headers) };
+    const values = config.env ?? config.headers;
+    const missing = stored?.secretNames.find((secret) => values[secret] === "");
+    if (missing !== undefined) throw new Error(text.lacksValue(missing));
     await onSave(stored?.name ?? name, config);
   };
+  const isOfProgram = stored?.type === "stdio";
+  const variables = isOfProgram ? stored.secretNames.map((name) => `${name}=`) : [];
+  const headerLines = isOfProgram ? [] : stored?.secretNames.map((name) => `${name}: `);
   return (
     <Form action={text.save} onSubmit={submit}>
-      {stored !== undefined && <p class="soft">{text.enterAgain}</p>}
+      {stored !== undefined && <p class="soft">{type === "stdio" ? text.enterArgumentsAgain : text.enterUrlAgain}</p>}
       {stored === undefined && (
         <Field label={text.name} hint={text.nameHint} name="name" pattern="[A-Za-z0-9][A-Za-z0-9_\-]*" maxLength={64} {...PLAIN_INPUT} />
       )}
@@ -35,11 +41,11 @@ export function ServerForm({ stored, onSave }: ServerFormProps): JSX.Element {
         <Field label={text.command} hint={text.commandHint} name="command" defaultValue={stored?.command} {...PLAIN_INPUT} />
       )}
       {type === "stdio" && <LinesField label={text.args} hint={text.argsHint} name="args" />}
-      {type === "stdio" && <LinesField label={text.env} hint={text.envHint} name="env" />}
+      {type === "stdio" && <LinesField label={text.env} hint={text.envHint} name="env" lines={variables} />}
       {type !== "stdio" && (
         <Field label={text.url} name="url" type="url" placeholder={stored?.origin && `${stored.origin}/…`} {...PLAIN_INPUT} />
       )}
-      {type !== "stdio" && <LinesField label={text.headers} hint={text.headersHint} name="headers" />}
+      {type !== "stdio" && <LinesField label={text.headers} hint={text.headersHint} name="headers" lines={headerLines} />}
     </Form>
   );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { freeAgentType, withModel } from "./definitions.ts";
+import { baseUrlOf, freeAgentType, titleOfServer, withModel } from "./definitions.ts";
 
 const LISTED = [
   { model: "large", title: "Large", contextTokens: 200_000 },
@@ -9,6 +9,17 @@ const LISTED = [
 test("a new agent replaces no other", () => {
   expect(freeAgentType("openai", ["echo"])).toBe("openai");
   expect(freeAgentType("openai", ["openai", "openai-2"])).toBe("openai-3");
+});
+
+test("the URL of a request stands for the base of its API", () => {
+  for (const path of ["", "/chat/completions", "/chat/completions/ "]) {
+    expect(baseUrlOf(`https://models.example.com/v1${path}`)).toBe("https://models.example.com/v1");
+  }
+});
+
+test("the agent of a server without a name is named after its model", () => {
+  expect(titleOfServer("https://models.example.com/v1", "large")).toBe("models.example.com");
+  for (const host of ["127.0.0.1", "localhost", "[::1]"]) expect(titleOfServer(`http://${host}:8080/v1`, "acme/large")).toBe("large");
 });
 
 test("a model has its listed context if the gateway accepts that size", () => {

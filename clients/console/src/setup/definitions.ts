@@ -5,6 +5,19 @@ const MAX_MODELS = 100;
 /** Range of `contextTokens`. */
 const MIN_CONTEXT = 2000;
 const MAX_CONTEXT = 100_000_000;
+/** Maximum length of `NewAgent.title`. */
+export const MAX_TITLE = 200;
+
+/** Returns the base of an API. Providers often show the URL of a request instead. Pure. */
+export function baseUrlOf(typed: string): string {
+  return typed.trim().replace(/\/chat\/completions\/?$/, "");
+}
+
+/** Returns a name for the agent of a server: its host, or its model if the host has no telling name. Empty if neither is known. Pure. */
+export function titleOfServer(url: string, model: string): string {
+  const host = URL.canParse(url) ? new URL(url).hostname : "";
+  return (/^(?:localhost|[\d.]*|\[.*)$/.test(host) ? model.trim().replace(/.*\//, "") : host).slice(0, MAX_TITLE);
+}
 
 /** Returns the preferred agent type, with a number if it is taken. Pure. */
 export function freeAgentType(preferred: string, taken: readonly string[]): string {

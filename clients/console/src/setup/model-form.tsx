@@ -6,7 +6,7 @@ import { withRecentSignIn } from "../gateway/step-up.ts";
 import { setupText as text } from "../texts/setup.ts";
 import { TextField } from "../ui/fields.tsx";
 import { AgentForm, KeyField, PLAIN_INPUT, type Target } from "./agent-form.tsx";
-import { withModel } from "./definitions.ts";
+import { baseUrlOf, MAX_TITLE, titleOfServer, withModel } from "./definitions.ts";
 import { ModelField } from "./model-field.tsx";
 import type { Provider } from "./providers.ts";
 
@@ -21,9 +21,10 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
   /** Null until the provider has answered, or the person types the model. */
   const [listed, setListed] = useState<readonly ListedModel[] | null>(stored === undefined ? null : []);
   const api = stored?.api ?? provider.api;
-  const address = url.trim() === "" ? {} : { url: url.trim() };
+  const base = url.trim() === stored?.url ? stored.url : baseUrlOf(url);
+  const address = base === "" ? {} : { url: base };
   // The stored key was given for the stored address.
-  const credential = url.trim() === (stored?.url ?? "") ? stored?.apiKey : undefined;
+  const credential = base === (stored?.url ?? "") ? stored?.apiKey : undefined;
   const list = async () => {
     if (api === "ensemble") return;
     const access = key !== "" ? { apiKey: key } : credential === undefined ? {} : { credential };
@@ -35,7 +36,7 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
     // Without a list the model can still be typed, and the test reports what is wrong.
     if (stored !== undefined) list().catch(() => undefined);
   }, []);
-  const usualTitle = provider.needsUrl && URL.canParse(url) ? new URL(url).hostname : provider.name;
+  const usualTitle = (provider.needsUrl && titleOfServer(base, model)) || provider.name;
   const definitionOf = (): NewAgent => {
     const { url: _url, apiKey, ...kept } = stored ?? {};
     const keys = {
@@ -92,7 +93,7 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
             label={text.name}
             value={title}
             onChange={setTitle}
-            input={{ required: false, maxLength: 200, placeholder: usualTitle }}
+            input={{ required: false, maxLength: MAX_TITLE, placeholder: usualTitle }}
           />
         </>
       )}

@@ -23,10 +23,11 @@ const loadStepUp = async () => (await import("./step-up-dialog.tsx")).StepUpDial
 
 /** Frame of a page below another one, with buttons beside its title. */
 export function PageFrame({ title, subtitle, back, actions, isFilled = false, children }: PageFrameProps): JSX.Element {
+  const isBelowHome = back.page === "home";
   return (
     <div class="plain-page">
       <header class="page-header frame-header">
-        <Link to={back} class={`icon-button ${back.page === "home" ? "back" : ""}`} aria-label={general.back}>
+        <Link to={back} class={`icon-button ${isBelowHome ? "back" : ""}`} aria-label={isBelowHome ? general.back : general.up}>
           <Icon name="back" size={20} />
         </Link>
         <div class="title">

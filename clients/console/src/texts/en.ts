@@ -32,6 +32,7 @@ export const text = {
   noneArchived: "No session is archived.",
   newTask: "New task",
   back: "Back to all sessions",
+  up: "Back",
   toHome: "Go to the start page",
   connection: { connecting: "Connecting …", open: "Connected", lost: "Reconnecting …", closed: "Disconnected" },
   reconnecting: "Reconnecting … What you send waits until then.",
