@@ -6,7 +6,7 @@ import { messageCases } from "./messages.ts";
 import { methodCases } from "./methods.ts";
 import { brokenTexts } from "./parameters.ts";
 import { fieldsOf, resolved } from "./schema.ts";
-import { AGENT_WRITE, SIGNED } from "./side-effects.ts";
+import { DEFINITION, SIGNED } from "./side-effects.ts";
 
 /** Returns all cases of the gateway: for `/ws`, `/acp` and REST. */
 export function gatewayCases(protocol: ProtocolModel, examples: Examples): Case[] {
@@ -29,11 +29,11 @@ export function sentFields(protocol: ProtocolModel): string[] {
     ...protocol.messages.flatMap(({ type, model }) => of(type, model)),
     ...protocol.methods.flatMap(({ name, params }) => of(name, params)),
     ...triedOperations(protocol).flatMap(({ method, path, parameters, body, takesFiles }) => [
-      // Without a file, a signature or a valid agent, a request is always rejected: a parameter that accepts every text cannot be tried.
+      // Without a file, a signature or a valid definition, a request is always rejected: a parameter that accepts every text cannot be tried.
       ...parameters
         .filter(
           ({ schema, in: where }) =>
-            !(takesFiles || SIGNED.test(path) || AGENT_WRITE.test(`${method} ${path}`)) ||
+            !(takesFiles || SIGNED.test(path) || DEFINITION.test(`${method} ${path}`)) ||
             brokenTexts(resolved(protocol, schema), where).length > 0,
         )
         .map((parameter) => `${method} ${path} ${parameterField(parameter)}`),

@@ -24,8 +24,11 @@ const REGISTRATION = /^POST .*\/repositories$/;
 /** Starting a process runs its command, and only some sessions may. */
 const PROCESS_START = /^POST .*\/processes$/;
 
-/** The fields of an agent depend on its kind, a program needs a sandbox, and the agent would stay in the catalogue. */
-export const AGENT_WRITE = /^PUT .*\/agents\/\{agentType\}$/;
+/** The fields of a tenant's agent or MCP server depend on its kind, a program needs a sandbox, and the definition would stay. */
+export const DEFINITION = /^PUT \/api\/v1\/(agents\/\{agentType\}|mcp-servers\/\{name\})$/;
+
+/** Listing models sends the key to a provider. */
+const MODEL_LIST = /\/model-lists$/;
 
 /** Endpoints whose path has a signature, without which every request is rejected. */
 export const SIGNED = /\/links\//;
@@ -35,7 +38,7 @@ const LIFETIMES = /\/(expiresAt|ttlMs)$/;
 
 /** Returns true if a value at the limit of a field is always accepted and safe to send. */
 export function isLimitKnown(target: string, field: string): boolean {
-  if (RELATED.test(`${target} ${field}`) || [SIGNED, REGISTRATION, PROCESS_START, AGENT_WRITE].some((one) => one.test(target)))
+  if (RELATED.test(`${target} ${field}`) || [SIGNED, REGISTRATION, PROCESS_START, DEFINITION, MODEL_LIST].some((one) => one.test(target)))
     return false;
   return !GIVEN_BY_THE_SERVER.test(field) && !KNOWN_ONLY.test(`${target} ${field}`) && !MEMBERSHIP.test(target) && !LIFETIMES.test(field);
 }

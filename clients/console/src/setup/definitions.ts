@@ -13,7 +13,7 @@ export function baseUrlOf(typed: string): string {
   return typed.trim().replace(/\/chat\/completions\/?$/, "");
 }
 
-/** Returns a name for the agent of a server: its host, or its model if the host has no telling name. Empty if neither is known. Pure. */
+/** Returns a name for the agent of a server: its host, or its model if the host is an address. Empty if neither is known. Pure. */
 export function titleOfServer(url: string, model: string): string {
   const host = URL.canParse(url) ? new URL(url).hostname : "";
   return (/^(?:localhost|[\d.]*|\[.*)$/.test(host) ? model.trim().replace(/.*\//, "") : host).slice(0, MAX_TITLE);
