@@ -77,6 +77,16 @@ test("each provider's language models are listed from all pages, and the key is 
   expect(filesWith(gateway.dataDir, MOCK_KEY)).toEqual([]);
 });
 
+test("a list that is an array, as Together AI sends it, is read without the models of other types", async () => {
+  const { list } = await stage();
+  const models = [
+    { id: "maker/talker", object: "model", created: 0, type: "chat", display_name: "Talker", context_length: 2048 },
+    { id: "maker/painter", object: "model", created: 0, type: "image", display_name: "Painter" },
+  ];
+  const { url } = await serve((_, response) => response.end(JSON.stringify(models)));
+  expect((await list({ api: "openai", url })).items).toEqual([{ model: "maker/talker", title: "Talker", contextTokens: 2048 }]);
+});
+
 test("a provider receives the key of the request or the tenant, and never that of the operator", async () => {
   const { gateway, list } = await stage();
   stubVariable("ANTHROPIC_API_KEY", "of-the-operator");

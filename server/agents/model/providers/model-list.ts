@@ -42,13 +42,20 @@ interface Format {
 const Text = z.string().optional().catch(undefined);
 const Positive = z.int().positive().optional().catch(undefined);
 
+const OpenAiModels = z.array(
+  z.object({ id: z.string(), name: Text, display_name: Text, type: Text, created: Positive, context_length: Positive }),
+);
+
 const OPENAI: Format = {
-  page: z
-    // Ollama sends null if it has no models.
-    .object({ data: z.array(z.object({ id: z.string(), name: Text, created: Positive, context_length: Positive })).nullable() })
-    .transform(({ data }) => ({
-      models: (data ?? []).map(({ id, name, created = 0, context_length }) => ({ ...modelOf(id, name, context_length), created })),
-    })),
+  // Ollama sends null if it has no models. Together AI sends the array alone, and states the purpose of a model in `type`.
+  page: z.union([z.object({ data: OpenAiModels.nullable() }).transform(({ data }) => data ?? []), OpenAiModels]).transform((models) => ({
+    models: models
+      .filter(({ type = "" }) => !OTHER_PURPOSE.test(type))
+      .map(({ id, name, display_name, created = 0, context_length }) => ({
+        ...modelOf(id, name ?? display_name, context_length),
+        created,
+      })),
+  })),
 };
 
 const ANTHROPIC: Format = {
