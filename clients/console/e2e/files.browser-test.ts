@@ -45,7 +45,8 @@ test("a person browses the workspace by keys, downloads, and edits a file that t
 
   await page.getByRole("button", { name: "Edit", exact: true }).click();
   const editor = page.getByRole("textbox", { name: "Text of src/a.py" });
-  await editor.pressSequentially("# mine\n");
+  await editor.and(page.locator(":focus")).waitFor();
+  await page.keyboard.type("# mine\n");
   await page.getByRole("combobox", { name: "Go to file" }).fill("rdme");
   await keys("Enter");
   await page.getByRole("heading", { name: "Shop", exact: true }).waitFor();

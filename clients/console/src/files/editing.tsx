@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Lines } from "../content/diff.tsx";
 import { diffOf } from "../content/diff-parts.ts";
 import { announce } from "../page/announce.ts";
@@ -27,6 +27,11 @@ export function Editing({ file, title, line, onClose }: EditingProps): JSX.Eleme
   /** Number of overlapping changes in the last merge; null once it is saved. */
   const [conflicts, setConflicts] = useState<number | null>(null);
   const [isUnsaved, hasConflict] = [file.isUnsaved.value, file.hasConflict.value];
+  const section = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    // The button that opened the editor is gone. The focus waits here while the editor's code loads.
+    if (document.activeElement === document.body) section.current?.focus({ preventScroll: true });
+  }, []);
   const save = (replaced: Content | null = null) =>
     run(async () => {
       if (!(await file.save(replaced))) return;
@@ -39,7 +44,7 @@ export function Editing({ file, title, line, onClose }: EditingProps): JSX.Eleme
     if (file.isUnsaved.value) save();
   };
   return (
-    <section class="file-view" aria-label={file.path} onKeyDown={press}>
+    <section ref={section} class="file-view" tabIndex={-1} aria-label={file.path} onKeyDown={press}>
       <header class="file-bar">
         {title}
         <span class="soft edit-state">{isUnsaved ? text.unsaved : text.saved}</span>
