@@ -55,6 +55,7 @@ test("a colleague joins by the link that an owner hands on, gets another role, a
 
   const role = page.getByLabel("Role of grace@example.com");
   await role.selectOption("Member");
+  await joining.page.getByText("To add an agent, ask an owner or admin of this tenant.").waitFor();
   await joining.page.getByRole("textbox", { name: "Describe a task" }).fill("/hello Ada");
   await joining.page.keyboard.press("Enter");
   await joining.page.locator(".prompt").waitFor();
