@@ -189,6 +189,7 @@ import type {
   Preferences,
   ProblemDetails,
   ProcessExited,
+  ProcessNotice,
   ProcessOutput,
   ProcessScreen,
   ProcessStarted,
@@ -701,6 +702,7 @@ export function serializeSessionProcess(value: SessionProcess): string {
   let json = "{\"id\":\"" + value.id + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":" + jsonNumber(value.createdAt);
   if (value.command !== undefined) json += ",\"command\":" + JSON.stringify(value.command);
   if (value.exitCode !== undefined) json += ",\"exitCode\":" + (value.exitCode === null ? "null" : jsonNumber(value.exitCode));
+  if (value.notices !== undefined) json += ",\"notices\":" + `[${value.notices.map(serializeProcessNotice).join(",")}]`;
   return json + "}";
 }
 
@@ -1611,6 +1613,14 @@ export function serializeAffectedFiles(value: AffectedFiles): string {
 
 export function serializeCommitSummary(value: CommitSummary): string {
   return "{\"commit\":" + JSON.stringify(value.commit) + ",\"subject\":" + JSON.stringify(value.subject) + "}";
+}
+
+export function serializeProcessNotice(value: ProcessNotice): string {
+  let json = "{\"title\":" + JSON.stringify(value.title);
+  if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
+  if (value.code !== undefined) json += ",\"code\":" + JSON.stringify(value.code);
+  if (value.host !== undefined) json += ",\"host\":" + JSON.stringify(value.host);
+  return json + "}";
 }
 
 export function serializeRepositoryBranch(value: RepositoryBranch): string {

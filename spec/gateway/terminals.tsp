@@ -32,6 +32,17 @@ model SessionProcess {
 
   /** Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed. */
   exitCode?: int32 | null;
+
+  /**
+   * What the sandbox has reported about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
+   * ones. The processes of a session share their network, so another one may be the cause.
+   */
+  notices?: ProcessNotice[];
+}
+
+/** A notice of the sandbox in which a process runs. */
+model ProcessNotice {
+  ...PickProperties<AgentNotice, "title" | "description" | "code" | "host">;
 }
 
 /** Fields common to all client messages about a process. */

@@ -74,3 +74,17 @@ test("Vite starts from the preview and updates a module in it, HTML is rendered,
   await page.getByRole("radio", { name: "Source" }).click();
   await page.locator(".source", { hasText: "<h1>Empty</h1>" }).waitFor();
 });
+
+test("the preview and the terminal name the host that the sandbox has rejected for a command", async () => {
+  const gateway = await startTestGateway({ catalogue: shellAgents(), env: { SANDBOX: "required", SANDBOX_HOSTS: "none" } });
+  const id = await (await gateway.connect()).createSession("shell");
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/preview`);
+  await page.getByText("No application is running").waitFor();
+  const command = "git ls-remote https://packages.invalid/a; sleep 600";
+  await gateway.request("POST", `/api/v1/sessions/${id}/processes`, { body: { command } });
+  const note = page.getByRole("alert").getByText("The operator can permit it with SANDBOX_HOSTS=packages.invalid");
+  await note.waitFor();
+  expect(await findingsInBothThemes(page)).toEqual([]);
+  await page.goto(`${gateway.url}/s/${id}/terminal`);
+  await note.waitFor();
+});

@@ -14,7 +14,9 @@ import { RunnerSandbox } from "./runner-sandbox.ts";
 import type { SandboxPart } from "./sandbox-part.ts";
 import type { SandboxShare } from "./sandbox-sharing.ts";
 
-export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">, Pick<SessionNetworkOptions, "mcpServers" | "withhold"> {
+export interface SandboxOptions
+  extends Pick<AgentContext, "workspace" | "warn">,
+    Pick<SessionNetworkOptions, "mcpServers" | "reportsAllHosts" | "withhold"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
   readonly entry: AgentConfig | undefined;
   readonly provisions: AgentProvisions;

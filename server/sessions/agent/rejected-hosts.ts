@@ -3,7 +3,7 @@ import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import { truncate } from "../../core/security/error-message.ts";
 
-/** Maximum number of rejected hosts that a turn names. */
+/** Maximum number of rejected hosts that a turn or command names. */
 const MAX_HOSTS = 5;
 
 export type Notice = Extract<AgentEvent, { type: "agent.notice" }>;
@@ -13,14 +13,30 @@ const FURTHER: AgentEvent = {
   severity: "warning",
   code: "HOST_NOT_PERMITTED",
   title: "The sandbox rejected connections to further hosts.",
-  description: `A turn shows only the first ${MAX_HOSTS}.`,
+  description: `Only the first ${MAX_HOSTS} are shown.`,
 };
 
 export function isRejectedHost(event: AgentEvent): event is Notice & { code: string } {
   return event.type === "agent.notice" && event.code === "HOST_NOT_PERMITTED";
 }
 
-/** The hosts whose rejection one turn has shown. Programs retry, and may try any number of hosts. */
+/** Returns an event of a sandbox as a line, for a command that has only its output to show it. Null if it has no text. Pure. */
+function lineOf(event: AgentEvent): string | null {
+  if (event.type === "agent.notice") return `[${[event.title, event.description].filter(Boolean).join(" ")}]`;
+  return "message" in event ? `[${event.message}]` : null;
+}
+
+/** Returns a receiver for the events of a command's sandbox, which passes them on as lines. */
+export function reportAsLines(write: (line: string) => void): (event: AgentEvent) => void {
+  const hosts = new RejectedHosts();
+  return (event) => {
+    const shown = hosts.filter(event);
+    const line = shown && lineOf(shown);
+    if (line !== null) write(line);
+  };
+}
+
+/** The hosts whose rejection one turn or command has shown. Programs retry, and may try any number of hosts. */
 export class RejectedHosts {
   readonly #shown = new Set<string | undefined>();
   /** The latest host that was shown. */

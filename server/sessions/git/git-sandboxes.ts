@@ -12,6 +12,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/missing-files.ts";
+import { reportAsLines } from "../agent/rejected-hosts.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import { globalIgnoreRules } from "./global-ignore-rules.ts";
@@ -23,6 +24,8 @@ const SCRATCH = /^(git|clone|push)-[0-9a-f-]{36}$/;
 const KEEP_MS = 600_000;
 /** Maximum number of sandboxes that stay open. */
 const MAX_KEPT = 8;
+/** Maximum length of `GitPlace.reports`. */
+const MAX_REPORTS = 10;
 
 export interface GitSandboxesOptions {
   readonly layout: Layout;
@@ -43,6 +46,8 @@ export interface GitPlace {
   readonly ignoreRules?: string;
   /** False if programs have the gateway's rights. */
   readonly isIsolated: boolean;
+  /** The latest reports of the sandbox as lines, such as rejected hosts. */
+  readonly reports?: readonly string[];
 }
 
 type GitSession = Pick<SessionRecord, "id" | "agentType" | "source" | "repository" | "inPlaceFolder">;
@@ -145,12 +150,19 @@ export class GitSandboxes {
     const { workspace, mirror, isolation, ignoreRules } = plan;
     const scratch = resolve(layout.session(sessionId), `git-${randomUUID()}`);
     const mounts = mirror === null ? [] : [{ source: join(mirror, "objects"), target: join(mirror, "objects"), isWritable: false }];
+    const reports: string[] = [];
+    const keep = reportAsLines((line) => {
+      if (reports.push(line) > MAX_REPORTS) reports.shift();
+    });
     const sandbox = createSandbox({
       entry: undefined,
       startUnisolated: startBySpawner,
       workspace,
       provisions: { ...NO_PROVISIONS, ...given, isolation, home: { path: scratch, mounts } },
-      report: (event) => log.warn({ sessionId, event }, "the sandbox of git reported an event"),
+      report(event) {
+        log.warn({ sessionId, event }, "the sandbox of git reported an event");
+        keep(event);
+      },
       warn: (message, detail) => log.warn({ sessionId, ...detail }, message),
     });
     this.#used.add(scratch);
@@ -158,7 +170,7 @@ export class GitSandboxes {
       this.#used.delete(scratch);
       throw error;
     });
-    return { sandbox, workspace, scratch, mirror, ignoreRules, isIsolated: isolation !== undefined };
+    return { sandbox, workspace, scratch, mirror, ignoreRules, reports, isIsolated: isolation !== undefined };
   }
 
   async #close(place: GitPlace): Promise<void> {

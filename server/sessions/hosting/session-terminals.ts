@@ -5,12 +5,14 @@ import type { AgentConfig, HostedProcesses, ScreenUpdate, SessionProcess } from 
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { PtyProcess } from "../../agents/pty/pty-process.ts";
-import type { AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentEvent, AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { SandboxSharing, TERMINAL_MARKER } from "../../agents/sandbox/sandbox-sharing.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
+import { SecretValues } from "../../core/security/secret-values.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { RejectedHosts } from "../agent/rejected-hosts.ts";
 import type { FromHost } from "./host-protocol.ts";
 import { entryDigest } from "./start-digests.ts";
 
@@ -40,6 +42,7 @@ export type ProcessMethods = Pick<SessionTerminals, "start" | "write" | "resize"
 interface Terminal {
   view: SessionProcess;
   readonly pty: PtyProcess;
+  readonly hosts: RejectedHosts;
 }
 
 /** The processes of a session in the agent host. They keep their sandbox open while any of them runs. */
@@ -75,7 +78,7 @@ export class SessionTerminals {
       if (this.#running.length >= LIMITS.sessionProcesses) {
         throw new GatewayError("INVALID_STATE", `The session has the maximum of ${LIMITS.sessionProcesses} terminals. Close one first.`);
       }
-      const terminal = { view, pty: await this.#open(order) };
+      const terminal = { view, pty: await this.#open(order), hosts: new RejectedHosts() };
       const exited = this.#terminals.values().find((one) => one.view.exitCode !== undefined);
       if (exited !== undefined && this.#terminals.size >= LIMITS.sessionProcesses) this.#terminals.delete(exited.view.id);
       this.#terminals.set(view.id, terminal);
@@ -83,7 +86,7 @@ export class SessionTerminals {
       this.#gateway.send(this.summary);
       void terminal.pty.exited.then((exitCode) =>
         this.#change(async () => {
-          terminal.view = { ...view, exitCode };
+          terminal.view = { ...terminal.view, exitCode };
           if (this.#terminals.has(view.id)) this.#gateway.send(this.summary);
         }),
       );
@@ -158,11 +161,26 @@ export class SessionTerminals {
     this.#sandbox = undefined;
   }
 
+  /** Shows a notice on the running processes. The agent, if there is one, shows it in its turn like those of its own commands. */
+  #report(event: AgentEvent): void {
+    this.sharing.report(event);
+    let hasChanged = false;
+    for (const terminal of this.#running) {
+      const shown = terminal.hosts.filter(event);
+      if (shown?.type !== "agent.notice") continue;
+      const { type: _type, severity: _severity, ...notice } = shown;
+      terminal.view = { ...terminal.view, notices: [...(terminal.view.notices ?? []), notice] };
+      hasChanged = true;
+    }
+    if (hasChanged) this.#gateway.send(this.summary);
+  }
+
   #open({ process: { id: processId, command }, entry, workspace, provisions, columns, rows }: ProcessOrder): Promise<PtyProcess> {
     const [sessionId, { send, drained }] = [this.#sessionId, this.#gateway];
     const warn = (message: string, detail: unknown) => send({ type: "warn", sessionId, message, detail });
     const share = { sharing: this.sharing, role: "terminals" } as const;
-    this.#sandbox ??= createSandbox({ entry, workspace, provisions, share, warn, report: () => undefined });
+    const report = (event: AgentEvent) => this.#report(new SecretValues(provisions.secrets).removeFrom(event));
+    this.#sandbox ??= createSandbox({ entry, workspace, provisions, share, warn, report, reportsAllHosts: true });
     return PtyProcess.start({
       sandbox: this.#sandbox,
       isolation: provisions.isolation,

@@ -50,3 +50,31 @@ test("agents come and go in the sandbox of a terminal, also after a restart, and
   expect(await second.runTurn(sessionId, CALL)).toMatchObject({ finalText: "ECONNREFUSED\n" });
   await gateway.end("SIGTERM");
 });
+
+test("a process shows each rejected host once without any turn, also after its exit and a restart, and a running turn shows it too", async () => {
+  const file = join(await temporaryFolder(), "agents.json");
+  await writeFile(file, JSON.stringify({ shell: SHELL_AGENT }));
+  const env = { AGENTS_FILE: file, SANDBOX: "required", SANDBOX_HOSTS: "none" };
+  const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env });
+  const client = await TestClient.connect(gateway.url);
+  const sessionId = await client.createSession("shell");
+  await client.join(sessionId);
+  const url = `${gateway.url}/api/v1/sessions/${sessionId}/processes`;
+  const start = (command: string) =>
+    fetch(url, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ command }) });
+  const ask = (name: string) => `git ls-remote https://${name}.invalid/a`;
+
+  await start([..."aabcdefg"].map(ask).join("; "));
+  const { processes } = await client.next("processes.updated", (event) => event.processes[0]?.exitCode !== undefined);
+  expect(processes[0]?.notices?.map(({ host }) => host)).toEqual([...[..."abcde"].map((name) => `${name}.invalid:443`), undefined]);
+  expect(processes[0]?.notices?.[0]).toMatchObject({ code: "HOST_NOT_PERMITTED", description: expect.stringContaining("=a.invalid") });
+
+  const turn = client.runTurn(sessionId, "touch begun; until test -e asked; do sleep 0.05; done");
+  await start(`until test -e begun; do sleep 0.05; done; ${ask("h")}; touch asked; sleep 600`);
+  expect(await client.next("agent.notice")).toMatchObject({ host: "h.invalid:443" });
+  await turn;
+
+  await gateway.replace();
+  expect(await (await fetch(url)).json()).toMatchObject({ items: [processes[0], { notices: [{ host: "h.invalid:443" }] }] });
+  await gateway.end("SIGTERM");
+});

@@ -4,6 +4,7 @@ import { useMemo, useRef, useState } from "preact/hooks";
 import { type PreviewPlace, placeOfInput, placeOfQuery, queryOf } from "../page/preview-place.ts";
 import { addressOf, open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
+import { ProcessNotices } from "../terminal/process-notices.tsx";
 import { useProcesses } from "../terminal/use-processes.ts";
 import { previewText as text } from "../texts/preview.ts";
 import { Failure } from "../ui/failure.tsx";
@@ -39,6 +40,7 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
       </div>
       {failure !== null && <Failure message={failure} onRetry={reload} />}
       {processes === null && place === null && failure === null && <Skeleton lines={4} />}
+      {processes !== null && ports.length === 0 && <ProcessNotices processes={processes} />}
       {processes !== null && ports.length === 0 && (
         <div class={place === null ? "preview-empty" : "preview-notice"}>
           {place === null && <h2>{text.nothingListens}</h2>}

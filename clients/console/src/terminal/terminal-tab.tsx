@@ -10,6 +10,7 @@ import { route } from "../page/router.ts";
 import { terminalText as text } from "../texts/terminal.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { ProcessNotices } from "./process-notices.tsx";
 import { TerminalView } from "./terminal-view.tsx";
 import { useProcesses } from "./use-processes.ts";
 
@@ -103,6 +104,7 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
       </div>
       {failure !== null && <Failure message={failure} onRetry={reload} />}
       {typeof opening === "object" && <Failure message={opening.failure} onRetry={open} />}
+      {shown !== undefined && <ProcessNotices processes={[shown]} />}
       {processes?.length === 0 && typeof opening === "boolean" && (
         <div class="terminal-empty">
           <p class="soft" role="status">

@@ -4394,6 +4394,22 @@ export interface ProcessExited {
 /** ID of a process that the gateway runs for a session. */
 export type ProcessId = string;
 
+/** A notice of the sandbox in which a process runs. */
+export interface ProcessNotice {
+  /** Summary in plain text. */
+  title: string;
+  /** Details or advice in plain text. */
+  description?: string;
+  /**
+   * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
+   * connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+   * without `host` for all further ones.
+   */
+  code?: string;
+  /** The destination of a rejected connection, as `host:port`. */
+  host?: string;
+}
+
 /** Output of a running command, without secrets. */
 export interface ProcessOutput {
   type: "process.output";
@@ -5808,6 +5824,11 @@ export interface SessionProcess {
   createdAt: UnixMillis;
   /** Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed. */
   exitCode?: number | null;
+  /**
+   * What the sandbox has reported about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
+   * ones. The processes of a session share their network, so another one may be the cause.
+   */
+  notices?: ProcessNotice[];
 }
 
 /** The processes of a session. */

@@ -33,6 +33,8 @@ export interface SessionNetworkOptions extends Pick<AgentContext, "warn"> {
   readonly proxiedHosts?: readonly string[];
   /** Receives the rejection of such a host in place of `report`, because only a failure needs it. */
   readonly withhold?: (notice: HostRejectedError["notice"]) => void;
+  /** Set if the programs are not the agent, so that they may need the hosts that it works without. */
+  readonly reportsAllHosts?: boolean;
   /** See `namedEndpoints`. */
   readonly isReplaced?: (variable: string) => boolean;
   /** The gateway's environment. */
@@ -110,8 +112,9 @@ export class SessionNetwork implements SandboxPart {
   }
 
   #rejected({ endpoint, notice }: HostRejectedError): void {
-    const { entry, proxiedHosts, withhold, report, warn } = this.#options;
-    if (proxiedHosts?.includes(endpoint.host)) withhold?.(notice);
+    const { entry, proxiedHosts, reportsAllHosts, withhold, report, warn } = this.#options;
+    if (reportsAllHosts) report(notice);
+    else if (proxiedHosts?.includes(endpoint.host)) withhold?.(notice);
     else if (!(entry && knownAgentOf(entry)?.optionalHosts?.includes(endpoint.host))) report(notice);
     const host = formatEndpoint(endpoint);
     if (this.#logged.has(host) || this.#logged.size >= MAX_LOGGED) return;

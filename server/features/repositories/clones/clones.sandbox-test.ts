@@ -72,3 +72,12 @@ test.for([
   expect(await shell(id, "git log --format=%s; echo a > a")).toBe("First commit");
   expect(await (await gateway.request("GET", `/api/v1/sessions/${id}/changes`)).json()).toMatchObject({ items: [{ path: "a" }] });
 });
+
+test("the output of a set-up command names a host that the sandbox has rejected, once", async () => {
+  const { gateway, client, open, shell } = await startClones({ SANDBOX: "required", SANDBOX_HOSTS: "none" });
+  const setupCommand = "for try in 1 2; do git ls-remote https://packages.invalid/a; done";
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: await createRepository(), setupCommand });
+  await shell((await open({ source: { repositoryId } })).id, "true");
+  const output = client.heard.map((event) => (event.type === "process.output" ? event.data : "")).join("");
+  expect(output.match(/SANDBOX_HOSTS=packages\.invalid/g)).toHaveLength(1);
+});

@@ -12,6 +12,7 @@ import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
+import { reportAsLines } from "../../../sessions/agent/rejected-hosts.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import { SetupOutput } from "./setup-output.ts";
 import { readSetup, writeSetup } from "./setup-record.ts";
@@ -116,12 +117,14 @@ export class SetupCommands {
     if (given.isolation === undefined && !isDevelopment && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
     }
+    const secrets = new SecretValues(given.secrets);
     const sandbox = createSandbox({
       entry,
       workspace,
       // The command needs no sign-in of the agent.
       provisions: { ...given, home: given.home && { path: given.home.path, mounts: given.home.mounts } },
-      report: (event) => output.add("message" in event ? `\n[${event.message}]\n` : ""),
+      report: reportAsLines((line) => output.add(`\n${secrets.remove(line)}\n`)),
+      reportsAllHosts: true,
       warn: (message, detail) => log.warn({ sessionId: session.id, ...detail }, message),
     });
     const late = new AbortController();
@@ -133,7 +136,6 @@ export class SetupCommands {
       const end = () => void running.end(GRACE_MS);
       for (const one of [signal, late.signal]) one.addEventListener("abort", end);
       if (signal.aborted) end();
-      const secrets = new SecretValues(given.secrets);
       const reading = Promise.all([running.stdout, running.stderr].map((pipe) => collect(pipe, secrets, output)));
       const { exitCode } = await running.ended;
       signal.removeEventListener("abort", end);

@@ -15,3 +15,11 @@ test("the hooks of a commit run in the sandbox, where they cannot write the fold
   expect(existsSync(join(folder, "escaped"))).toBe(false);
   expect(await sh(folder, "cat a")).toBe("2");
 });
+
+test("a commit whose hook fails names the host that the sandbox has rejected", async () => {
+  const { call, changes, work } = await startReview(await createRepository(), {}, { SANDBOX: "required", SANDBOX_HOSTS: "none" });
+  await work(`echo 1 > a; mkdir -p .git/hooks; cd .git/hooks
+    printf '#!/bin/sh\\ngit ls-remote https://hooks.invalid/a\\n' > pre-commit; chmod +x pre-commit`);
+  const problem = await call("POST", "/commits", { message: "Work", tree: (await changes()).to });
+  expect(JSON.stringify(problem)).toContain("SANDBOX_HOSTS=hooks.invalid");
+});

@@ -37,12 +37,13 @@ const COLOURS = /\x1b\[[0-9;?]*[A-Za-z]/g;
  * @throws GatewayError CONFLICT, INVALID_STATE
  * @throws GitError
  */
-export async function commitInWorkspace({ sandbox, workspace, scratch }: GitPlace, plan: PlannedCommit): Promise<void> {
+export async function commitInWorkspace({ sandbox, workspace, scratch, reports = [] }: GitPlace, plan: PlannedCommit): Promise<void> {
   const { store, head, headTree, tree, index } = plan;
   const signal = AbortSignal.timeout(LIMITS.commitTimeout);
   const git = new Git(sandbox, workspace, authorVariables(plan.author));
   const plain = git.with({ ...configVariables(NO_PROGRAMS), GIT_ALLOW_PROTOCOL: "none" });
   const output: string[] = [];
+  const lastLines = () => [...output, ...reports].slice(-SHOWN_LINES);
   try {
     const merged = await checkState(plain, workspace, plan, signal);
     const receive = (input: AsyncIterable<Uint8Array>) => plain.bytes(["unpack-objects", "-q"], { input, signal });
@@ -73,10 +74,10 @@ export async function commitInWorkspace({ sandbox, workspace, scratch }: GitPlac
     // Also if `post-commit` was stopped.
     await updateIndex(plain, plan);
     signal.throwIfAborted();
-    if (exit?.exitCode !== 0) throw rejection("The commit was rejected, usually by a hook of the repository.", output);
+    if (exit?.exitCode !== 0) throw rejection("The commit was rejected, usually by a hook of the repository.", lastLines());
   } catch (error) {
     if (!signal.aborted) throw error;
-    throw rejection(`The commit and its hooks took longer than ${LIMITS.commitTimeout / 60_000} minutes.`, output);
+    throw rejection(`The commit and its hooks took longer than ${LIMITS.commitTimeout / 60_000} minutes.`, lastLines());
   }
 }
 

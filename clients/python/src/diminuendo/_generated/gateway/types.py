@@ -5910,6 +5910,22 @@ class ProblemDetails(TypedDict):
     """Time to wait before retrying, in milliseconds."""
 
 
+class ProcessNotice(TypedDict):
+    """A notice of the sandbox in which a process runs."""
+
+    title: str
+    """Summary in plain text."""
+    description: NotRequired[str]
+    """Details or advice in plain text."""
+    code: NotRequired[str]
+    """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
+    connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+    without `host` for all further ones.
+    """
+    host: NotRequired[str]
+    """The destination of a rejected connection, as `host:port`."""
+
+
 class ProcessScreen(TypedDict):
     """Output of a process, sent to the connections that are attached to it. It is not part of the event log. A connection that reads too slowly
     receives a new snapshot in place of the output that it has missed. The gateway answers the queries for the terminal's attributes, modes and
@@ -5941,6 +5957,10 @@ class SessionProcess(TypedDict):
     """Time of its start."""
     exitCode: NotRequired[Optional[int]]
     """Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed."""
+    notices: NotRequired[list[ProcessNotice]]
+    """What the sandbox has reported about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
+    ones. The processes of a session share their network, so another one may be the cause.
+    """
 
 
 class ProcessesUpdated(TypedDict):
