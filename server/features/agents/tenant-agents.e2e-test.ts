@@ -3,6 +3,7 @@ import type { Agent, AgentPage } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startEndpoint } from "../../agents/model/testing/start-endpoint.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { TransferClient } from "../import-export/testing/transfer-client.ts";
 
 const KEY = "made-up-key-of-the-tenant";
 const ADA = "acme~ada";
@@ -87,6 +88,15 @@ test("a tenant's model receives no key of the operator, exists for no other tena
   expect((await closed.call("POST", "/agents/mine/check")).body).toMatchObject(rejected);
   expect((await closed.call("PUT", "/agents/mine", model)).body).toMatchObject({ details: [{ path: "/body/url" }] });
   expect(endpoint.requests).toHaveLength(1);
+});
+
+test("the report of an export names the agents that its archive lacks", async () => {
+  const gateway = await startTestGateway({ withTokens: true, env: LOOPBACK });
+  const { url } = await answering("Hi");
+  for (const name of ["large", "small"]) await restOf(gateway, ADA).call("PUT", `/agents/${name}`, { api: "openai", url, model: "m" });
+  expect((await new TransferClient(gateway).export()).problems).toEqual([
+    "warning agents/ Agents are not exported. Add them again after an import: large, small.",
+  ]);
 });
 
 test("a request that is rejected stores neither an agent nor a key", async () => {

@@ -10,6 +10,7 @@ import { projectOf } from "../../files/workspace/project-folder.ts";
 import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { completeSessions, readSessions } from "../../sessions/session-store.ts";
+import { AgentStore } from "../agents/agent-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
@@ -49,6 +50,7 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
     if (what === "tenant") {
       await call("addList", "members", await memberList(run));
       await call("addList", "credentials", await credentialNames(run));
+      await warnOfAgents(context);
     }
     await warnOfMcpServers(context);
     return call("finish");
@@ -66,6 +68,12 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
   await removeOldArchives(input, run);
   await uploads.store(tenantId, by.origin, { path }, file, end);
   return [];
+}
+
+/** Names the tenant's agents, which the archive lacks, because their arguments, variables and URLs may be secret. */
+async function warnOfAgents({ storage, tenantId, tally }: ExportContext): Promise<void> {
+  const types = (await new AgentStore(storage).list(tenantId)).map(({ agentType }) => agentType).sort();
+  if (types.length > 0) tally.warn({ entry: "agents/" }, `Agents are not exported. Add them again after an import: ${types.join(", ")}.`);
 }
 
 /** Names the MCP servers that the archive lacks, because their configuration is secret. */
