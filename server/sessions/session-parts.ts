@@ -17,6 +17,7 @@ import { GitSandboxes } from "./git/git-sandboxes.ts";
 import { gitFieldSetter, type SessionGit } from "./git/session-git.ts";
 import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
+import { McpServerStore } from "./mcp/mcp-server-store.ts";
 import { OwnerCalls } from "./owners/owner-calls.ts";
 import { SessionDirectory } from "./session-directory.ts";
 import { SessionList } from "./session-list.ts";
@@ -44,6 +45,7 @@ export interface SessionParts {
   activity: ActivityFeed;
   uploads: Uploads;
   provisions: Provisions;
+  mcpStore: McpServerStore;
   outdateAgents: OutdateAgents;
   hosts: AgentHosts;
   git: SessionGit;
@@ -114,6 +116,7 @@ export function createSessionParts(
     logger: log,
     now,
   });
+  const mcpStore = new McpServerStore(storage, context.secrets);
   const owners = new OwnerCalls(directory, gateways);
   const list = new SessionList(storage, directory);
   const records = new SessionRecords(storage, directory);
@@ -139,7 +142,8 @@ export function createSessionParts(
     activity,
     uploads,
     provisions,
-    outdateAgents: agentOutdater(directory, gateways, log),
+    mcpStore,
+    outdateAgents: agentOutdater(directory, mcpStore, gateways, log),
     hosts,
     git: { sandboxes, checkpoints, setFields: gitFieldSetter(storage, directory, broadcaster) },
   };

@@ -17,7 +17,7 @@ import { initialScope, type PersonalLookup } from "./credential-scope.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
 import { AgentMcpServersOperations, SessionMcpServersOperations, TenantMcpServersOperations } from "./mcp/mcp-operations.ts";
-import { MCP_SECRETS, McpServerStore } from "./mcp/mcp-server-store.ts";
+import { MCP_SECRETS } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
 import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
@@ -63,7 +63,7 @@ export interface SessionsModuleOptions {
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
 export function sessionsModule(
-  { storage, gateways, config, secrets, log, now }: ModuleContext,
+  { storage, gateways, config, log, now }: ModuleContext,
   parts: SessionParts,
   { developerTenant, people, settings, integrations, credentials, agentWriter, personal, signInKeeper }: SessionsModuleOptions,
 ) {
@@ -88,9 +88,10 @@ export function sessionsModule(
     log,
   });
   const copies = new CopyRemover({ storage, checks, homes, gateways, now, log });
-  const forMcp = { store: new McpServerStore(storage, secrets), networks: config.webhookNetworks };
+  const forMcp = { store: parts.mcpStore, networks: config.webhookNetworks };
   const tenantServers = new TenantMcpServers({
     ...forMcp,
+    outdateAgents: parts.outdateAgents,
     credential: (tenantId, name) => credentials.find(tenantId, name),
     permitsCommands: config.devMode || parts.sandboxPolicy.support.launcher !== null,
   });

@@ -1,5 +1,6 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import { CredentialUsers } from "../credentials/credential-users.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { AgentStore } from "./agent-store.ts";
 import { TenantAgents } from "./tenant-agents.ts";
@@ -7,13 +8,14 @@ import { TenantAgents } from "./tenant-agents.ts";
 /** Creates the agents of tenants, and adds them to the catalogue. */
 export function createTenantAgents(
   { storage, config, now }: ModuleContext,
-  { catalogue, sandboxPolicy, outdateAgents }: SessionParts,
+  { catalogue, sandboxPolicy, mcpStore, outdateAgents }: SessionParts,
   credentials: Credentials,
 ): TenantAgents {
   const agents = new TenantAgents({
     store: new AgentStore(storage),
     catalogue,
     credentials,
+    credentialUsers: new CredentialUsers({ catalogue, mcpStore, outdateAgents }),
     limits: { networks: config.integrationNetworks, mountsPaths: config.devMode },
     mayRun: (agentType) => config.devMode || sandboxPolicy.isolationOf(agentType) !== undefined,
     outdateAgents,

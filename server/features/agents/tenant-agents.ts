@@ -10,6 +10,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { checkPreconditions, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import { permittedHost } from "../../core/security/restricted-fetch.ts";
 import type { OutdateAgents } from "../../sessions/agent/outdate-agents.ts";
+import type { CredentialUsers } from "../credentials/credential-users.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { actorOf } from "../settings/actor.ts";
 import type { AgentStore, StoredAgent } from "./agent-store.ts";
@@ -18,8 +19,9 @@ import { NEEDS_SANDBOX, resolveAgent } from "./resolve-agent.ts";
 
 export interface TenantAgentsOptions {
   readonly store: AgentStore;
-  readonly catalogue: Pick<AgentCatalogue, "entries" | "of">;
+  readonly catalogue: Pick<AgentCatalogue, "entries">;
   readonly credentials: Pick<Credentials, "write">;
+  readonly credentialUsers: Pick<CredentialUsers, "changed">;
   readonly limits: TenantLimits;
   /** Whether a tenant's agent of this type may run programs. */
   readonly mayRun: (agentType: string) => boolean;
@@ -47,7 +49,7 @@ export class TenantAgents implements AgentWriter {
   };
 
   async write({ membership, origin }: Caller, agentType: string, body: NewAgent, preconditions: Preconditions) {
-    const { store, catalogue, credentials, limits, mayRun, outdateAgents, now } = this.#options;
+    const { store, credentials, credentialUsers, limits, mayRun, outdateAgents, now } = this.#options;
     const { tenantId, userId } = membership;
     this.#checkEditable(agentType);
     const { definition, secrets } = checkAgent(agentType, body, permittedHost(limits.networks));
@@ -70,8 +72,8 @@ export class TenantAgents implements AgentWriter {
       await store.put(tenantId, origin, before, { agentType, definition, revision, updatedAt });
       return before === null;
     });
-    const current = await catalogue.of(tenantId);
-    await outdateAgents({ tenantId, agentTypes: [agentType, ...[...secrets.keys()].flatMap((name) => current.usersOf(name))] });
+    await outdateAgents({ tenantId, agentTypes: [agentType] });
+    await credentialUsers.changed(tenantId, [...secrets.keys()]);
     return { agent: { definition, revision, limits, ...(await resolveAgent(definition, mayRun(agentType))) }, isNew };
   }
 

@@ -7,6 +7,7 @@ import type { StartingSession } from "../../sessions/agent/provisions.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { agentCredentials } from "./agent-credentials.ts";
+import { CredentialUsers } from "./credential-users.ts";
 import { Credentials } from "./credentials.ts";
 import { CredentialsOperations } from "./credentials-operations.ts";
 import { KeyRotation } from "./key-rotation.ts";
@@ -22,7 +23,7 @@ import { TenantsRotation } from "./tenants-rotation.ts";
 /** Stores the credentials of tenants and members and the sign-ins of agents, and gives them to agents that start. */
 export function credentialsModule(
   { storage, platform, gateways, secrets, modules, log, now }: ModuleContext,
-  { directory, catalogue, provisions, outdateAgents }: SessionParts,
+  { directory, catalogue, provisions, mcpStore, outdateAgents }: SessionParts,
   { operators, memberOf }: People,
   { configStore }: Settings,
 ) {
@@ -53,11 +54,7 @@ export function credentialsModule(
     operations: {
       credentials: new CredentialsOperations({
         credentials,
-        usersIn: async (tenantId) => {
-          const agents = await catalogue.of(tenantId);
-          return (name) => agents.usersOf(name).map((agentType) => `agents/${agentType}`);
-        },
-        changed: async (tenantId, name) => outdateAgents({ tenantId, agentTypes: (await catalogue.of(tenantId)).usersOf(name) }),
+        users: new CredentialUsers({ catalogue, mcpStore, outdateAgents }),
         rotation: new TenantsRotation({ rotation, storage, operators, sessions: directory, gateways }),
       }),
       personalCredentials: new PersonalCredentialsOperations({

@@ -4,6 +4,7 @@ import type { Call } from "../../core/request/call.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, created, found, versioned } from "../../core/request/resource.ts";
 import { actorOf } from "../settings/actor.ts";
+import type { CredentialUsers } from "./credential-users.ts";
 import type { CredentialRecord, Credentials } from "./credentials.ts";
 import type { TenantsRotation } from "./tenants-rotation.ts";
 
@@ -12,9 +13,7 @@ type UsersOf = (name: string) => string[];
 
 export interface CredentialsOperationsOptions {
   readonly credentials: Credentials;
-  readonly usersIn: (tenantId: string) => Promise<UsersOf>;
-  /** Makes running agents use the current value of a credential. */
-  readonly changed: (tenantId: string, name: string) => Promise<void>;
+  readonly users: CredentialUsers;
   readonly rotation: TenantsRotation;
 }
 
@@ -31,13 +30,13 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
 
   async list({ limit, cursor }: rest.CredentialsListInput, { membership }: Call) {
     const { items, nextCursor } = await this.#options.credentials.list(membership.tenantId, limit, cursor);
-    const usersOf = await this.#options.usersIn(membership.tenantId);
+    const usersOf = await this.#options.users.pathsIn(membership.tenantId);
     return { status: 200, body: { items: items.map((record) => this.#view(record, usersOf)), nextCursor } } as const;
   }
 
   async read({ name }: rest.CredentialsReadInput, { membership }: Call) {
     const record = found(await this.#options.credentials.read(membership.tenantId, name), "credential");
-    return versioned(record.revision, this.#view(record, await this.#options.usersIn(membership.tenantId)));
+    return versioned(record.revision, this.#view(record, await this.#options.users.pathsIn(membership.tenantId)));
   }
 
   async write({ name, body, ...preconditions }: rest.CredentialsWriteInput, { membership }: Call) {
@@ -48,8 +47,8 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
       actor: actorOf(membership),
       check: (current) => checkPreconditions(preconditions, current?.revision ?? null, "credential"),
     });
-    await this.#options.changed(membership.tenantId, name);
-    const view = this.#view(record, await this.#options.usersIn(membership.tenantId));
+    await this.#options.users.changed(membership.tenantId, [name]);
+    const view = this.#view(record, await this.#options.users.pathsIn(membership.tenantId));
     return isNew ? created(`credentials/${name}`, record.revision, view) : versioned(record.revision, view);
   }
 
@@ -59,7 +58,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
       actor: actorOf(membership),
       check: (current) => checkPreconditions(preconditions, found(current, "credential").revision, "credential"),
     });
-    await this.#options.changed(membership.tenantId, name);
+    await this.#options.users.changed(membership.tenantId, [name]);
     return { status: 204 } as const;
   }
 

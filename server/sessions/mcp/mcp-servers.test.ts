@@ -20,7 +20,12 @@ async function stage(dataDir?: string, encryptionKeys?: { id: string; value: str
     codex: { runtime: "acp", command: "codex-acp", mcpServers: { shared: { ...PROGRAM, command: "./bin/tickets" } } },
     reader: { runtime: "ensemble", api: "openai", model: "m", tools: ["files", "mcp"] },
   });
-  const config = { webhookNetworks: ["127.0.0.1"], operators: ["olga"], ...(encryptionKeys && { encryptionKeys }) };
+  const config = {
+    webhookNetworks: ["127.0.0.1"],
+    integrationNetworks: ["127.0.0.1"],
+    operators: ["olga"],
+    ...(encryptionKeys && { encryptionKeys }),
+  };
   const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config, ...(dataDir && { dataDir }) });
   const call = (method: string, path: string, body?: unknown, token = "acme~ada") =>
     gateway.request(method, `/api/v1/${path}`, { token, body });
@@ -200,6 +205,38 @@ test("a session has the servers of the tenant that it names, as they are when it
   const later = await fork(sessionId, {});
   expect((await call("DELETE", "mcp-servers/docs")).status).toBe(204);
   expect(await turn(later)).toEqual([]);
+});
+
+test("a change of a tenant's server or of its credential reaches the next turn, and restarts no other agent", async () => {
+  const { agents, client, call, create, turn } = await stage();
+  const server = { url: REMOTE.url, credentials: { Authorization: "DOCS_TOKEN" } };
+  await call("PUT", "credentials/DOCS_TOKEN", { value: "first" });
+  await call("PUT", "mcp-servers/docs", server);
+  expect(await (await call("GET", "credentials/DOCS_TOKEN")).json()).toMatchObject({ usedBy: ["mcp-servers/docs"] });
+  const [sessionId, unaffected] = [await create({ mcpServerNames: ["docs"] }), await create({ mcpServers: { docs: REMOTE } })];
+  await turn(unaffected);
+  await turn(sessionId);
+  for (const [path, body, expected] of [
+    ["credentials/DOCS_TOKEN", { value: "second" }, { headers: [{ value: "Bearer second" }] }],
+    [
+      "agents/mine",
+      { api: "openai", url: REMOTE.url, model: "m", apiKey: "DOCS_TOKEN", key: "third" },
+      { headers: [{ value: "Bearer third" }] },
+    ],
+    ["mcp-servers/docs", { ...server, url: `${REMOTE.url}/new` }, { url: `${REMOTE.url}/new` }],
+  ] as const) {
+    expect((await call("PUT", path, body)).ok).toBe(true);
+    await turn(sessionId);
+    expect(agents.context?.provisions.mcpServers).toMatchObject([expected]);
+  }
+  await call("DELETE", "credentials/DOCS_TOKEN");
+  expect(await client.runTurn(sessionId, "Go")).toMatchObject({ message: expect.stringContaining("needs the credential DOCS_TOKEN") });
+  await call("PUT", "mcp-servers/docs", REMOTE);
+  expect(await turn(sessionId, () => call("DELETE", "mcp-servers/docs"))).toEqual(["docs"]);
+  expect(await turn(sessionId)).toEqual([]);
+  const started = agents.started;
+  await turn(unaffected);
+  expect(agents.started).toBe(started);
 });
 
 test("an invalid server of the tenant, or a name that a session cannot use, is rejected", async () => {

@@ -10,10 +10,12 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { checkServerFields } from "../../core/request/known-fields.ts";
 import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
+import type { OutdateAgents } from "../agent/outdate-agents.ts";
 import { deleteServer, expectVersion, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
 
 export interface TenantMcpServersOptions {
   readonly store: McpServerStore;
+  readonly outdateAgents: OutdateAgents;
   /** Returns the value of a tenant's credential; null if there is none. */
   readonly credential: (tenantId: string, name: string) => Promise<string | null>;
   /** Whether the gateway has a working sandbox, or is in development mode. */
@@ -79,6 +81,7 @@ export class TenantMcpServers {
         throw new GatewayError("INVALID_MESSAGE", `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`);
       }
       await store.change(tenantId, [expectVersion(TENANT, name, version), ...putServer(origin, TENANT, server)], conflict());
+      await this.#changed(tenantId, name);
       return { version: server.id, view: viewOf(server), isNew: version === null };
     });
   }
@@ -89,6 +92,7 @@ export class TenantMcpServers {
       const { version } = await this.read(tenantId, name);
       checkPreconditions(preconditions, version, "MCP server");
       await this.#options.store.change(tenantId, deleteServer(origin, TENANT, name, version), conflict());
+      await this.#changed(tenantId, name);
     });
   }
 
@@ -114,6 +118,11 @@ export class TenantMcpServers {
     const config = withCredentials(await this.#options.store.open(tenantId, server), values);
     if (problemsOfServer(config).length > 0) fail("has a credential with a character that its variable or header does not allow.");
     return { config, secrets: values.map(([, value]) => value) };
+  }
+
+  /** Makes the sessions that have chosen a server use its current state from their next turn. */
+  #changed(tenantId: string, name: string): Promise<void> {
+    return this.#options.outdateAgents({ tenantId, agentTypes: [], mcpServers: [name] });
   }
 }
 
