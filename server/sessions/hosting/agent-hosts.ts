@@ -239,6 +239,8 @@ export class AgentHosts {
   #add(name: string, link: HostLink): void {
     this.#links.set(name, link);
     link.processes.listener = this.#processListener;
+    // The host has named these in its greeting.
+    for (const hosted of link.processes.sessions.values()) this.#processListener?.(hosted);
     void link.closed.then(() => this.#links.delete(name));
   }
 }

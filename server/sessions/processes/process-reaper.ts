@@ -2,6 +2,9 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HostedProcesses } from "../../../generated/gateway/types.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 
+/** Time between two runs, in ms. */
+const REAP_MS = 2_000;
+
 export interface ProcessReaperOptions {
   readonly hosts: Pick<AgentHosts, "processes" | "processesOf" | "endProcesses">;
   /** Whether a connection is attached to a process of the session, or a turn has run since a time. */
@@ -17,13 +20,40 @@ export class ProcessReaper {
   readonly #options: ProcessReaperOptions;
   /** By session, in Unix milliseconds. A restart begins the time again. */
   #usedAt = new Map<string, number>();
+  /** Set until the run that it starts has ended. */
+  #timer: NodeJS.Timeout | undefined;
+  #isActive = false;
 
   constructor(options: ProcessReaperOptions) {
     this.#options = options;
   }
 
+  start(): void {
+    this.#isActive = true;
+    this.schedule();
+  }
+
+  stop(): void {
+    this.#isActive = false;
+    clearTimeout(this.#timer);
+  }
+
+  /** Plans runs for as long as there are processes. Call it when they have changed. */
+  schedule(): void {
+    if (!this.#isActive || this.#timer !== undefined) return;
+    if (this.#options.hosts.processes.length === 0) {
+      this.#usedAt.clear();
+      return;
+    }
+    this.#timer = setTimeout(async () => {
+      await this.#run();
+      this.#timer = undefined;
+      this.schedule();
+    }, REAP_MS).unref();
+  }
+
   /** Never rejects. */
-  async run(): Promise<void> {
+  async #run(): Promise<void> {
     const { hosts, now, warn } = this.#options;
     const sessions = hosts.processes;
     this.#usedAt = new Map(sessions.map(({ sessionId }) => [sessionId, this.#usedAt.get(sessionId) ?? now()]));

@@ -9,9 +9,6 @@ import { ProcessStarter } from "./process-starter.ts";
 import { SessionProcessesOperations } from "./processes-operations.ts";
 import { ProcessesService } from "./processes-service.ts";
 
-/** Time between two runs of the reaper, in ms. */
-const REAP_MS = 2_000;
-
 interface ProcessesModuleOptions {
   readonly parts: SessionParts;
   readonly previews: { readonly ports: PortWatcher; readonly targets: PreviewTargets };
@@ -35,23 +32,20 @@ export function processesModule({ storage, config, gate, log, now }: ModuleConte
     now,
     warn: (sessionId, error) => log.warn({ sessionId, error }, "checking the processes of a session failed"),
   });
-  hosts.onProcesses((message) => service.receive(message));
+  hosts.onProcesses((message) => {
+    service.receive(message);
+    if (message.type === "processes") reaper.schedule();
+  });
   directory.onBackgroundCommand((...command) => startInBackground({ hosts, starter, service, now }, ...command));
   // The agent hosts are disconnected before a cluster releases the sessions that the next gateway does not need.
   const leftAtStop = new Set<string>();
   directory.keepWhile((sessionId) => hosts.processesOf(sessionId) !== undefined || leftAtStop.has(sessionId));
-  let timer: NodeJS.Timeout | undefined;
-  let isStopped = false;
-  const schedule = () => {
-    if (!isStopped) timer = setTimeout(() => reaper.run().then(schedule), REAP_MS).unref();
-  };
   return {
     operations: { sessionProcesses: new SessionProcessesOperations({ storage, hosts, starter, service, ports: previews.ports, now }) },
     messages: { processes: service },
-    start: async () => schedule(),
+    start: async () => reaper.start(),
     async stop() {
-      isStopped = true;
-      clearTimeout(timer);
+      reaper.stop();
       for (const { sessionId } of hosts.processes) leftAtStop.add(sessionId);
     },
     async stopTenant(tenantId) {
