@@ -117,7 +117,7 @@ export class CloneQueue {
       const isSafe = error instanceof GitError || error instanceof GatewayError;
       if (!isSafe) warn("cloning a repository failed")(error);
       const reason = isSafe ? error.message : "The gateway's log has the reason.";
-      const message = safeMessage(reason.startsWith("The repository ") ? reason : `The repository cannot be cloned. ${reason}`);
+      const message = safeMessage(`Cloning failed. ${reason}`);
       await report({ state: "failed", message }).catch(warn("reporting the failure of a clone failed"));
       return message;
     }
