@@ -3,6 +3,7 @@ import { GatewayError } from "../core/request/gateway-error.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
 import { closingError } from "./closing-error.ts";
 import type { SessionLog } from "./log/session-log.ts";
+import { sessionArchived } from "./session-archived.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import { checkMode, checkOption, inOptions, type OptionFields } from "./state/setting-checks.ts";
 
@@ -27,7 +28,7 @@ export class AgentControl {
   async activate(): Promise<void> {
     for (;;) {
       const { status, closing } = this.#loop.state;
-      if (closing === "archived") throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+      if (closing === "archived") throw sessionArchived();
       if (closing !== null) throw closingError(closing);
       if (status === "ready" || status === "running" || status === "waiting") return;
       this.#log.assertNotStalled();

@@ -24,6 +24,7 @@ import { type ContinuedTurn, continuedState, passOn } from "./hosting/continue-s
 import { RemoteDriver, type RemoteDriverOptions } from "./hosting/remote-driver.ts";
 import type { Subscriber } from "./log/broadcaster.ts";
 import type { SessionLog } from "./log/session-log.ts";
+import { sessionArchived } from "./session-archived.ts";
 import { SessionLoop, type SessionLoopOptions } from "./session-loop.ts";
 import { SessionNaming } from "./session-naming.ts";
 import { sessionNotFound } from "./session-not-found.ts";
@@ -330,7 +331,7 @@ export class SessionRuntime {
   assertChangeable(): void {
     // A change would create the folder of the session again.
     if (this.deletion !== null) throw sessionNotFound(this.record.id);
-    if (this.record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+    if (this.record.archived) throw sessionArchived();
   }
 
   /** Checks that the session can be changed now. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS */

@@ -7,9 +7,9 @@ import type {
   TurnsHandlers,
   WithdrawTurnReceived,
 } from "../../generated/gateway/handlers.ts";
-import { GatewayError } from "../core/request/gateway-error.ts";
 import type { KeepAnswer } from "../core/storage/kept-answer.ts";
 import { omitUndefined } from "../core/util/omit-undefined.ts";
+import { sessionArchived } from "./session-archived.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionsService } from "./sessions-service.ts";
 import type { AcceptedReply } from "./turn-intake.ts";
@@ -82,6 +82,6 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
 
 function rejectArchived({ session }: SessionCall): void {
   if (session.record.archived) {
-    throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.", { sessionId: session.record.id });
+    throw sessionArchived(session.record.id);
   }
 }

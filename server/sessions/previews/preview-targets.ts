@@ -5,6 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { Download } from "../../files/workspace/download.ts";
+import { sessionArchived } from "../session-archived.ts";
 import type { SessionParts } from "../session-parts.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import { openPreviewFile } from "./preview-files.ts";
@@ -55,7 +56,7 @@ export class PreviewTargets {
     const permissions = await permissionsOf({ tenantId, userId, keyId: key?.id ?? null });
     if (!permissions.includes("session:write")) throw new GatewayError("FORBIDDEN", "You no longer have access to this preview.");
     const { record } = await directory.find(tenantId, sessionId);
-    if (record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+    if (record.archived) throw sessionArchived();
     if ((this.#open.get(sessionId) ?? 0) >= LIMITS.previewConnections) {
       throw new GatewayError("AGENT_UNAVAILABLE", `The session's previews have the maximum of ${LIMITS.previewConnections} connections.`);
     }

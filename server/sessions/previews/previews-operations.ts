@@ -1,7 +1,8 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
+import { sessionArchived } from "../session-archived.ts";
 import type { SessionCall } from "../session-call.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import { openPreviewFile } from "./preview-files.ts";
@@ -34,7 +35,7 @@ export class SessionPreviewsOperations implements rest.SessionPreviewsOperations
       throw invalidField("/body/port", "must be given if and only if path is not", "Give either port or path.");
     if (path !== undefined && page !== undefined) throw invalidField("/body/page", "requires port");
     const origin = hosts.originOf(sessionId, port, http.gatewayUrl);
-    if (session.record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+    if (session.record.archived) throw sessionArchived();
     if (path === undefined) await session.scope.admit(call);
     else await openPreviewFile(workspaceOf(layout, session.record), path, http.closed);
     const first =

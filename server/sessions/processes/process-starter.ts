@@ -8,6 +8,7 @@ import { eventEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
+import { sessionArchived } from "../session-archived.ts";
 import { sessionNotFound } from "../session-not-found.ts";
 import type { SessionParts } from "../session-parts.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
@@ -114,6 +115,6 @@ export class ProcessStarter {
 
 function checkOpen({ record, deletion, state: { closing } }: SessionRuntime): void {
   if (deletion !== null || closing === "deleted") throw sessionNotFound(record.id);
-  if (record.archived || closing === "archived") throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+  if (record.archived || closing === "archived") throw sessionArchived();
   if (closing !== null) throw new GatewayError("INVALID_STATE", "The session is being rewound or closed. Try again.");
 }

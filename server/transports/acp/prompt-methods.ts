@@ -3,6 +3,7 @@ import type { AcpPromptResultMeta } from "../../../generated/gateway/types.ts";
 import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { TurnEnd } from "../../sessions/history/history.ts";
+import { sessionArchived } from "../../sessions/session-archived.ts";
 import type { AcpCaller } from "./acp-caller.ts";
 import type { AcpConnection } from "./acp-connection.ts";
 import type { AcpSession } from "./acp-session.ts";
@@ -30,7 +31,7 @@ export class PromptMethods {
     const view = openIn(caller.client, sessionId) ?? (await this.#reject(caller, sessionId));
     const { session } = view;
     if (session.record.archived) {
-      throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.", { sessionId: session.record.id });
+      throw sessionArchived(session.record.id);
     }
     const input = { ...promptOf(prompt, view.cwd), ...promptMeta(_meta) };
     view.sendNotice();

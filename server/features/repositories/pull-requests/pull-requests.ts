@@ -7,6 +7,7 @@ import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/comparisons.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
 import type { SessionGit } from "../../../sessions/git/session-git.ts";
+import { sessionArchived } from "../../../sessions/session-archived.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { sessionNotFound } from "../../../sessions/session-not-found.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
@@ -168,7 +169,7 @@ export class PullRequests {
 
   #writableOrigin({ session, membership }: SessionCall): Promise<Origin> {
     if (session.deletion !== null) throw sessionNotFound(session.record.id);
-    if (session.record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+    if (session.record.archived) throw sessionArchived();
     expectCloned(session);
     session.log.assertNotStalled();
     return this.#originOf(membership.tenantId, session.record);
