@@ -1737,13 +1737,14 @@ return errors === 0;
 export const AgentsFile = validate26;
 const schema59 = {"description":"Content of the file named by `AGENTS_FILE`: agent types and their configuration. Entries replace built-in ones of the\nsame name.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentConfig"},"$id":"spec://export/AgentsFile"};
 const schema60 = {"description":"An entry of the agent catalogue.","type":"object","required":["runtime"],"properties":{"runtime":{"enum":["demo","acp","ensemble","podium"]}},"discriminator":{"propertyName":"runtime"},"oneOf":[{"$ref":"spec://protocol/#/$defs/DemoAgent"},{"$ref":"spec://protocol/#/$defs/AcpAgent"},{"$ref":"spec://protocol/#/$defs/EnsembleAgent"},{"$ref":"spec://protocol/#/$defs/PodiumAgent"}]};
-const schema61 = {"description":"A deterministic agent that is built into the gateway and needs no network.","type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"sandbox":{"description":"Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without\na sandbox, which `SANDBOX=required` rejects.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"description":"Script to play: `echo` repeats the prompt; `coding-agent` plays a complete turn in the workspace.","type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
-const schema78 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
-const schema79 = {"description":"Settings of an agent's sandboxes. Each one replaces a variable of the gateway.","type":"object","properties":{"hosts":{"description":"Hosts that sessions may reach, in place of `SANDBOX_HOSTS`.","type":"array","items":{"type":"string"}},"read":{"description":"Absolute paths that sessions may read, in place of `SANDBOX_READ`.","type":"array","items":{"type":"string"}},"processes":{"description":"Maximum number of processes and threads of a session, in place of `SANDBOX_PROCESSES`.","type":"integer"},"memory":{"description":"Maximum memory of a session, for example `8GiB`, in place of `SANDBOX_MEMORY`.","type":"string"},"diskReserve":{"description":"Disk space that sessions must leave free, for example `500MiB`, in place of `SANDBOX_DISK_RESERVE`.","type":"string"}},"required":[]};
+const schema61 = {"description":"A deterministic agent that is built into the gateway and needs no network.","type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"description":"Display name. Defaults to the agent type.","$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"sandbox":{"description":"Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without\na sandbox, which `SANDBOX=required` rejects.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"description":"Script to play: `echo` repeats the prompt; `coding-agent` plays a complete turn in the workspace.","type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
+const schema62 = {"description":"Display name of an agent.","type":"string","minLength":1,"maxLength":200};
+const schema79 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
+const schema80 = {"description":"Settings of an agent's sandboxes. Each one replaces a variable of the gateway.","type":"object","properties":{"hosts":{"description":"Hosts that sessions may reach, in place of `SANDBOX_HOSTS`.","type":"array","items":{"type":"string"}},"read":{"description":"Absolute paths that sessions may read, in place of `SANDBOX_READ`.","type":"array","items":{"type":"string"}},"processes":{"description":"Maximum number of processes and threads of a session, in place of `SANDBOX_PROCESSES`.","type":"integer"},"memory":{"description":"Maximum memory of a session, for example `8GiB`, in place of `SANDBOX_MEMORY`.","type":"string"},"diskReserve":{"description":"Disk space that sessions must leave free, for example `500MiB`, in place of `SANDBOX_DISK_RESERVE`.","type":"string"}},"required":[]};
 const pattern12 = new RegExp("^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$");
 const pattern25 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
-const schema62 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
-const schema63 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
+const schema63 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
+const schema64 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
 
 function validate29(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -1880,8 +1881,8 @@ validate29.errors = vErrors;
 return errors === 0;
 }
 
-const schema64 = {"description":"Price of an agent's turns in credits. Tenants that were never granted credits are not charged, but their limits apply.","type":"object","properties":{"reserve":{"description":"Credits to reserve before a turn starts, at least the cost of one request to the model. The turn fails with `INSUFFICIENT_CREDITS` if\nthe balance is lower. A running turn reserves as much again whenever it has used 80 %.","$ref":"spec://protocol/#/$defs/Decimal"},"turn":{"description":"Credits for each turn.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"},"inputTokens":{"description":"Credits for 1,000 input tokens.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"},"cachedInputTokens":{"description":"Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens.","$ref":"spec://protocol/#/$defs/Decimal"},"cacheWriteTokens":{"description":"Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens.","$ref":"spec://protocol/#/$defs/Decimal"},"outputTokens":{"description":"Credits for 1,000 output tokens.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"},"models":{"description":"Prices of certain models, for agents that report the tokens of each model. The keys are names of models or their prefixes; the\nlongest that matches is used. Tokens of other models have the agent's price.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/TokenPricing"}},"cost":{"description":"Credits for a cost of 1 that the agent reports, by currency, for example `USD`. If it applies, tokens are not charged.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/Decimal"}},"unreported":{"description":"Credits for a turn about whose usage the agent reports nothing. Defaults to `reserve`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["reserve"]};
-const schema71 = {"description":"Price of tokens in credits.","type":"object","properties":{"inputTokens":{"description":"Credits for 1,000 input tokens.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"},"cachedInputTokens":{"description":"Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens.","$ref":"spec://protocol/#/$defs/Decimal"},"cacheWriteTokens":{"description":"Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens.","$ref":"spec://protocol/#/$defs/Decimal"},"outputTokens":{"description":"Credits for 1,000 output tokens.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"}},"required":[]};
+const schema65 = {"description":"Price of an agent's turns in credits. Tenants that were never granted credits are not charged, but their limits apply.","type":"object","properties":{"reserve":{"description":"Credits to reserve before a turn starts, at least the cost of one request to the model. The turn fails with `INSUFFICIENT_CREDITS` if\nthe balance is lower. A running turn reserves as much again whenever it has used 80 %.","$ref":"spec://protocol/#/$defs/Decimal"},"turn":{"description":"Credits for each turn.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"},"inputTokens":{"description":"Credits for 1,000 input tokens.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"},"cachedInputTokens":{"description":"Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens.","$ref":"spec://protocol/#/$defs/Decimal"},"cacheWriteTokens":{"description":"Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens.","$ref":"spec://protocol/#/$defs/Decimal"},"outputTokens":{"description":"Credits for 1,000 output tokens.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"},"models":{"description":"Prices of certain models, for agents that report the tokens of each model. The keys are names of models or their prefixes; the\nlongest that matches is used. Tokens of other models have the agent's price.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/TokenPricing"}},"cost":{"description":"Credits for a cost of 1 that the agent reports, by currency, for example `USD`. If it applies, tokens are not charged.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/Decimal"}},"unreported":{"description":"Credits for a turn about whose usage the agent reports nothing. Defaults to `reserve`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["reserve"]};
+const schema72 = {"description":"Price of tokens in credits.","type":"object","properties":{"inputTokens":{"description":"Credits for 1,000 input tokens.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"},"cachedInputTokens":{"description":"Credits for 1,000 input tokens that the model provider read from its cache. By default the same as for other input tokens.","$ref":"spec://protocol/#/$defs/Decimal"},"cacheWriteTokens":{"description":"Credits for 1,000 input tokens that the model provider wrote to its cache. By default the same as for other input tokens.","$ref":"spec://protocol/#/$defs/Decimal"},"outputTokens":{"description":"Credits for 1,000 output tokens.","$ref":"spec://protocol/#/$defs/Decimal","default":"0"}},"required":[]};
 
 function validate32(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2263,21 +2264,22 @@ if(valid0){
 if(data.title !== undefined){
 let data1 = data.title;
 const _errs3 = errors;
-if(errors === _errs3){
+const _errs4 = errors;
+if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate28.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate28.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate28.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate28.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate28.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate28.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -2289,8 +2291,8 @@ var valid0 = true;
 if(valid0){
 if(data.description !== undefined){
 let data2 = data.description;
-const _errs5 = errors;
-if(errors === _errs5){
+const _errs6 = errors;
+if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 1000 && func2(data2) > 1000){
 validate28.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
@@ -2302,7 +2304,7 @@ validate28.errors = [{instancePath:instancePath+"/description",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs5 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
@@ -2310,12 +2312,12 @@ var valid0 = true;
 if(valid0){
 if(data.startMs !== undefined){
 let data3 = data.startMs;
-const _errs7 = errors;
+const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
 validate28.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs7){
+if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 86400000 || isNaN(data3)){
 validate28.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -2329,7 +2331,7 @@ return false;
 }
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
@@ -2337,12 +2339,12 @@ var valid0 = true;
 if(valid0){
 if(data.silenceMs !== undefined){
 let data4 = data.silenceMs;
-const _errs9 = errors;
+const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
 validate28.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs9){
+if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 86400000 || isNaN(data4)){
 validate28.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -2356,7 +2358,7 @@ return false;
 }
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
@@ -2364,12 +2366,12 @@ var valid0 = true;
 if(valid0){
 if(data.idleMs !== undefined){
 let data5 = data.idleMs;
-const _errs11 = errors;
+const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
 validate28.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs11){
+if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
 validate28.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -2383,7 +2385,7 @@ return false;
 }
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
@@ -2391,8 +2393,8 @@ var valid0 = true;
 if(valid0){
 if(data.skillsFolder !== undefined){
 let data6 = data.skillsFolder;
-const _errs13 = errors;
-if(errors === _errs13){
+const _errs14 = errors;
+if(errors === _errs14){
 if(typeof data6 === "string"){
 if(data6.length > 200 && func2(data6) > 200){
 validate28.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -2416,28 +2418,16 @@ validate28.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.settings !== undefined){
-const _errs15 = errors;
+const _errs16 = errors;
 if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
 vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.pricing !== undefined){
-const _errs16 = errors;
-if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
-vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs16 === errors;
@@ -2446,18 +2436,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.pricing !== undefined){
+const _errs17 = errors;
+if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
+vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.credentials !== undefined){
 let data9 = data.credentials;
-const _errs17 = errors;
-if(errors === _errs17){
+const _errs18 = errors;
+if(errors === _errs18){
 if(Array.isArray(data9)){
-var valid1 = true;
+var valid2 = true;
 const len0 = data9.length;
 for(let i0=0; i0<len0; i0++){
 let data10 = data9[i0];
-const _errs19 = errors;
 const _errs20 = errors;
-if(errors === _errs20){
+const _errs21 = errors;
+if(errors === _errs21){
 if(typeof data10 === "string"){
 if(data10.length > 100 && func2(data10) > 100){
 validate28.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -2481,8 +2483,8 @@ validate28.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:
 return false;
 }
 }
-var valid1 = _errs19 === errors;
-if(!valid1){
+var valid2 = _errs20 === errors;
+if(!valid2){
 break;
 }
 }
@@ -2492,37 +2494,37 @@ validate28.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs18 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs22 = errors;
+const _errs23 = errors;
 if(typeof data.default !== "boolean"){
 validate28.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs23 === errors;
 if(valid0){
 if(data.sandbox !== undefined){
 let data12 = data.sandbox;
-const _errs24 = errors;
 const _errs25 = errors;
-let valid3 = false;
 const _errs26 = errors;
+let valid4 = false;
 const _errs27 = errors;
-if(errors === _errs27){
+const _errs28 = errors;
+if(errors === _errs28){
 if(data12 && typeof data12 == "object" && !Array.isArray(data12)){
 if(data12.hosts !== undefined){
 let data13 = data12.hosts;
-const _errs29 = errors;
-if(errors === _errs29){
+const _errs30 = errors;
+if(errors === _errs30){
 if(Array.isArray(data13)){
-var valid6 = true;
+var valid7 = true;
 const len1 = data13.length;
 for(let i1=0; i1<len1; i1++){
-const _errs31 = errors;
+const _errs32 = errors;
 if(typeof data13[i1] !== "string"){
 const err0 = {instancePath:instancePath+"/sandbox/hosts/" + i1,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/hosts/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -2533,8 +2535,8 @@ vErrors.push(err0);
 }
 errors++;
 }
-var valid6 = _errs31 === errors;
-if(!valid6){
+var valid7 = _errs32 === errors;
+if(!valid7){
 break;
 }
 }
@@ -2550,21 +2552,21 @@ vErrors.push(err1);
 errors++;
 }
 }
-var valid5 = _errs29 === errors;
+var valid6 = _errs30 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data12.read !== undefined){
 let data15 = data12.read;
-const _errs33 = errors;
-if(errors === _errs33){
+const _errs34 = errors;
+if(errors === _errs34){
 if(Array.isArray(data15)){
-var valid7 = true;
+var valid8 = true;
 const len2 = data15.length;
 for(let i2=0; i2<len2; i2++){
-const _errs35 = errors;
+const _errs36 = errors;
 if(typeof data15[i2] !== "string"){
 const err2 = {instancePath:instancePath+"/sandbox/read/" + i2,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/read/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -2575,8 +2577,8 @@ vErrors.push(err2);
 }
 errors++;
 }
-var valid7 = _errs35 === errors;
-if(!valid7){
+var valid8 = _errs36 === errors;
+if(!valid8){
 break;
 }
 }
@@ -2592,15 +2594,15 @@ vErrors.push(err3);
 errors++;
 }
 }
-var valid5 = _errs33 === errors;
+var valid6 = _errs34 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data12.processes !== undefined){
 let data17 = data12.processes;
-const _errs37 = errors;
+const _errs38 = errors;
 if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
 const err4 = {instancePath:instancePath+"/sandbox/processes",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/processes/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
@@ -2611,14 +2613,14 @@ vErrors.push(err4);
 }
 errors++;
 }
-var valid5 = _errs37 === errors;
+var valid6 = _errs38 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data12.memory !== undefined){
-const _errs39 = errors;
+const _errs40 = errors;
 if(typeof data12.memory !== "string"){
 const err5 = {instancePath:instancePath+"/sandbox/memory",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/memory/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -2629,14 +2631,14 @@ vErrors.push(err5);
 }
 errors++;
 }
-var valid5 = _errs39 === errors;
+var valid6 = _errs40 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data12.diskReserve !== undefined){
-const _errs41 = errors;
+const _errs42 = errors;
 if(typeof data12.diskReserve !== "string"){
 const err6 = {instancePath:instancePath+"/sandbox/diskReserve",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/diskReserve/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -2647,10 +2649,10 @@ vErrors.push(err6);
 }
 errors++;
 }
-var valid5 = _errs41 === errors;
+var valid6 = _errs42 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
 }
 }
@@ -2668,10 +2670,10 @@ vErrors.push(err7);
 errors++;
 }
 }
-var _valid0 = _errs26 === errors;
-valid3 = valid3 || _valid0;
-if(!valid3){
-const _errs43 = errors;
+var _valid0 = _errs27 === errors;
+valid4 = valid4 || _valid0;
+if(!valid4){
+const _errs44 = errors;
 if(typeof data12 !== "boolean"){
 const err8 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
@@ -2682,10 +2684,10 @@ vErrors.push(err8);
 }
 errors++;
 }
-var _valid0 = _errs43 === errors;
-valid3 = valid3 || _valid0;
+var _valid0 = _errs44 === errors;
+valid4 = valid4 || _valid0;
 }
-if(!valid3){
+if(!valid4){
 const err9 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err9];
@@ -2698,17 +2700,17 @@ validate28.errors = vErrors;
 return false;
 }
 else {
-errors = _errs25;
+errors = _errs26;
 if(vErrors !== null){
-if(_errs25){
-vErrors.length = _errs25;
+if(_errs26){
+vErrors.length = _errs26;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
@@ -2716,7 +2718,7 @@ var valid0 = true;
 if(valid0){
 if(data.script !== undefined){
 let data20 = data.script;
-const _errs45 = errors;
+const _errs46 = errors;
 if(typeof data20 !== "string"){
 validate28.errors = [{instancePath:instancePath+"/script",schemaPath:"#/properties/script/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
@@ -2725,7 +2727,7 @@ if(!((data20 === "echo") || (data20 === "coding-agent"))){
 validate28.errors = [{instancePath:instancePath+"/script",schemaPath:"#/properties/script/enum",keyword:"enum",params:{allowedValues: schema61.properties.script.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs45 === errors;
+var valid0 = _errs46 === errors;
 }
 else {
 var valid0 = true;
@@ -2753,10 +2755,10 @@ validate28.errors = vErrors;
 return errors === 0;
 }
 
-const schema80 = {"description":"An agent program that speaks the Agent Client Protocol on standard input and output.","type":"object","properties":{"runtime":{"type":"string","const":"acp"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"sandbox":{"description":"Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without\na sandbox, which `SANDBOX=required` rejects.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"command":{"description":"Program to run: a path, or a name to look up in `PATH`.","type":"string","minLength":1},"args":{"description":"Command-line arguments.","type":"array","items":{"type":"string"}},"mcpServers":{"description":"MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"env":{"description":"Environment variables to set for the program. From the gateway's own environment it inherits only `PATH`, `HOME`,\n`LANG`, `TERM`, `TMPDIR`, `USER`, `SHELL` and the variables named in `passEnv`.","type":"object","additionalProperties":{"type":"string"}},"passEnv":{"description":"Names of further environment variables to pass on from the gateway, for example the key of a model provider.","type":"array","items":{"type":"string"}},"backgroundMs":{"description":"Maximum time in milliseconds by which background work, such as a running command, delays the shutdown after `idleMs`. Defaults to\n`agentBackground`.","type":"integer","minimum":0,"maximum":604800000},"authMethod":{"description":"ID of the authentication method to use if the agent requires authentication.","type":"string"}},"required":["runtime","command"]};
-const schema83 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
-const schema84 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
-const schema87 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
+const schema81 = {"description":"An agent program that speaks the Agent Client Protocol on standard input and output.","type":"object","properties":{"runtime":{"type":"string","const":"acp"},"title":{"description":"Display name. Defaults to the agent type.","$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"sandbox":{"description":"Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without\na sandbox, which `SANDBOX=required` rejects.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"command":{"description":"Program to run: a path, or a name to look up in `PATH`.","type":"string","minLength":1},"args":{"description":"Command-line arguments.","type":"array","items":{"type":"string"}},"mcpServers":{"description":"MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"env":{"description":"Environment variables to set for the program. From the gateway's own environment it inherits only `PATH`, `HOME`,\n`LANG`, `TERM`, `TMPDIR`, `USER`, `SHELL` and the variables named in `passEnv`.","type":"object","additionalProperties":{"type":"string"}},"passEnv":{"description":"Names of further environment variables to pass on from the gateway, for example the key of a model provider.","type":"array","items":{"type":"string"}},"backgroundMs":{"description":"Maximum time in milliseconds by which background work, such as a running command, delays the shutdown after `idleMs`. Defaults to\n`agentBackground`.","type":"integer","minimum":0,"maximum":604800000},"authMethod":{"description":"ID of the authentication method to use if the agent requires authentication.","type":"string"}},"required":["runtime","command"]};
+const schema85 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
+const schema86 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
+const schema89 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
 
 function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2947,7 +2949,7 @@ validate38.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://proto
 return false;
 }
 if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
-validate38.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema87.enum},message:"must be equal to one of the allowed values"}];
+validate38.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema89.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -3008,21 +3010,22 @@ if(valid0){
 if(data.title !== undefined){
 let data1 = data.title;
 const _errs3 = errors;
-if(errors === _errs3){
+const _errs4 = errors;
+if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate35.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate35.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate35.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate35.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate35.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate35.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3034,8 +3037,8 @@ var valid0 = true;
 if(valid0){
 if(data.description !== undefined){
 let data2 = data.description;
-const _errs5 = errors;
-if(errors === _errs5){
+const _errs6 = errors;
+if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 1000 && func2(data2) > 1000){
 validate35.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
@@ -3047,7 +3050,7 @@ validate35.errors = [{instancePath:instancePath+"/description",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs5 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
@@ -3055,12 +3058,12 @@ var valid0 = true;
 if(valid0){
 if(data.startMs !== undefined){
 let data3 = data.startMs;
-const _errs7 = errors;
+const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
 validate35.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs7){
+if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 86400000 || isNaN(data3)){
 validate35.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -3074,7 +3077,7 @@ return false;
 }
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
@@ -3082,12 +3085,12 @@ var valid0 = true;
 if(valid0){
 if(data.silenceMs !== undefined){
 let data4 = data.silenceMs;
-const _errs9 = errors;
+const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
 validate35.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs9){
+if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 86400000 || isNaN(data4)){
 validate35.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -3101,7 +3104,7 @@ return false;
 }
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
@@ -3109,12 +3112,12 @@ var valid0 = true;
 if(valid0){
 if(data.idleMs !== undefined){
 let data5 = data.idleMs;
-const _errs11 = errors;
+const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
 validate35.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs11){
+if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
 validate35.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -3128,7 +3131,7 @@ return false;
 }
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
@@ -3136,8 +3139,8 @@ var valid0 = true;
 if(valid0){
 if(data.skillsFolder !== undefined){
 let data6 = data.skillsFolder;
-const _errs13 = errors;
-if(errors === _errs13){
+const _errs14 = errors;
+if(errors === _errs14){
 if(typeof data6 === "string"){
 if(data6.length > 200 && func2(data6) > 200){
 validate35.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -3161,28 +3164,16 @@ validate35.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.settings !== undefined){
-const _errs15 = errors;
+const _errs16 = errors;
 if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
 vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.pricing !== undefined){
-const _errs16 = errors;
-if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
-vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs16 === errors;
@@ -3191,18 +3182,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.pricing !== undefined){
+const _errs17 = errors;
+if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
+vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.credentials !== undefined){
 let data9 = data.credentials;
-const _errs17 = errors;
-if(errors === _errs17){
+const _errs18 = errors;
+if(errors === _errs18){
 if(Array.isArray(data9)){
-var valid1 = true;
+var valid2 = true;
 const len0 = data9.length;
 for(let i0=0; i0<len0; i0++){
 let data10 = data9[i0];
-const _errs19 = errors;
 const _errs20 = errors;
-if(errors === _errs20){
+const _errs21 = errors;
+if(errors === _errs21){
 if(typeof data10 === "string"){
 if(data10.length > 100 && func2(data10) > 100){
 validate35.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -3226,8 +3229,8 @@ validate35.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:
 return false;
 }
 }
-var valid1 = _errs19 === errors;
-if(!valid1){
+var valid2 = _errs20 === errors;
+if(!valid2){
 break;
 }
 }
@@ -3237,44 +3240,44 @@ validate35.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs18 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs22 = errors;
+const _errs23 = errors;
 if(typeof data.default !== "boolean"){
 validate35.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs23 === errors;
 if(valid0){
-const _errs24 = errors;
+const _errs25 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate35.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs25 === errors;
 if(valid0){
 if(data.sandbox !== undefined){
 let data13 = data.sandbox;
-const _errs26 = errors;
 const _errs27 = errors;
-let valid3 = false;
 const _errs28 = errors;
+let valid4 = false;
 const _errs29 = errors;
-if(errors === _errs29){
+const _errs30 = errors;
+if(errors === _errs30){
 if(data13 && typeof data13 == "object" && !Array.isArray(data13)){
 if(data13.hosts !== undefined){
 let data14 = data13.hosts;
-const _errs31 = errors;
-if(errors === _errs31){
+const _errs32 = errors;
+if(errors === _errs32){
 if(Array.isArray(data14)){
-var valid6 = true;
+var valid7 = true;
 const len1 = data14.length;
 for(let i1=0; i1<len1; i1++){
-const _errs33 = errors;
+const _errs34 = errors;
 if(typeof data14[i1] !== "string"){
 const err0 = {instancePath:instancePath+"/sandbox/hosts/" + i1,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/hosts/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -3285,8 +3288,8 @@ vErrors.push(err0);
 }
 errors++;
 }
-var valid6 = _errs33 === errors;
-if(!valid6){
+var valid7 = _errs34 === errors;
+if(!valid7){
 break;
 }
 }
@@ -3302,21 +3305,21 @@ vErrors.push(err1);
 errors++;
 }
 }
-var valid5 = _errs31 === errors;
+var valid6 = _errs32 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data13.read !== undefined){
 let data16 = data13.read;
-const _errs35 = errors;
-if(errors === _errs35){
+const _errs36 = errors;
+if(errors === _errs36){
 if(Array.isArray(data16)){
-var valid7 = true;
+var valid8 = true;
 const len2 = data16.length;
 for(let i2=0; i2<len2; i2++){
-const _errs37 = errors;
+const _errs38 = errors;
 if(typeof data16[i2] !== "string"){
 const err2 = {instancePath:instancePath+"/sandbox/read/" + i2,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/read/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -3327,8 +3330,8 @@ vErrors.push(err2);
 }
 errors++;
 }
-var valid7 = _errs37 === errors;
-if(!valid7){
+var valid8 = _errs38 === errors;
+if(!valid8){
 break;
 }
 }
@@ -3344,15 +3347,15 @@ vErrors.push(err3);
 errors++;
 }
 }
-var valid5 = _errs35 === errors;
+var valid6 = _errs36 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data13.processes !== undefined){
 let data18 = data13.processes;
-const _errs39 = errors;
+const _errs40 = errors;
 if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
 const err4 = {instancePath:instancePath+"/sandbox/processes",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/processes/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
@@ -3363,14 +3366,14 @@ vErrors.push(err4);
 }
 errors++;
 }
-var valid5 = _errs39 === errors;
+var valid6 = _errs40 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data13.memory !== undefined){
-const _errs41 = errors;
+const _errs42 = errors;
 if(typeof data13.memory !== "string"){
 const err5 = {instancePath:instancePath+"/sandbox/memory",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/memory/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -3381,14 +3384,14 @@ vErrors.push(err5);
 }
 errors++;
 }
-var valid5 = _errs41 === errors;
+var valid6 = _errs42 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data13.diskReserve !== undefined){
-const _errs43 = errors;
+const _errs44 = errors;
 if(typeof data13.diskReserve !== "string"){
 const err6 = {instancePath:instancePath+"/sandbox/diskReserve",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/diskReserve/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -3399,10 +3402,10 @@ vErrors.push(err6);
 }
 errors++;
 }
-var valid5 = _errs43 === errors;
+var valid6 = _errs44 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
 }
 }
@@ -3420,10 +3423,10 @@ vErrors.push(err7);
 errors++;
 }
 }
-var _valid0 = _errs28 === errors;
-valid3 = valid3 || _valid0;
-if(!valid3){
-const _errs45 = errors;
+var _valid0 = _errs29 === errors;
+valid4 = valid4 || _valid0;
+if(!valid4){
+const _errs46 = errors;
 if(typeof data13 !== "boolean"){
 const err8 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
@@ -3434,10 +3437,10 @@ vErrors.push(err8);
 }
 errors++;
 }
-var _valid0 = _errs45 === errors;
-valid3 = valid3 || _valid0;
+var _valid0 = _errs46 === errors;
+valid4 = valid4 || _valid0;
 }
-if(!valid3){
+if(!valid4){
 const err9 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err9];
@@ -3450,17 +3453,17 @@ validate35.errors = vErrors;
 return false;
 }
 else {
-errors = _errs27;
+errors = _errs28;
 if(vErrors !== null){
-if(_errs27){
-vErrors.length = _errs27;
+if(_errs28){
+vErrors.length = _errs28;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs27 === errors;
 }
 else {
 var valid0 = true;
@@ -3468,8 +3471,8 @@ var valid0 = true;
 if(valid0){
 if(data.command !== undefined){
 let data21 = data.command;
-const _errs47 = errors;
-if(errors === _errs47){
+const _errs48 = errors;
+if(errors === _errs48){
 if(typeof data21 === "string"){
 if(data21.length < 1){
 validate35.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
@@ -3481,7 +3484,7 @@ validate35.errors = [{instancePath:instancePath+"/command",schemaPath:"#/propert
 return false;
 }
 }
-var valid0 = _errs47 === errors;
+var valid0 = _errs48 === errors;
 }
 else {
 var valid0 = true;
@@ -3489,19 +3492,19 @@ var valid0 = true;
 if(valid0){
 if(data.args !== undefined){
 let data22 = data.args;
-const _errs49 = errors;
-if(errors === _errs49){
+const _errs50 = errors;
+if(errors === _errs50){
 if(Array.isArray(data22)){
-var valid8 = true;
+var valid9 = true;
 const len3 = data22.length;
 for(let i3=0; i3<len3; i3++){
-const _errs51 = errors;
+const _errs52 = errors;
 if(typeof data22[i3] !== "string"){
 validate35.errors = [{instancePath:instancePath+"/args/" + i3,schemaPath:"#/properties/args/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid8 = _errs51 === errors;
-if(!valid8){
+var valid9 = _errs52 === errors;
+if(!valid9){
 break;
 }
 }
@@ -3511,7 +3514,7 @@ validate35.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties
 return false;
 }
 }
-var valid0 = _errs49 === errors;
+var valid0 = _errs50 === errors;
 }
 else {
 var valid0 = true;
@@ -3519,17 +3522,17 @@ var valid0 = true;
 if(valid0){
 if(data.mcpServers !== undefined){
 let data24 = data.mcpServers;
-const _errs53 = errors;
-if(errors === _errs53){
+const _errs54 = errors;
+if(errors === _errs54){
 if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
 for(const key0 in data24){
-const _errs56 = errors;
+const _errs57 = errors;
 if(!(validate38(data24[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data24,parentDataProperty:key0,rootData}))){
 vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
 errors = vErrors.length;
 }
-var valid9 = _errs56 === errors;
-if(!valid9){
+var valid10 = _errs57 === errors;
+if(!valid10){
 break;
 }
 }
@@ -3539,7 +3542,7 @@ validate35.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs53 === errors;
+var valid0 = _errs54 === errors;
 }
 else {
 var valid0 = true;
@@ -3547,17 +3550,17 @@ var valid0 = true;
 if(valid0){
 if(data.env !== undefined){
 let data26 = data.env;
-const _errs57 = errors;
-if(errors === _errs57){
+const _errs58 = errors;
+if(errors === _errs58){
 if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
 for(const key1 in data26){
-const _errs60 = errors;
+const _errs61 = errors;
 if(typeof data26[key1] !== "string"){
 validate35.errors = [{instancePath:instancePath+"/env/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/env/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid10 = _errs60 === errors;
-if(!valid10){
+var valid11 = _errs61 === errors;
+if(!valid11){
 break;
 }
 }
@@ -3567,7 +3570,7 @@ validate35.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/
 return false;
 }
 }
-var valid0 = _errs57 === errors;
+var valid0 = _errs58 === errors;
 }
 else {
 var valid0 = true;
@@ -3575,19 +3578,19 @@ var valid0 = true;
 if(valid0){
 if(data.passEnv !== undefined){
 let data28 = data.passEnv;
-const _errs62 = errors;
-if(errors === _errs62){
+const _errs63 = errors;
+if(errors === _errs63){
 if(Array.isArray(data28)){
-var valid11 = true;
+var valid12 = true;
 const len4 = data28.length;
 for(let i4=0; i4<len4; i4++){
-const _errs64 = errors;
+const _errs65 = errors;
 if(typeof data28[i4] !== "string"){
 validate35.errors = [{instancePath:instancePath+"/passEnv/" + i4,schemaPath:"#/properties/passEnv/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid11 = _errs64 === errors;
-if(!valid11){
+var valid12 = _errs65 === errors;
+if(!valid12){
 break;
 }
 }
@@ -3597,7 +3600,7 @@ validate35.errors = [{instancePath:instancePath+"/passEnv",schemaPath:"#/propert
 return false;
 }
 }
-var valid0 = _errs62 === errors;
+var valid0 = _errs63 === errors;
 }
 else {
 var valid0 = true;
@@ -3605,12 +3608,12 @@ var valid0 = true;
 if(valid0){
 if(data.backgroundMs !== undefined){
 let data30 = data.backgroundMs;
-const _errs66 = errors;
+const _errs67 = errors;
 if(!(((typeof data30 == "number") && (!(data30 % 1) && !isNaN(data30))) && (isFinite(data30)))){
 validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs66){
+if(errors === _errs67){
 if((typeof data30 == "number") && (isFinite(data30))){
 if(data30 > 604800000 || isNaN(data30)){
 validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 604800000},message:"must be <= 604800000"}];
@@ -3624,19 +3627,19 @@ return false;
 }
 }
 }
-var valid0 = _errs66 === errors;
+var valid0 = _errs67 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.authMethod !== undefined){
-const _errs68 = errors;
+const _errs69 = errors;
 if(typeof data.authMethod !== "string"){
 validate35.errors = [{instancePath:instancePath+"/authMethod",schemaPath:"#/properties/authMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid0 = _errs68 === errors;
+var valid0 = _errs69 === errors;
 }
 else {
 var valid0 = true;
@@ -3671,10 +3674,11 @@ validate35.errors = vErrors;
 return errors === 0;
 }
 
-const schema88 = {"description":"An agent that the gateway runs itself, with a language model behind an HTTP endpoint.","type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"sandbox":{"description":"Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without\na sandbox, which `SANDBOX=required` rejects.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"api":{"description":"Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests\nto its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an\nEnsemble gateway.","type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Required for `azure`. Defaults to the provider's own address, or to\nthe usual port on `127.0.0.1` for `ollama`, `llama.cpp` and `ensemble`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is\nthe default and the maximum. Otherwise defaults to `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"description":"Models that a session can choose instead of `model`, by its option `model`. Their prices are in `pricing.models`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"description":"Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is\nsent.","type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"description":"Further HTTP headers of each request, by name.","type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"description":"Further HTTP headers whose values are secret. Each names a credential of the session's tenant, else a variable of the gateway.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"description":"Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the\nsession's MCP servers. Defaults to all of them. With an empty list, the agent only converses.","type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"description":"MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"description":"Instructions for the model, in addition to those of the gateway.","type":"string","maxLength":10000},"namesSessions":{"description":"Whether the model also names the sessions of agents that have no model here. It then receives the first prompt and answer of those\nsessions.","type":"boolean","default":false}},"required":["runtime","api","model"]};
-const schema91 = {"description":"Amount of reasoning that a model does before it answers.","type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
+const schema90 = {"description":"An agent that the gateway runs itself, with a language model behind an HTTP endpoint.","type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"description":"Display name. Defaults to the agent type.","$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"sandbox":{"description":"Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without\na sandbox, which `SANDBOX=required` rejects.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"api":{"description":"Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests\nto its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an\nEnsemble gateway.","type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Required for `azure`. Defaults to the provider's own address, or to\nthe usual port on `127.0.0.1` for `ollama`, `llama.cpp` and `ensemble`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"description":"Name of the model, as the endpoint knows it.","$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is\nthe default and the maximum. Otherwise defaults to `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"description":"Models that a session can choose instead of `model`, by its option `model`. Their prices are in `pricing.models`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"description":"Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is\nsent.","type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"description":"Further HTTP headers of each request, by name.","type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"description":"Further HTTP headers whose values are secret. Each names a credential of the session's tenant, else a variable of the gateway.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"description":"Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the\nsession's MCP servers. Defaults to all of them. With an empty list, the agent only converses.","type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"description":"MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"description":"Instructions for the model, in addition to those of the gateway.","type":"string","maxLength":10000},"namesSessions":{"description":"Whether the model also names the sessions of agents that have no model here. It then receives the first prompt and answer of those\nsessions.","type":"boolean","default":false}},"required":["runtime","api","model"]};
+const schema94 = {"description":"Name of a language model, as its endpoint knows it.","type":"string","minLength":1,"maxLength":200};
+const schema95 = {"description":"Amount of reasoning that a model does before it answers.","type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 const pattern30 = new RegExp("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$");
-const schema92 = {"description":"A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.","type":"object","properties":{"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is\nthe default and the maximum. Otherwise defaults to `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"title":{"description":"Display name. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200}},"required":["model"]};
+const schema96 = {"description":"A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.","type":"object","properties":{"model":{"description":"Name of the model, as the endpoint knows it.","$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is\nthe default and the maximum. Otherwise defaults to `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"title":{"description":"Display name. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200}},"required":["model"]};
 
 function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3690,21 +3694,22 @@ else {
 if(data.model !== undefined){
 let data0 = data.model;
 const _errs1 = errors;
-if(errors === _errs1){
+const _errs2 = errors;
+if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"spec://protocol/#/$defs/AgentModelName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"spec://protocol/#/$defs/AgentModelName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"spec://protocol/#/$defs/AgentModelName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3716,8 +3721,8 @@ var valid0 = true;
 if(valid0){
 if(data.deployment !== undefined){
 let data1 = data.deployment;
-const _errs3 = errors;
-if(errors === _errs3){
+const _errs4 = errors;
+if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
 validate43.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -3735,7 +3740,7 @@ validate43.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs3 === errors;
+var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
@@ -3743,12 +3748,12 @@ var valid0 = true;
 if(valid0){
 if(data.contextTokens !== undefined){
 let data2 = data.contextTokens;
-const _errs5 = errors;
+const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
 validate43.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs5){
+if(errors === _errs6){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 > 100000000 || isNaN(data2)){
 validate43.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
@@ -3762,7 +3767,7 @@ return false;
 }
 }
 }
-var valid0 = _errs5 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
@@ -3770,12 +3775,12 @@ var valid0 = true;
 if(valid0){
 if(data.outputTokens !== undefined){
 let data3 = data.outputTokens;
-const _errs7 = errors;
+const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
 validate43.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs7){
+if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 10000000 || isNaN(data3)){
 validate43.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
@@ -3789,7 +3794,7 @@ return false;
 }
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
@@ -3797,16 +3802,16 @@ var valid0 = true;
 if(valid0){
 if(data.reasoningEffort !== undefined){
 let data4 = data.reasoningEffort;
-const _errs9 = errors;
+const _errs10 = errors;
 if(typeof data4 !== "string"){
 validate43.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((data4 === "none") || (data4 === "minimal")) || (data4 === "low")) || (data4 === "medium")) || (data4 === "high")) || (data4 === "xhigh")) || (data4 === "max"))){
-validate43.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema91.enum},message:"must be equal to one of the allowed values"}];
+validate43.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema95.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
@@ -3814,8 +3819,8 @@ var valid0 = true;
 if(valid0){
 if(data.title !== undefined){
 let data5 = data.title;
-const _errs12 = errors;
-if(errors === _errs12){
+const _errs13 = errors;
+if(errors === _errs13){
 if(typeof data5 === "string"){
 if(data5.length > 200 && func2(data5) > 200){
 validate43.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -3833,7 +3838,7 @@ validate43.errors = [{instancePath:instancePath+"/title",schemaPath:"#/propertie
 return false;
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
@@ -3895,21 +3900,22 @@ if(valid0){
 if(data.title !== undefined){
 let data1 = data.title;
 const _errs3 = errors;
-if(errors === _errs3){
+const _errs4 = errors;
+if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3921,8 +3927,8 @@ var valid0 = true;
 if(valid0){
 if(data.description !== undefined){
 let data2 = data.description;
-const _errs5 = errors;
-if(errors === _errs5){
+const _errs6 = errors;
+if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 1000 && func2(data2) > 1000){
 validate40.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
@@ -3934,7 +3940,7 @@ validate40.errors = [{instancePath:instancePath+"/description",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs5 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
@@ -3942,12 +3948,12 @@ var valid0 = true;
 if(valid0){
 if(data.startMs !== undefined){
 let data3 = data.startMs;
-const _errs7 = errors;
+const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
 validate40.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs7){
+if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 86400000 || isNaN(data3)){
 validate40.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -3961,7 +3967,7 @@ return false;
 }
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
@@ -3969,12 +3975,12 @@ var valid0 = true;
 if(valid0){
 if(data.silenceMs !== undefined){
 let data4 = data.silenceMs;
-const _errs9 = errors;
+const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
 validate40.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs9){
+if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 86400000 || isNaN(data4)){
 validate40.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -3988,7 +3994,7 @@ return false;
 }
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
@@ -3996,12 +4002,12 @@ var valid0 = true;
 if(valid0){
 if(data.idleMs !== undefined){
 let data5 = data.idleMs;
-const _errs11 = errors;
+const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
 validate40.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs11){
+if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
 validate40.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -4015,7 +4021,7 @@ return false;
 }
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
@@ -4023,8 +4029,8 @@ var valid0 = true;
 if(valid0){
 if(data.skillsFolder !== undefined){
 let data6 = data.skillsFolder;
-const _errs13 = errors;
-if(errors === _errs13){
+const _errs14 = errors;
+if(errors === _errs14){
 if(typeof data6 === "string"){
 if(data6.length > 200 && func2(data6) > 200){
 validate40.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -4048,28 +4054,16 @@ validate40.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.settings !== undefined){
-const _errs15 = errors;
+const _errs16 = errors;
 if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
 vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.pricing !== undefined){
-const _errs16 = errors;
-if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
-vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs16 === errors;
@@ -4078,18 +4072,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.pricing !== undefined){
+const _errs17 = errors;
+if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
+vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.credentials !== undefined){
 let data9 = data.credentials;
-const _errs17 = errors;
-if(errors === _errs17){
+const _errs18 = errors;
+if(errors === _errs18){
 if(Array.isArray(data9)){
-var valid1 = true;
+var valid2 = true;
 const len0 = data9.length;
 for(let i0=0; i0<len0; i0++){
 let data10 = data9[i0];
-const _errs19 = errors;
 const _errs20 = errors;
-if(errors === _errs20){
+const _errs21 = errors;
+if(errors === _errs21){
 if(typeof data10 === "string"){
 if(data10.length > 100 && func2(data10) > 100){
 validate40.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -4113,8 +4119,8 @@ validate40.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:
 return false;
 }
 }
-var valid1 = _errs19 === errors;
-if(!valid1){
+var valid2 = _errs20 === errors;
+if(!valid2){
 break;
 }
 }
@@ -4124,44 +4130,44 @@ validate40.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs18 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs22 = errors;
+const _errs23 = errors;
 if(typeof data.default !== "boolean"){
 validate40.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs23 === errors;
 if(valid0){
-const _errs24 = errors;
+const _errs25 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate40.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs25 === errors;
 if(valid0){
 if(data.sandbox !== undefined){
 let data13 = data.sandbox;
-const _errs26 = errors;
 const _errs27 = errors;
-let valid3 = false;
 const _errs28 = errors;
+let valid4 = false;
 const _errs29 = errors;
-if(errors === _errs29){
+const _errs30 = errors;
+if(errors === _errs30){
 if(data13 && typeof data13 == "object" && !Array.isArray(data13)){
 if(data13.hosts !== undefined){
 let data14 = data13.hosts;
-const _errs31 = errors;
-if(errors === _errs31){
+const _errs32 = errors;
+if(errors === _errs32){
 if(Array.isArray(data14)){
-var valid6 = true;
+var valid7 = true;
 const len1 = data14.length;
 for(let i1=0; i1<len1; i1++){
-const _errs33 = errors;
+const _errs34 = errors;
 if(typeof data14[i1] !== "string"){
 const err0 = {instancePath:instancePath+"/sandbox/hosts/" + i1,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/hosts/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -4172,8 +4178,8 @@ vErrors.push(err0);
 }
 errors++;
 }
-var valid6 = _errs33 === errors;
-if(!valid6){
+var valid7 = _errs34 === errors;
+if(!valid7){
 break;
 }
 }
@@ -4189,21 +4195,21 @@ vErrors.push(err1);
 errors++;
 }
 }
-var valid5 = _errs31 === errors;
+var valid6 = _errs32 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data13.read !== undefined){
 let data16 = data13.read;
-const _errs35 = errors;
-if(errors === _errs35){
+const _errs36 = errors;
+if(errors === _errs36){
 if(Array.isArray(data16)){
-var valid7 = true;
+var valid8 = true;
 const len2 = data16.length;
 for(let i2=0; i2<len2; i2++){
-const _errs37 = errors;
+const _errs38 = errors;
 if(typeof data16[i2] !== "string"){
 const err2 = {instancePath:instancePath+"/sandbox/read/" + i2,schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/read/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -4214,8 +4220,8 @@ vErrors.push(err2);
 }
 errors++;
 }
-var valid7 = _errs37 === errors;
-if(!valid7){
+var valid8 = _errs38 === errors;
+if(!valid8){
 break;
 }
 }
@@ -4231,15 +4237,15 @@ vErrors.push(err3);
 errors++;
 }
 }
-var valid5 = _errs35 === errors;
+var valid6 = _errs36 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data13.processes !== undefined){
 let data18 = data13.processes;
-const _errs39 = errors;
+const _errs40 = errors;
 if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
 const err4 = {instancePath:instancePath+"/sandbox/processes",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/processes/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
@@ -4250,14 +4256,14 @@ vErrors.push(err4);
 }
 errors++;
 }
-var valid5 = _errs39 === errors;
+var valid6 = _errs40 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data13.memory !== undefined){
-const _errs41 = errors;
+const _errs42 = errors;
 if(typeof data13.memory !== "string"){
 const err5 = {instancePath:instancePath+"/sandbox/memory",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/memory/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -4268,14 +4274,14 @@ vErrors.push(err5);
 }
 errors++;
 }
-var valid5 = _errs41 === errors;
+var valid6 = _errs42 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
-if(valid5){
+if(valid6){
 if(data13.diskReserve !== undefined){
-const _errs43 = errors;
+const _errs44 = errors;
 if(typeof data13.diskReserve !== "string"){
 const err6 = {instancePath:instancePath+"/sandbox/diskReserve",schemaPath:"spec://protocol/#/$defs/AgentSandboxSettings/properties/diskReserve/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
@@ -4286,10 +4292,10 @@ vErrors.push(err6);
 }
 errors++;
 }
-var valid5 = _errs43 === errors;
+var valid6 = _errs44 === errors;
 }
 else {
-var valid5 = true;
+var valid6 = true;
 }
 }
 }
@@ -4307,10 +4313,10 @@ vErrors.push(err7);
 errors++;
 }
 }
-var _valid0 = _errs28 === errors;
-valid3 = valid3 || _valid0;
-if(!valid3){
-const _errs45 = errors;
+var _valid0 = _errs29 === errors;
+valid4 = valid4 || _valid0;
+if(!valid4){
+const _errs46 = errors;
 if(typeof data13 !== "boolean"){
 const err8 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
@@ -4321,10 +4327,10 @@ vErrors.push(err8);
 }
 errors++;
 }
-var _valid0 = _errs45 === errors;
-valid3 = valid3 || _valid0;
+var _valid0 = _errs46 === errors;
+valid4 = valid4 || _valid0;
 }
-if(!valid3){
+if(!valid4){
 const err9 = {instancePath:instancePath+"/sandbox",schemaPath:"#/properties/sandbox/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err9];
@@ -4337,17 +4343,17 @@ validate40.errors = vErrors;
 return false;
 }
 else {
-errors = _errs27;
+errors = _errs28;
 if(vErrors !== null){
-if(_errs27){
-vErrors.length = _errs27;
+if(_errs28){
+vErrors.length = _errs28;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs27 === errors;
 }
 else {
 var valid0 = true;
@@ -4355,16 +4361,16 @@ var valid0 = true;
 if(valid0){
 if(data.api !== undefined){
 let data21 = data.api;
-const _errs47 = errors;
+const _errs48 = errors;
 if(typeof data21 !== "string"){
 validate40.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((((data21 === "ensemble") || (data21 === "openai")) || (data21 === "openai-responses")) || (data21 === "anthropic")) || (data21 === "gemini")) || (data21 === "azure")) || (data21 === "openrouter")) || (data21 === "ollama")) || (data21 === "llama.cpp"))){
-validate40.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema88.properties.api.enum},message:"must be equal to one of the allowed values"}];
+validate40.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema90.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs47 === errors;
+var valid0 = _errs48 === errors;
 }
 else {
 var valid0 = true;
@@ -4372,8 +4378,8 @@ var valid0 = true;
 if(valid0){
 if(data.url !== undefined){
 let data22 = data.url;
-const _errs49 = errors;
-if(errors === _errs49){
+const _errs50 = errors;
+if(errors === _errs50){
 if(typeof data22 === "string"){
 if(data22.length > 2000 && func2(data22) > 2000){
 validate40.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
@@ -4391,7 +4397,7 @@ validate40.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/
 return false;
 }
 }
-var valid0 = _errs49 === errors;
+var valid0 = _errs50 === errors;
 }
 else {
 var valid0 = true;
@@ -4399,26 +4405,27 @@ var valid0 = true;
 if(valid0){
 if(data.model !== undefined){
 let data23 = data.model;
-const _errs51 = errors;
-if(errors === _errs51){
+const _errs52 = errors;
+const _errs53 = errors;
+if(errors === _errs53){
 if(typeof data23 === "string"){
 if(data23.length > 200 && func2(data23) > 200){
-validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"spec://protocol/#/$defs/AgentModelName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data23.length < 1){
-validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"spec://protocol/#/$defs/AgentModelName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"spec://protocol/#/$defs/AgentModelName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid0 = _errs51 === errors;
+var valid0 = _errs52 === errors;
 }
 else {
 var valid0 = true;
@@ -4426,8 +4433,8 @@ var valid0 = true;
 if(valid0){
 if(data.deployment !== undefined){
 let data24 = data.deployment;
-const _errs53 = errors;
-if(errors === _errs53){
+const _errs55 = errors;
+if(errors === _errs55){
 if(typeof data24 === "string"){
 if(data24.length > 200 && func2(data24) > 200){
 validate40.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -4445,7 +4452,7 @@ validate40.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs53 === errors;
+var valid0 = _errs55 === errors;
 }
 else {
 var valid0 = true;
@@ -4453,12 +4460,12 @@ var valid0 = true;
 if(valid0){
 if(data.contextTokens !== undefined){
 let data25 = data.contextTokens;
-const _errs55 = errors;
+const _errs57 = errors;
 if(!(((typeof data25 == "number") && (!(data25 % 1) && !isNaN(data25))) && (isFinite(data25)))){
 validate40.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs55){
+if(errors === _errs57){
 if((typeof data25 == "number") && (isFinite(data25))){
 if(data25 > 100000000 || isNaN(data25)){
 validate40.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
@@ -4472,7 +4479,7 @@ return false;
 }
 }
 }
-var valid0 = _errs55 === errors;
+var valid0 = _errs57 === errors;
 }
 else {
 var valid0 = true;
@@ -4480,12 +4487,12 @@ var valid0 = true;
 if(valid0){
 if(data.outputTokens !== undefined){
 let data26 = data.outputTokens;
-const _errs57 = errors;
+const _errs59 = errors;
 if(!(((typeof data26 == "number") && (!(data26 % 1) && !isNaN(data26))) && (isFinite(data26)))){
 validate40.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs57){
+if(errors === _errs59){
 if((typeof data26 == "number") && (isFinite(data26))){
 if(data26 > 10000000 || isNaN(data26)){
 validate40.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
@@ -4499,7 +4506,7 @@ return false;
 }
 }
 }
-var valid0 = _errs57 === errors;
+var valid0 = _errs59 === errors;
 }
 else {
 var valid0 = true;
@@ -4507,16 +4514,16 @@ var valid0 = true;
 if(valid0){
 if(data.reasoningEffort !== undefined){
 let data27 = data.reasoningEffort;
-const _errs59 = errors;
+const _errs61 = errors;
 if(typeof data27 !== "string"){
 validate40.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((data27 === "none") || (data27 === "minimal")) || (data27 === "low")) || (data27 === "medium")) || (data27 === "high")) || (data27 === "xhigh")) || (data27 === "max"))){
-validate40.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema91.enum},message:"must be equal to one of the allowed values"}];
+validate40.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema95.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs59 === errors;
+var valid0 = _errs61 === errors;
 }
 else {
 var valid0 = true;
@@ -4524,24 +4531,24 @@ var valid0 = true;
 if(valid0){
 if(data.models !== undefined){
 let data28 = data.models;
-const _errs62 = errors;
-if(errors === _errs62){
+const _errs64 = errors;
+if(errors === _errs64){
 if(Array.isArray(data28)){
 if(data28.length > 100){
 validate40.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
-var valid9 = true;
+var valid11 = true;
 const len3 = data28.length;
 for(let i3=0; i3<len3; i3++){
-const _errs64 = errors;
+const _errs66 = errors;
 if(!(validate43(data28[i3], {instancePath:instancePath+"/models/" + i3,parentData:data28,parentDataProperty:i3,rootData}))){
 vErrors = vErrors === null ? validate43.errors : vErrors.concat(validate43.errors);
 errors = vErrors.length;
 }
-var valid9 = _errs64 === errors;
-if(!valid9){
+var valid11 = _errs66 === errors;
+if(!valid11){
 break;
 }
 }
@@ -4552,7 +4559,7 @@ validate40.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properti
 return false;
 }
 }
-var valid0 = _errs62 === errors;
+var valid0 = _errs64 === errors;
 }
 else {
 var valid0 = true;
@@ -4560,8 +4567,8 @@ var valid0 = true;
 if(valid0){
 if(data.apiKey !== undefined){
 let data30 = data.apiKey;
-const _errs65 = errors;
-if(errors === _errs65){
+const _errs67 = errors;
+if(errors === _errs67){
 if(typeof data30 === "string"){
 if(data30.length > 200 && func2(data30) > 200){
 validate40.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -4579,7 +4586,7 @@ validate40.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properti
 return false;
 }
 }
-var valid0 = _errs65 === errors;
+var valid0 = _errs67 === errors;
 }
 else {
 var valid0 = true;
@@ -4587,17 +4594,17 @@ var valid0 = true;
 if(valid0){
 if(data.headers !== undefined){
 let data31 = data.headers;
-const _errs67 = errors;
-if(errors === _errs67){
+const _errs69 = errors;
+if(errors === _errs69){
 if(data31 && typeof data31 == "object" && !Array.isArray(data31)){
 for(const key0 in data31){
-const _errs70 = errors;
+const _errs72 = errors;
 if(typeof data31[key0] !== "string"){
 validate40.errors = [{instancePath:instancePath+"/headers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/headers/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid10 = _errs70 === errors;
-if(!valid10){
+var valid12 = _errs72 === errors;
+if(!valid12){
 break;
 }
 }
@@ -4607,7 +4614,7 @@ validate40.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/propert
 return false;
 }
 }
-var valid0 = _errs67 === errors;
+var valid0 = _errs69 === errors;
 }
 else {
 var valid0 = true;
@@ -4615,14 +4622,14 @@ var valid0 = true;
 if(valid0){
 if(data.secretHeaders !== undefined){
 let data33 = data.secretHeaders;
-const _errs72 = errors;
-if(errors === _errs72){
+const _errs74 = errors;
+if(errors === _errs74){
 if(data33 && typeof data33 == "object" && !Array.isArray(data33)){
 for(const key1 in data33){
 let data34 = data33[key1];
-const _errs75 = errors;
-const _errs76 = errors;
-if(errors === _errs76){
+const _errs77 = errors;
+const _errs78 = errors;
+if(errors === _errs78){
 if(typeof data34 === "string"){
 if(data34.length > 100 && func2(data34) > 100){
 validate40.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -4646,8 +4653,8 @@ validate40.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace
 return false;
 }
 }
-var valid11 = _errs75 === errors;
-if(!valid11){
+var valid13 = _errs77 === errors;
+if(!valid13){
 break;
 }
 }
@@ -4657,7 +4664,7 @@ validate40.errors = [{instancePath:instancePath+"/secretHeaders",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs72 === errors;
+var valid0 = _errs74 === errors;
 }
 else {
 var valid0 = true;
@@ -4665,29 +4672,29 @@ var valid0 = true;
 if(valid0){
 if(data.tools !== undefined){
 let data35 = data.tools;
-const _errs78 = errors;
-if(errors === _errs78){
+const _errs80 = errors;
+if(errors === _errs80){
 if(Array.isArray(data35)){
 if(data35.length > 3){
 validate40.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/maxItems",keyword:"maxItems",params:{limit: 3},message:"must NOT have more than 3 items"}];
 return false;
 }
 else {
-var valid13 = true;
+var valid15 = true;
 const len4 = data35.length;
 for(let i4=0; i4<len4; i4++){
 let data36 = data35[i4];
-const _errs80 = errors;
+const _errs82 = errors;
 if(typeof data36 !== "string"){
 validate40.errors = [{instancePath:instancePath+"/tools/" + i4,schemaPath:"#/properties/tools/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data36 === "files") || (data36 === "run")) || (data36 === "mcp"))){
-validate40.errors = [{instancePath:instancePath+"/tools/" + i4,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema88.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
+validate40.errors = [{instancePath:instancePath+"/tools/" + i4,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema90.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid13 = _errs80 === errors;
-if(!valid13){
+var valid15 = _errs82 === errors;
+if(!valid15){
 break;
 }
 }
@@ -4698,7 +4705,7 @@ validate40.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/propertie
 return false;
 }
 }
-var valid0 = _errs78 === errors;
+var valid0 = _errs80 === errors;
 }
 else {
 var valid0 = true;
@@ -4706,17 +4713,17 @@ var valid0 = true;
 if(valid0){
 if(data.mcpServers !== undefined){
 let data37 = data.mcpServers;
-const _errs82 = errors;
-if(errors === _errs82){
+const _errs84 = errors;
+if(errors === _errs84){
 if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
 for(const key2 in data37){
-const _errs85 = errors;
+const _errs87 = errors;
 if(!(validate38(data37[key2], {instancePath:instancePath+"/mcpServers/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data37,parentDataProperty:key2,rootData}))){
 vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
 errors = vErrors.length;
 }
-var valid14 = _errs85 === errors;
-if(!valid14){
+var valid16 = _errs87 === errors;
+if(!valid16){
 break;
 }
 }
@@ -4726,7 +4733,7 @@ validate40.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs82 === errors;
+var valid0 = _errs84 === errors;
 }
 else {
 var valid0 = true;
@@ -4734,8 +4741,8 @@ var valid0 = true;
 if(valid0){
 if(data.instructions !== undefined){
 let data39 = data.instructions;
-const _errs86 = errors;
-if(errors === _errs86){
+const _errs88 = errors;
+if(errors === _errs88){
 if(typeof data39 === "string"){
 if(data39.length > 10000 && func2(data39) > 10000){
 validate40.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
@@ -4747,18 +4754,18 @@ validate40.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs86 === errors;
+var valid0 = _errs88 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs88 = errors;
+const _errs90 = errors;
 if(typeof data.namesSessions !== "boolean"){
 validate40.errors = [{instancePath:instancePath+"/namesSessions",schemaPath:"#/properties/namesSessions/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs88 === errors;
+var valid0 = _errs90 === errors;
 }
 }
 }
@@ -4797,7 +4804,7 @@ validate40.errors = vErrors;
 return errors === 0;
 }
 
-const schema95 = {"description":"An agent that runs on the Podium at `PODIUM_URL`.","type":"object","properties":{"runtime":{"type":"string","const":"podium"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"agent":{"description":"Name of the agent on Podium, or ID of one of its deployments, for example `coder:2.1.0@4f0a`.","type":"string","minLength":1,"maxLength":300},"config":{"description":"Configuration of the agent, for example its model.","type":"object","additionalProperties":true}},"required":["runtime","agent"]};
+const schema100 = {"description":"An agent that runs on the Podium at `PODIUM_URL`.","type":"object","properties":{"runtime":{"type":"string","const":"podium"},"title":{"description":"Display name. Defaults to the agent type.","$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"agent":{"description":"Name of the agent on Podium, or ID of one of its deployments, for example `coder:2.1.0@4f0a`.","type":"string","minLength":1,"maxLength":300},"config":{"description":"Configuration of the agent, for example its model.","type":"object","additionalProperties":true}},"required":["runtime","agent"]};
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -4836,21 +4843,22 @@ if(valid0){
 if(data.title !== undefined){
 let data1 = data.title;
 const _errs3 = errors;
-if(errors === _errs3){
+const _errs4 = errors;
+if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/AgentTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4862,8 +4870,8 @@ var valid0 = true;
 if(valid0){
 if(data.description !== undefined){
 let data2 = data.description;
-const _errs5 = errors;
-if(errors === _errs5){
+const _errs6 = errors;
+if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 1000 && func2(data2) > 1000){
 validate46.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
@@ -4875,7 +4883,7 @@ validate46.errors = [{instancePath:instancePath+"/description",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs5 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
@@ -4883,12 +4891,12 @@ var valid0 = true;
 if(valid0){
 if(data.startMs !== undefined){
 let data3 = data.startMs;
-const _errs7 = errors;
+const _errs8 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
 validate46.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs7){
+if(errors === _errs8){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 86400000 || isNaN(data3)){
 validate46.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -4902,7 +4910,7 @@ return false;
 }
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
@@ -4910,12 +4918,12 @@ var valid0 = true;
 if(valid0){
 if(data.silenceMs !== undefined){
 let data4 = data.silenceMs;
-const _errs9 = errors;
+const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
 validate46.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs9){
+if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 86400000 || isNaN(data4)){
 validate46.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -4929,7 +4937,7 @@ return false;
 }
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
@@ -4937,12 +4945,12 @@ var valid0 = true;
 if(valid0){
 if(data.idleMs !== undefined){
 let data5 = data.idleMs;
-const _errs11 = errors;
+const _errs12 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
 validate46.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs11){
+if(errors === _errs12){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
 validate46.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
@@ -4956,7 +4964,7 @@ return false;
 }
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;
@@ -4964,8 +4972,8 @@ var valid0 = true;
 if(valid0){
 if(data.skillsFolder !== undefined){
 let data6 = data.skillsFolder;
-const _errs13 = errors;
-if(errors === _errs13){
+const _errs14 = errors;
+if(errors === _errs14){
 if(typeof data6 === "string"){
 if(data6.length > 200 && func2(data6) > 200){
 validate46.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
@@ -4989,28 +4997,16 @@ validate46.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.settings !== undefined){
-const _errs15 = errors;
+const _errs16 = errors;
 if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
 vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.pricing !== undefined){
-const _errs16 = errors;
-if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
-vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs16 === errors;
@@ -5019,18 +5015,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.pricing !== undefined){
+const _errs17 = errors;
+if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
+vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.credentials !== undefined){
 let data9 = data.credentials;
-const _errs17 = errors;
-if(errors === _errs17){
+const _errs18 = errors;
+if(errors === _errs18){
 if(Array.isArray(data9)){
-var valid1 = true;
+var valid2 = true;
 const len0 = data9.length;
 for(let i0=0; i0<len0; i0++){
 let data10 = data9[i0];
-const _errs19 = errors;
 const _errs20 = errors;
-if(errors === _errs20){
+const _errs21 = errors;
+if(errors === _errs21){
 if(typeof data10 === "string"){
 if(data10.length > 100 && func2(data10) > 100){
 validate46.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -5054,8 +5062,8 @@ validate46.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:
 return false;
 }
 }
-var valid1 = _errs19 === errors;
-if(!valid1){
+var valid2 = _errs20 === errors;
+if(!valid2){
 break;
 }
 }
@@ -5065,30 +5073,30 @@ validate46.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs18 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs22 = errors;
+const _errs23 = errors;
 if(typeof data.default !== "boolean"){
 validate46.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs23 === errors;
 if(valid0){
-const _errs24 = errors;
+const _errs25 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate46.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs25 === errors;
 if(valid0){
 if(data.agent !== undefined){
 let data13 = data.agent;
-const _errs26 = errors;
-if(errors === _errs26){
+const _errs27 = errors;
+if(errors === _errs27){
 if(typeof data13 === "string"){
 if(data13.length > 300 && func2(data13) > 300){
 validate46.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
@@ -5106,7 +5114,7 @@ validate46.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/propertie
 return false;
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs27 === errors;
 }
 else {
 var valid0 = true;
@@ -5114,8 +5122,8 @@ var valid0 = true;
 if(valid0){
 if(data.config !== undefined){
 let data14 = data.config;
-const _errs28 = errors;
-if(errors === _errs28){
+const _errs29 = errors;
+if(errors === _errs29){
 if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
 }
 else {
@@ -5123,7 +5131,7 @@ validate46.errors = [{instancePath:instancePath+"/config",schemaPath:"#/properti
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
@@ -5253,10 +5261,10 @@ return errors === 0;
 }
 
 export const FromAgentHost = validate54;
-const schema97 = {"description":"Messages of an agent host to its gateway.","type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health","processes","screen","process_result"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"},{"$ref":"spec://protocol/#/$defs/HostedProcesses"},{"$ref":"spec://protocol/#/$defs/HostedScreen"},{"$ref":"spec://protocol/#/$defs/HostProcessResult"}],"$id":"spec://export/FromAgentHost"};
-const schema131 = {"description":"Services that agents of the host need. Sent whenever they change.","type":"object","properties":{"type":{"type":"string","const":"health"},"unavailable":{"description":"Base URLs of the services whose last requests have failed.","type":"array","items":{"type":"string"}}},"required":["type","unavailable"]};
-const schema98 = {"description":"First message on each connection.","type":"object","properties":{"type":{"type":"string","const":"hello"},"protocol":{"description":"Version of these messages. A gateway that knows another one ends the host.","type":"integer"},"agents":{"description":"Agents that wait for a gateway.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedAgent"}},"canIsolate":{"description":"Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents.","type":"boolean"},"version":{"description":"Version of the host's program. Hosts of earlier versions leave it out.","type":"string"},"processes":{"description":"Processes that wait for a gateway. Hosts of earlier versions leave it out, and get no processes.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedProcesses"}}},"required":["type","protocol","agents"]};
-const schema99 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isRunning":{"description":"False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out.","type":"boolean"},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"isOutdated":{"description":"True if the agent has to be started again before the next turn, because its MCP servers have changed.","type":"boolean"},"isolation":{"description":"Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn.","type":"string"},"entry":{"description":"Digest of the agent's entry and the variables that it names. A gateway with others starts the agent again before the next turn.","type":"string"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
+const schema103 = {"description":"Messages of an agent host to its gateway.","type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health","processes","screen","process_result"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"},{"$ref":"spec://protocol/#/$defs/HostedProcesses"},{"$ref":"spec://protocol/#/$defs/HostedScreen"},{"$ref":"spec://protocol/#/$defs/HostProcessResult"}],"$id":"spec://export/FromAgentHost"};
+const schema137 = {"description":"Services that agents of the host need. Sent whenever they change.","type":"object","properties":{"type":{"type":"string","const":"health"},"unavailable":{"description":"Base URLs of the services whose last requests have failed.","type":"array","items":{"type":"string"}}},"required":["type","unavailable"]};
+const schema104 = {"description":"First message on each connection.","type":"object","properties":{"type":{"type":"string","const":"hello"},"protocol":{"description":"Version of these messages. A gateway that knows another one ends the host.","type":"integer"},"agents":{"description":"Agents that wait for a gateway.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedAgent"}},"canIsolate":{"description":"Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents.","type":"boolean"},"version":{"description":"Version of the host's program. Hosts of earlier versions leave it out.","type":"string"},"processes":{"description":"Processes that wait for a gateway. Hosts of earlier versions leave it out, and get no processes.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedProcesses"}}},"required":["type","protocol","agents"]};
+const schema105 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isRunning":{"description":"False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out.","type":"boolean"},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"isOutdated":{"description":"True if the agent has to be started again before the next turn, because its MCP servers have changed.","type":"boolean"},"isolation":{"description":"Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn.","type":"string"},"entry":{"description":"Digest of the agent's entry and the variables that it names. A gateway with others starts the agent again before the next turn.","type":"string"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
 
 function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5495,11 +5503,11 @@ validate56.errors = vErrors;
 return errors === 0;
 }
 
-const schema102 = {"description":"The processes of a session. Sent whenever one starts, exits or is removed.","type":"object","properties":{"type":{"type":"string","const":"processes"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"tenantId":{"description":"Tenant of the session.","type":"string"},"entry":{"description":"Digest of the agent's entry and the variables that it names, as the host has them.","type":"string"},"items":{"description":"The processes, oldest first.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionProcess"}}},"required":["type","sessionId","tenantId","entry","items"]};
-const schema104 = {"description":"A shell or command that runs on a terminal in the workspace of a session.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/ProcessId"},"command":{"description":"The command line. Absent for an interactive shell.","type":"string"},"createdBy":{"description":"User who started it, or in whose turn the agent did.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Time of its start.","$ref":"spec://protocol/#/$defs/UnixMillis"},"exitCode":{"description":"Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed.","anyOf":[{"type":"integer","minimum":-2147483648,"maximum":2147483647},{"type":"null"}]},"notices":{"description":"What the sandbox has reported about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further\nones. The processes of a session share their network, so another one may be the cause.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ProcessNotice"}}},"required":["id","createdBy","createdAt"]};
-const schema105 = {"description":"ID of a process that the gateway runs for a session.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema107 = {"description":"Unix time in milliseconds.","type":"integer","minimum":0};
-const schema108 = {"description":"A notice of the sandbox in which a process runs.","type":"object","properties":{"title":{"description":"Summary in plain text.","type":"string"},"description":{"description":"Details or advice in plain text.","type":"string"},"code":{"description":"Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a\nconnection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one\nwithout `host` for all further ones.","type":"string"},"host":{"description":"The destination of a rejected connection, as `host:port`.","type":"string"}},"required":["title"]};
+const schema108 = {"description":"The processes of a session. Sent whenever one starts, exits or is removed.","type":"object","properties":{"type":{"type":"string","const":"processes"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"tenantId":{"description":"Tenant of the session.","type":"string"},"entry":{"description":"Digest of the agent's entry and the variables that it names, as the host has them.","type":"string"},"items":{"description":"The processes, oldest first.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionProcess"}}},"required":["type","sessionId","tenantId","entry","items"]};
+const schema110 = {"description":"A shell or command that runs on a terminal in the workspace of a session.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/ProcessId"},"command":{"description":"The command line. Absent for an interactive shell.","type":"string"},"createdBy":{"description":"User who started it, or in whose turn the agent did.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Time of its start.","$ref":"spec://protocol/#/$defs/UnixMillis"},"exitCode":{"description":"Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed.","anyOf":[{"type":"integer","minimum":-2147483648,"maximum":2147483647},{"type":"null"}]},"notices":{"description":"What the sandbox has reported about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further\nones. The processes of a session share their network, so another one may be the cause.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ProcessNotice"}}},"required":["id","createdBy","createdAt"]};
+const schema111 = {"description":"ID of a process that the gateway runs for a session.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema113 = {"description":"Unix time in milliseconds.","type":"integer","minimum":0};
+const schema114 = {"description":"A notice of the sandbox in which a process runs.","type":"object","properties":{"title":{"description":"Summary in plain text.","type":"string"},"description":{"description":"Details or advice in plain text.","type":"string"},"code":{"description":"Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a\nconnection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one\nwithout `host` for all further ones.","type":"string"},"host":{"description":"The destination of a rejected connection, as `host:port`.","type":"string"}},"required":["title"]};
 
 function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6058,7 +6066,7 @@ validate55.errors = vErrors;
 return errors === 0;
 }
 
-const schema109 = {"description":"A report of an agent, which changes the state of its session.","type":"object","properties":{"type":{"type":"string","const":"input"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Consecutive number within the session, beginning with 1.","type":"integer"},"input":{"description":"The report, as the state machine of the session takes it.","type":"object","additionalProperties":true}},"required":["type","sessionId","n","input"]};
+const schema115 = {"description":"A report of an agent, which changes the state of its session.","type":"object","properties":{"type":{"type":"string","const":"input"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Consecutive number within the session, beginning with 1.","type":"integer"},"input":{"description":"The report, as the state machine of the session takes it.","type":"object","additionalProperties":true}},"required":["type","sessionId","n","input"]};
 
 function validate62(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6156,7 +6164,7 @@ validate62.errors = vErrors;
 return errors === 0;
 }
 
-const schema111 = {"description":"A call. The other side answers with a `result` that has the same `id`.","type":"object","properties":{"type":{"type":"string","const":"call"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"Unique among the calls that one side makes about a session.","type":"integer"},"method":{"description":"Method that the other side runs, for example `prepareWorkspace`.","type":"string"},"args":{"description":"Arguments of the method.","type":"array","items":{}}},"required":["type","sessionId","id","method","args"]};
+const schema117 = {"description":"A call. The other side answers with a `result` that has the same `id`.","type":"object","properties":{"type":{"type":"string","const":"call"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"Unique among the calls that one side makes about a session.","type":"integer"},"method":{"description":"Method that the other side runs, for example `prepareWorkspace`.","type":"string"},"args":{"description":"Arguments of the method.","type":"array","items":{}}},"required":["type","sessionId","id","method","args"]};
 
 function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6264,7 +6272,7 @@ validate63.errors = vErrors;
 return errors === 0;
 }
 
-const schema113 = {"description":"The result of a call is no longer needed.","type":"object","properties":{"type":{"type":"string","const":"abort"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"}},"required":["type","sessionId","id"]};
+const schema119 = {"description":"The result of a call is no longer needed.","type":"object","properties":{"type":{"type":"string","const":"abort"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"}},"required":["type","sessionId","id"]};
 
 function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6344,9 +6352,9 @@ validate64.errors = vErrors;
 return errors === 0;
 }
 
-const schema115 = {"description":"The result of a call.","type":"object","properties":{"type":{"type":"string","const":"result"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"},"outcome":{"description":"Value or error.","$ref":"spec://protocol/#/$defs/HostOutcome"}},"required":["type","sessionId","id","outcome"]};
-const schema117 = {"description":"Value that a method has returned, or the error with which it failed.","type":"object","properties":{"value":{"description":"Returned value."},"error":{"description":"Present if the method failed.","$ref":"spec://protocol/#/$defs/HostError"}},"required":[]};
-const schema118 = {"description":"Error of a call.","type":"object","properties":{"kind":{"description":"Class of the error.","type":"string","enum":["agent","gateway","other"]},"code":{"description":"Code of the error.","type":"string"},"message":{"description":"Description of the error.","type":"string"},"isSafe":{"description":"Whether users may see the message as it is.","type":"boolean"},"data":{"description":"Details that the code allows.","type":"object","additionalProperties":true}},"required":["kind","code","message"]};
+const schema121 = {"description":"The result of a call.","type":"object","properties":{"type":{"type":"string","const":"result"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"},"outcome":{"description":"Value or error.","$ref":"spec://protocol/#/$defs/HostOutcome"}},"required":["type","sessionId","id","outcome"]};
+const schema123 = {"description":"Value that a method has returned, or the error with which it failed.","type":"object","properties":{"value":{"description":"Returned value."},"error":{"description":"Present if the method failed.","$ref":"spec://protocol/#/$defs/HostError"}},"required":[]};
+const schema124 = {"description":"Error of a call.","type":"object","properties":{"kind":{"description":"Class of the error.","type":"string","enum":["agent","gateway","other"]},"code":{"description":"Code of the error.","type":"string"},"message":{"description":"Description of the error.","type":"string"},"isSafe":{"description":"Whether users may see the message as it is.","type":"boolean"},"data":{"description":"Details that the code allows.","type":"object","additionalProperties":true}},"required":["kind","code","message"]};
 
 function validate66(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6372,7 +6380,7 @@ validate66.errors = [{instancePath:instancePath+"/error/kind",schemaPath:"spec:/
 return false;
 }
 if(!(((data1 === "agent") || (data1 === "gateway")) || (data1 === "other"))){
-validate66.errors = [{instancePath:instancePath+"/error/kind",schemaPath:"spec://protocol/#/$defs/HostError/properties/kind/enum",keyword:"enum",params:{allowedValues: schema118.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate66.errors = [{instancePath:instancePath+"/error/kind",schemaPath:"spec://protocol/#/$defs/HostError/properties/kind/enum",keyword:"enum",params:{allowedValues: schema124.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs4 === errors;
@@ -6547,7 +6555,7 @@ validate65.errors = vErrors;
 return errors === 0;
 }
 
-const schema119 = {"description":"An entry for the gateway's log.","type":"object","properties":{"type":{"type":"string","const":"warn"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"message":{"description":"Text of the entry.","type":"string"},"detail":{"description":"Further information."}},"required":["type","sessionId","message"]};
+const schema125 = {"description":"An entry for the gateway's log.","type":"object","properties":{"type":{"type":"string","const":"warn"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"message":{"description":"Text of the entry.","type":"string"},"detail":{"description":"Further information."}},"required":["type","sessionId","message"]};
 
 function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6748,10 +6756,10 @@ validate69.errors = vErrors;
 return errors === 0;
 }
 
-const schema123 = {"description":"Output of a process, or a snapshot of its screen.","type":"object","properties":{"type":{"type":"string","const":"screen"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"update":{"$ref":"spec://protocol/#/$defs/ScreenUpdate"}},"required":["type","sessionId","processId","update"]};
-const schema126 = {"description":"A change of the screen of a terminal.","type":"object","properties":{"data":{"description":"Output with the escape sequences of xterm. Empty if only the size has changed.","type":"string"},"columns":{"description":"Width for which the output was written.","$ref":"spec://protocol/#/$defs/TerminalColumns"},"rows":{"description":"Height for which the output was written.","$ref":"spec://protocol/#/$defs/TerminalRows"},"snapshot":{"description":"True if `data` draws the whole screen and its scrollback. Reset the terminal before writing it.","type":"boolean"}},"required":["data","columns","rows"]};
-const schema127 = {"description":"Width of a terminal, in characters.","type":"integer","minimum":2,"maximum":1000};
-const schema128 = {"description":"Height of a terminal, in lines.","type":"integer","minimum":1,"maximum":500};
+const schema129 = {"description":"Output of a process, or a snapshot of its screen.","type":"object","properties":{"type":{"type":"string","const":"screen"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"update":{"$ref":"spec://protocol/#/$defs/ScreenUpdate"}},"required":["type","sessionId","processId","update"]};
+const schema132 = {"description":"A change of the screen of a terminal.","type":"object","properties":{"data":{"description":"Output with the escape sequences of xterm. Empty if only the size has changed.","type":"string"},"columns":{"description":"Width for which the output was written.","$ref":"spec://protocol/#/$defs/TerminalColumns"},"rows":{"description":"Height for which the output was written.","$ref":"spec://protocol/#/$defs/TerminalRows"},"snapshot":{"description":"True if `data` draws the whole screen and its scrollback. Reset the terminal before writing it.","type":"boolean"}},"required":["data","columns","rows"]};
+const schema133 = {"description":"Width of a terminal, in characters.","type":"integer","minimum":2,"maximum":1000};
+const schema134 = {"description":"Height of a terminal, in lines.","type":"integer","minimum":1,"maximum":500};
 
 function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6961,7 +6969,7 @@ validate71.errors = vErrors;
 return errors === 0;
 }
 
-const schema129 = {"description":"The result of a `process_call`.","type":"object","properties":{"type":{"type":"string","const":"process_result"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"},"outcome":{"description":"Value or error.","$ref":"spec://protocol/#/$defs/HostOutcome"}},"required":["type","sessionId","id","outcome"]};
+const schema135 = {"description":"The result of a `process_call`.","type":"object","properties":{"type":{"type":"string","const":"process_result"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"},"outcome":{"description":"Value or error.","$ref":"spec://protocol/#/$defs/HostOutcome"}},"required":["type","sessionId","id","outcome"]};
 
 function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7071,7 +7079,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!((((((((((data0 === "hello") || (data0 === "input")) || (data0 === "call")) || (data0 === "abort")) || (data0 === "result")) || (data0 === "warn")) || (data0 === "health")) || (data0 === "processes")) || (data0 === "screen")) || (data0 === "process_result"))){
-validate54.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema97.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate54.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema103.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -7223,20 +7231,20 @@ return errors === 0;
 }
 
 export const JournalData = validate85;
-const schema132 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"description":"A user saved a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"description":"A user opened a terminal, or the agent started a command in the background.","type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"description":"A user closed a terminal.","type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"pull_request.proposed":{"description":"A commit was proposed in the session's pull request.","type":"object","properties":{"number":{"description":"Number of the pull request within its repository.","type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"description":"Whether the pull request was created, and not updated.","type":"boolean"}},"required":["number","commit","head","base","isNew"]},"agent.changed":{"description":"An agent was added or replaced.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"description":"An agent was deleted.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","pull_request.proposed","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
-const schema136 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema138 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.","type":"integer","minimum":1};
-const schema140 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
-const schema167 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
-const schema172 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
-const schema182 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
-const schema183 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
-const schema192 = {"description":"Name of a branch or tag.","type":"string","minLength":1,"maxLength":250,"pattern":"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"};
-const schema196 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema201 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
-const schema214 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema215 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
-const schema226 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema138 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"description":"A user saved a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"description":"A user opened a terminal, or the agent started a command in the background.","type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"description":"A user closed a terminal.","type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"pull_request.proposed":{"description":"A commit was proposed in the session's pull request.","type":"object","properties":{"number":{"description":"Number of the pull request within its repository.","type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"description":"Whether the pull request was created, and not updated.","type":"boolean"}},"required":["number","commit","head","base","isNew"]},"agent.changed":{"description":"An agent was added or replaced.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"description":"An agent was deleted.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","pull_request.proposed","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
+const schema142 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema144 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.","type":"integer","minimum":1};
+const schema146 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
+const schema173 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
+const schema178 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
+const schema188 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
+const schema189 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
+const schema198 = {"description":"Name of a branch or tag.","type":"string","minLength":1,"maxLength":250,"pattern":"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"};
+const schema202 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema207 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
+const schema220 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema221 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
+const schema232 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const pattern53 = new RegExp("^[0-9a-f]{40}$");
 const pattern70 = new RegExp("^[0-9a-f]{64}$");
 const pattern71 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$");
@@ -7464,7 +7472,7 @@ validate86.errors = vErrors;
 return errors === 0;
 }
 
-const schema160 = {"description":"Data of entries about questions and permission requests.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"}},"required":["turnId","requestId"]};
+const schema166 = {"description":"Data of entries about questions and permission requests.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"}},"required":["turnId","requestId"]};
 
 function validate91(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7541,8 +7549,8 @@ validate91.errors = vErrors;
 return errors === 0;
 }
 
-const schema170 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
-const schema171 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema176 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
+const schema177 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 const pattern68 = new RegExp("^[a-z][a-z0-9_-]*$");
 
 function validate93(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -7595,7 +7603,7 @@ validate93.errors = vErrors;
 return errors === 0;
 }
 
-const schema173 = {"description":"Data of the entry about an accepted invitation.","type":"object","properties":{"userId":{"description":"User who became a member.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role of the new member.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
+const schema179 = {"description":"Data of the entry about an accepted invitation.","type":"object","properties":{"userId":{"description":"User who became a member.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role of the new member.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
 
 function validate98(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7681,7 +7689,7 @@ validate98.errors = vErrors;
 return errors === 0;
 }
 
-const schema176 = {"description":"Data of entries about data in the configuration store.","type":"object","properties":{"version":{"description":"Version after the change; 1 if the data is new.","$ref":"spec://protocol/#/$defs/Count"},"revision":{"description":"Revision of the configuration store.","$ref":"spec://protocol/#/$defs/Count"}},"required":["version","revision"]};
+const schema182 = {"description":"Data of entries about data in the configuration store.","type":"object","properties":{"version":{"description":"Version after the change; 1 if the data is new.","$ref":"spec://protocol/#/$defs/Count"},"revision":{"description":"Revision of the configuration store.","$ref":"spec://protocol/#/$defs/Count"}},"required":["version","revision"]};
 
 function validate100(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7749,8 +7757,8 @@ validate100.errors = vErrors;
 return errors === 0;
 }
 
-const schema187 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
-const schema188 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema193 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
+const schema194 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate111(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7793,8 +7801,8 @@ validate111.errors = vErrors;
 return errors === 0;
 }
 
-const schema198 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
-const schema199 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const schema204 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
+const schema205 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
 const pattern84 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
 
 function validate116(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -7869,10 +7877,10 @@ validate116.errors = vErrors;
 return errors === 0;
 }
 
-const schema208 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
-const schema209 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema210 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
-const schema211 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
+const schema214 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
+const schema215 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema216 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
+const schema217 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
 const pattern91 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
 function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -7988,7 +7996,7 @@ validate122.errors = vErrors;
 return errors === 0;
 }
 
-const schema216 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
+const schema222 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
 
 function validate126(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8031,8 +8039,8 @@ validate126.errors = vErrors;
 return errors === 0;
 }
 
-const schema221 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
-const schema222 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+const schema227 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
+const schema228 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
 function validate131(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8053,7 +8061,7 @@ validate131.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://prot
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate131.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema222.enum},message:"must be equal to one of the allowed values"}];
+validate131.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema228.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8098,7 +8106,7 @@ validate131.errors = vErrors;
 return errors === 0;
 }
 
-const schema224 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
+const schema230 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
 
 function validate133(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8581,7 +8589,7 @@ validate85.errors = [{instancePath:instancePath+"/session.delivered/how",schemaP
 return false;
 }
 if(!((((data20 === "branch") || (data20 === "merge")) || (data20 === "apply")) || (data20 === "push"))){
-validate85.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema132.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate85.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema138.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid15 = _errs50 === errors;
@@ -8868,7 +8876,7 @@ validate85.errors = [{instancePath:instancePath+"/turn.completed/stopReason",sch
 return false;
 }
 if(!((((data33 === "end_turn") || (data33 === "max_tokens")) || (data33 === "max_turn_requests")) || (data33 === "refusal"))){
-validate85.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema132.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate85.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema138.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid26 = _errs83 === errors;
@@ -9247,7 +9255,7 @@ validate85.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaP
 return false;
 }
 if(!((((((((((data51 === "read") || (data51 === "edit")) || (data51 === "delete")) || (data51 === "move")) || (data51 === "search")) || (data51 === "execute")) || (data51 === "think")) || (data51 === "fetch")) || (data51 === "switch_mode")) || (data51 === "other"))){
-validate85.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema167.enum},message:"must be equal to one of the allowed values"}];
+validate85.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema173.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid38 = _errs124 === errors;
@@ -11450,7 +11458,7 @@ validate85.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schem
 return false;
 }
 if(!((data170 === "gone") || (data170 === "failing"))){
-validate85.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema132.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+validate85.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema138.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid92 = _errs363 === errors;
@@ -11603,7 +11611,7 @@ validate85.errors = [{instancePath:instancePath+"/budget.exceeded/period",schema
 return false;
 }
 if(!((data178 === "day") || (data178 === "month"))){
-validate85.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema132.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+validate85.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema138.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -11739,7 +11747,7 @@ validate85.errors = [{instancePath:instancePath+"/automation_run.created/cause",
 return false;
 }
 if(!(((((data186 === "schedule") || (data186 === "interval")) || (data186 === "event")) || (data186 === "webhook")) || (data186 === "user"))){
-validate85.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema215.enum},message:"must be equal to one of the allowed values"}];
+validate85.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema221.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid97 = _errs398 === errors;
@@ -12200,8 +12208,8 @@ return errors === 0;
 }
 
 export const PushMessage = validate136;
-const schema227 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
-const schema228 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
+const schema233 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
+const schema234 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
 
 function validate136(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PushMessage" */;
@@ -12440,15 +12448,15 @@ return errors === 0;
 }
 
 export const RoomsFile = validate137;
-const schema229 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
-const schema230 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
-const schema231 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema232 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema233 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema234 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema249 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
-const schema250 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema235 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema235 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
+const schema236 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
+const schema237 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema238 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema239 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema240 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema255 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema256 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema241 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
 
 function validate139(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12500,8 +12508,8 @@ validate139.errors = vErrors;
 return errors === 0;
 }
 
-const schema237 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema238 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const schema243 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema244 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
 const pattern99 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
 function validate141(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -12560,9 +12568,9 @@ validate141.errors = vErrors;
 return errors === 0;
 }
 
-const schema239 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema240 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema243 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema245 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema246 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema249 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
 function validate144(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12764,9 +12772,9 @@ validate143.errors = vErrors;
 return errors === 0;
 }
 
-const schema244 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema245 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema248 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const schema250 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema251 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema254 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
 const pattern103 = new RegExp("^[A-Za-z0-9._:/-]*$");
 
 function validate148(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -13080,7 +13088,7 @@ validate138.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate138.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema234.enum},message:"must be equal to one of the allowed values"}];
+validate138.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema240.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -13320,10 +13328,10 @@ return errors === 0;
 }
 
 export const ToAgentHost = validate152;
-const schema251 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit","process_call"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"},{"$ref":"spec://protocol/#/$defs/HostProcessCall"}],"$id":"spec://export/ToAgentHost"};
-const schema275 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
-const schema276 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
-const schema252 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
+const schema257 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit","process_call"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"},{"$ref":"spec://protocol/#/$defs/HostProcessCall"}],"$id":"spec://export/ToAgentHost"};
+const schema281 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
+const schema282 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
+const schema258 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
 
 function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13510,7 +13518,7 @@ validate153.errors = vErrors;
 return errors === 0;
 }
 
-const schema255 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
+const schema261 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
 
 function validate160(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13803,7 +13811,7 @@ validate162.errors = vErrors;
 return errors === 0;
 }
 
-const schema261 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
+const schema267 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
 
 function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13911,7 +13919,7 @@ validate164.errors = vErrors;
 return errors === 0;
 }
 
-const schema263 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
+const schema269 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
 
 function validate165(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13991,8 +13999,8 @@ validate165.errors = vErrors;
 return errors === 0;
 }
 
-const schema265 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
-const schema268 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
+const schema271 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
+const schema274 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
 
 function validate166(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14220,7 +14228,7 @@ validate166.errors = vErrors;
 return errors === 0;
 }
 
-const schema269 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
+const schema275 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
 
 function validate167(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14300,7 +14308,7 @@ validate167.errors = vErrors;
 return errors === 0;
 }
 
-const schema271 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
+const schema277 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
 
 function validate168(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14366,7 +14374,7 @@ validate168.errors = vErrors;
 return errors === 0;
 }
 
-const schema273 = {"description":"A call about the processes of a session. The host answers with a `process_result` that has the same `id`.","type":"object","properties":{"type":{"type":"string","const":"process_call"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"Unique among these calls of a connection.","type":"integer"},"method":{"description":"Method that the host runs, for example `write`.","type":"string"},"args":{"description":"Arguments of the method.","type":"array","items":{}}},"required":["type","sessionId","id","method","args"]};
+const schema279 = {"description":"A call about the processes of a session. The host answers with a `process_result` that has the same `id`.","type":"object","properties":{"type":{"type":"string","const":"process_call"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"Unique among these calls of a connection.","type":"integer"},"method":{"description":"Method that the host runs, for example `write`.","type":"string"},"args":{"description":"Arguments of the method.","type":"array","items":{}}},"required":["type","sessionId","id","method","args"]};
 
 function validate169(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14491,7 +14499,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!((((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end")) || (data0 === "permit")) || (data0 === "process_call"))){
-validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema251.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema257.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -14675,7 +14683,7 @@ return errors === 0;
 }
 
 export const WebhookNotification = validate180;
-const schema277 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
+const schema283 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
 
 function validate180(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhookNotification" */;

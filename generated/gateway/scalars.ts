@@ -4,6 +4,10 @@
 export const SCALARS = {
   /** IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`. */
   AddressRange: { pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", minLength: 2, maxLength: 64 },
+  /** Name of a language model, as its endpoint knows it. */
+  AgentModelName: { minLength: 1, maxLength: 200 },
+  /** Display name of an agent. */
+  AgentTitle: { minLength: 1, maxLength: 200 },
   /** Agent type: the name of an entry in the agent catalogue. */
   AgentType: { pattern: "^[a-z0-9][a-z0-9._-]*$", minLength: 1, maxLength: 64 },
   /** An argument, or the value of a variable or key, of an agent that a tenant adds. */

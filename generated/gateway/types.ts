@@ -30,7 +30,7 @@ export interface Ack {
 export interface AcpAgent {
   runtime: "acp";
   /** Display name. Defaults to the agent type. */
-  title?: string;
+  title?: AgentTitle;
   /** Description shown to users. */
   description?: string;
   /**
@@ -374,7 +374,7 @@ export interface AgentDefinition {
    */
   url?: string;
   /** Name of the model, as the endpoint knows it. */
-  model?: string;
+  model?: AgentModelName;
   /** Name of the model's deployment, for `azure` only. */
   deployment?: string;
   /** Maximum number of tokens that the model can process in one request. */
@@ -406,7 +406,7 @@ export interface AgentDefinition {
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   credentials?: CredentialName[];
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
-  title?: string;
+  title?: AgentTitle;
   /** Description shown to users. */
   description?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
@@ -430,6 +430,9 @@ export interface AgentModel {
   /** Price of the model's tokens. Absent if the agent's turns are free. */
   pricing?: TokenPricing;
 }
+
+/** Name of a language model, as its endpoint knows it. */
+export type AgentModelName = string;
 
 /**
  * The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
@@ -670,6 +673,9 @@ export interface AgentStep {
   /** Earlier step whose session continues, with its agent and files. By default, the step has its own session. */
   continues?: StepName;
 }
+
+/** Display name of an agent. */
+export type AgentTitle = string;
 
 /** Agent type: the name of an entry in the agent catalogue. */
 export type AgentType = string;
@@ -1984,7 +1990,7 @@ export interface DeliveryReceipt {
 export interface DemoAgent {
   runtime: "demo";
   /** Display name. Defaults to the agent type. */
-  title?: string;
+  title?: AgentTitle;
   /** Description shown to users. */
   description?: string;
   /**
@@ -2139,7 +2145,7 @@ export interface EndHost {
 export interface EnsembleAgent {
   runtime: "ensemble";
   /** Display name. Defaults to the agent type. */
-  title?: string;
+  title?: AgentTitle;
   /** Description shown to users. */
   description?: string;
   /**
@@ -2195,7 +2201,7 @@ export interface EnsembleAgent {
    */
   url?: string;
   /** Name of the model, as the endpoint knows it. */
-  model: string;
+  model: AgentModelName;
   /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
   deployment?: string;
   /**
@@ -4460,7 +4466,7 @@ export interface MessagePage {
 /** A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry. */
 export interface ModelChoice {
   /** Name of the model, as the endpoint knows it. */
-  model: string;
+  model: AgentModelName;
   /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
   deployment?: string;
   /**
@@ -4541,7 +4547,7 @@ export interface NewAgent {
    */
   url?: string;
   /** Name of the model, as the endpoint knows it. */
-  model?: string;
+  model?: AgentModelName;
   /** Name of the model's deployment, for `azure` only. */
   deployment?: string;
   /** Maximum number of tokens that the model can process in one request. */
@@ -4573,7 +4579,7 @@ export interface NewAgent {
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   credentials?: CredentialName[];
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
-  title?: string;
+  title?: AgentTitle;
   /** Description shown to users. */
   description?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
@@ -5169,7 +5175,7 @@ export interface PlannedRuns {
 export interface PodiumAgent {
   runtime: "podium";
   /** Display name. Defaults to the agent type. */
-  title?: string;
+  title?: AgentTitle;
   /** Description shown to users. */
   description?: string;
   /**

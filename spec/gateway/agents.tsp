@@ -48,9 +48,7 @@ model AgentEntry<Runtime extends string> {
   runtime: Runtime;
 
   /** Display name. Defaults to the agent type. */
-  @minLength(1)
-  @maxLength(200)
-  title?: string;
+  title?: AgentTitle;
 
   /** Description shown to users. */
   @maxLength(1000)
@@ -175,9 +173,7 @@ union ReasoningEffort {
 /** A language model and its settings. */
 alias ModelFields = {
   /** Name of the model, as the endpoint knows it. */
-  @minLength(1)
-  @maxLength(200)
-  `model`: string;
+  `model`: AgentModelName;
 
   /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
   @minLength(1)
@@ -362,9 +358,7 @@ model AgentDefinition {
   url?: string;
 
   /** Name of the model, as the endpoint knows it. */
-  @minLength(1)
-  @maxLength(200)
-  `model`?: string;
+  `model`?: AgentModelName;
 
   /** Name of the model's deployment, for `azure` only. */
   @minLength(1)
@@ -428,9 +422,7 @@ model AgentDefinition {
   credentials?: CredentialName[];
 
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
-  @minLength(1)
-  @maxLength(200)
-  title?: string;
+  title?: AgentTitle;
 
   /** Description shown to users. */
   @maxLength(1000)
@@ -499,3 +491,13 @@ model Agent {
 /** An argument, or the value of a variable or key, of an agent that a tenant adds. */
 @maxLength(16384)
 scalar AgentValue extends string;
+
+/** Display name of an agent. */
+@minLength(1)
+@maxLength(200)
+scalar AgentTitle extends string;
+
+/** Name of a language model, as its endpoint knows it. */
+@minLength(1)
+@maxLength(200)
+scalar AgentModelName extends string;

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { ApiKey, ApiKeyWithSecret, Permission } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
 import { accessText as text } from "../texts/access.ts";
 import { dateOf } from "../texts/format.ts";
@@ -57,7 +58,14 @@ export function KeyDialog({ apiKey, offered, onDone, onClose }: EditKeyProps): J
   return (
     <Dialog title={apiKey === undefined ? text.createKeyTitle : text.editKey(apiKey.name)} class="large" isForm onClose={onClose}>
       <Form action={apiKey === undefined ? text.createKey : text.save} onSubmit={submit}>
-        <Field label={text.keyName} hint={text.keyNameHint} name="name" maxLength={200} defaultValue={apiKey?.name} autoComplete="off" />
+        <Field
+          label={text.keyName}
+          hint={text.keyNameHint}
+          name="name"
+          maxLength={SCALARS.ApiKeyName.maxLength}
+          defaultValue={apiKey?.name}
+          autoComplete="off"
+        />
         <SelectField
           label={text.expires}
           name="expiry"

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, may } from "../gateway/client.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
@@ -50,7 +51,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
           <EditField
             label={text.name}
             text={name}
-            maxLength={200}
+            maxLength={SCALARS.SessionName.maxLength}
             onSave={(changed) => attempt(client.renameSession({ sessionId, name: changed }))}
             onClose={() => setRenaming(false)}
           />

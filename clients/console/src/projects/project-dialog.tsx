@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Project, RepositoryReference } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { agents } from "../gateway/agents.ts";
 import { repositoryName } from "../gateway/repositories.ts";
@@ -51,7 +52,7 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
   return (
     <Dialog title={project?.name ?? text.createProject} isForm onClose={onClose}>
       <Form action={project === undefined ? text.createProject : text.save} onSubmit={submit}>
-        <Field label={text.name} name="name" maxLength={200} defaultValue={project?.name} autoComplete="off" />
+        <Field label={text.name} name="name" maxLength={SCALARS.ProjectName.maxLength} defaultValue={project?.name} autoComplete="off" />
         <Field
           label={text.about}
           name="description"

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { NewRepository, Repository } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { repositoriesText as text } from "../texts/repositories.ts";
@@ -77,7 +78,7 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
           <Field
             label={repository === undefined ? text.optionalName : text.name}
             name="name"
-            maxLength={200}
+            maxLength={SCALARS.RepositoryTitle.maxLength}
             required={repository !== undefined}
             defaultValue={repository?.name}
             autoComplete="off"

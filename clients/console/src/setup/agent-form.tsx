@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { NewAgent } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { loadAgents } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
 import { prefer } from "../page/preferences.ts";
@@ -119,7 +120,7 @@ export function KeyField({ label, hint, isRequired, keyPage, value, onChange }: 
         id={id}
         class="input mono secret"
         required={isRequired}
-        maxLength={16384}
+        maxLength={SCALARS.AgentValue.maxLength}
         value={value}
         aria-describedby={`${id}-hint`}
         onInput={({ currentTarget }) => onChange(currentTarget.value.trim())}

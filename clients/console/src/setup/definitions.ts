@@ -1,12 +1,11 @@
 import type { ListedModel, NewAgent } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 
 /** Maximum length of `NewAgent.models`. */
 const MAX_MODELS = 100;
 /** Range of `contextTokens`. */
 const MIN_CONTEXT = 2000;
 const MAX_CONTEXT = 100_000_000;
-/** Maximum length of `NewAgent.title`. */
-export const MAX_TITLE = 200;
 
 /** Returns the base of an API. Providers often show the URL of a request instead. Pure. */
 export function baseUrlOf(typed: string): string {
@@ -16,7 +15,7 @@ export function baseUrlOf(typed: string): string {
 /** Returns a name for the agent of a server: its host, or its model if the host is an address. Empty if neither is known. Pure. */
 export function titleOfServer(url: string, model: string): string {
   const host = URL.canParse(url) ? new URL(url).hostname : "";
-  return (/^(?:localhost|[\d.]*|\[.*)$/.test(host) ? model.trim().replace(/.*\//, "") : host).slice(0, MAX_TITLE);
+  return (/^(?:localhost|[\d.]*|\[.*)$/.test(host) ? model.trim().replace(/.*\//, "") : host).slice(0, SCALARS.AgentTitle.maxLength);
 }
 
 /** Returns the preferred agent type, with a number if it is taken. Pure. */

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { ListedModel } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { number } from "../texts/format.ts";
 import { containsWords } from "../texts/search.ts";
 import { setupText as text } from "../texts/setup.ts";
@@ -37,7 +38,7 @@ export function ModelField({ listed, value, hasFocus, onChange }: ModelFieldProp
         id={id}
         class="input mono"
         required
-        maxLength={200}
+        maxLength={SCALARS.AgentModelName.maxLength}
         placeholder={listed.length > 0 ? text.modelPlaceholder : undefined}
         value={value}
         onInput={({ currentTarget }) => type(currentTarget.value)}

@@ -1,12 +1,13 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { ListedModel, NewAgent } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
 import { withRecentSignIn } from "../gateway/step-up.ts";
 import { setupText as text } from "../texts/setup.ts";
 import { TextField } from "../ui/fields.tsx";
 import { AgentForm, KeyField, PLAIN_INPUT, type Target } from "./agent-form.tsx";
-import { baseUrlOf, MAX_TITLE, titleOfServer, withModel } from "./definitions.ts";
+import { baseUrlOf, titleOfServer, withModel } from "./definitions.ts";
 import { ModelField } from "./model-field.tsx";
 import type { Provider } from "./providers.ts";
 
@@ -93,7 +94,7 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
             label={text.name}
             value={title}
             onChange={setTitle}
-            input={{ required: false, maxLength: MAX_TITLE, placeholder: usualTitle }}
+            input={{ required: false, maxLength: SCALARS.AgentTitle.maxLength, placeholder: usualTitle }}
           />
         </>
       )}

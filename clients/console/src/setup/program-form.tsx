@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { AgentProgram, NewAgent } from "#sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { setupText as text } from "../texts/setup.ts";
 import { Choice } from "../ui/fields.tsx";
 import { Field } from "../ui/form.tsx";
@@ -35,7 +36,14 @@ export function ProgramForm({ target, program }: { target: Target; program: Agen
         value={key}
         onChange={setKey}
       />
-      <Field label={text.name} name="title" required={false} maxLength={200} placeholder={program.name} defaultValue={stored?.title} />
+      <Field
+        label={text.name}
+        name="title"
+        required={false}
+        maxLength={SCALARS.AgentTitle.maxLength}
+        placeholder={program.name}
+        defaultValue={stored?.title}
+      />
       {!program.installed && <p class="soft">{text.firstDownload(program.version)}</p>}
     </AgentForm>
   );
@@ -57,7 +65,7 @@ export function CommandForm({ target }: { target: Target }): JSX.Element {
   };
   return (
     <AgentForm target={target} heading={text.connectCommand} definitionOf={definitionOf}>
-      <Field label={text.name} name="title" maxLength={200} defaultValue={stored?.title} />
+      <Field label={text.name} name="title" maxLength={SCALARS.AgentTitle.maxLength} defaultValue={stored?.title} />
       <Field
         label={text.program}
         hint={text.programHint}

@@ -185,7 +185,7 @@ export interface AgentDefinition {
    */
   url?: string;
   /** Name of the model, as the endpoint knows it. */
-  model?: string;
+  model?: AgentModelName;
   /** Name of the model's deployment, for `azure` only. */
   deployment?: string;
   /** Maximum number of tokens that the model can process in one request. */
@@ -217,7 +217,7 @@ export interface AgentDefinition {
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   credentials?: CredentialName[];
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
-  title?: string;
+  title?: AgentTitle;
   /** Description shown to users. */
   description?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
@@ -241,6 +241,9 @@ export interface AgentModel {
   /** Price of the model's tokens. Absent if the agent's turns are free. */
   pricing?: TokenPricing;
 }
+
+/** Name of a language model, as its endpoint knows it. */
+export type AgentModelName = string;
 
 /**
  * The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
@@ -467,6 +470,9 @@ export interface AgentStep {
   /** Earlier step whose session continues, with its agent and files. By default, the step has its own session. */
   continues?: StepName;
 }
+
+/** Display name of an agent. */
+export type AgentTitle = string;
 
 /** Agent type: the name of an entry in the agent catalogue. */
 export type AgentType = string;
@@ -3618,7 +3624,7 @@ export interface MessagePage {
 /** A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry. */
 export interface ModelChoice {
   /** Name of the model, as the endpoint knows it. */
-  model: string;
+  model: AgentModelName;
   /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
   deployment?: string;
   /**
@@ -3699,7 +3705,7 @@ export interface NewAgent {
    */
   url?: string;
   /** Name of the model, as the endpoint knows it. */
-  model?: string;
+  model?: AgentModelName;
   /** Name of the model's deployment, for `azure` only. */
   deployment?: string;
   /** Maximum number of tokens that the model can process in one request. */
@@ -3731,7 +3737,7 @@ export interface NewAgent {
   /** Names of the tenant's credentials that the agent receives as environment variables. */
   credentials?: CredentialName[];
   /** Display name. Defaults to the name of a listed program, else to the agent type. */
-  title?: string;
+  title?: AgentTitle;
   /** Description shown to users. */
   description?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */

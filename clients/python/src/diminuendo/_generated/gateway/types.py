@@ -812,6 +812,9 @@ class AgentSandbox(TypedDict):
     """Exceptions of the sandboxes. Empty unless `state` is `active`."""
 
 
+AgentModelName: TypeAlias = str
+"""Name of a language model, as its endpoint knows it."""
+
 ReasoningEffort: TypeAlias = Literal[
     "none",
     "minimal",
@@ -827,7 +830,7 @@ ReasoningEffort: TypeAlias = Literal[
 class ModelChoice(TypedDict):
     """A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry."""
 
-    model: str
+    model: AgentModelName
     """Name of the model, as the endpoint knows it."""
     deployment: NotRequired[str]
     """Name of the model's deployment, for `azure` only. Defaults to the name of the model."""
@@ -850,6 +853,9 @@ CredentialName: TypeAlias = str
 
 AgentValue: TypeAlias = str
 """An argument, or the value of a variable or key, of an agent that a tenant adds."""
+
+AgentTitle: TypeAlias = str
+"""Display name of an agent."""
 
 OptionValue: TypeAlias = str
 """Text value of an agent's option."""
@@ -877,7 +883,7 @@ class AgentDefinition(TypedDict):
     """Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
     `INTEGRATION_NETWORKS`.
     """
-    model: NotRequired[str]
+    model: NotRequired[AgentModelName]
     """Name of the model, as the endpoint knows it."""
     deployment: NotRequired[str]
     """Name of the model's deployment, for `azure` only."""
@@ -909,7 +915,7 @@ class AgentDefinition(TypedDict):
     """Environment variables of a program. They are not encrypted: use `credentials` for secrets."""
     credentials: NotRequired[list[CredentialName]]
     """Names of the tenant's credentials that the agent receives as environment variables."""
-    title: NotRequired[str]
+    title: NotRequired[AgentTitle]
     """Display name. Defaults to the name of a listed program, else to the agent type."""
     description: NotRequired[str]
     """Description shown to users."""
@@ -5172,7 +5178,7 @@ class NewAgent(TypedDict):
     """Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
     `INTEGRATION_NETWORKS`.
     """
-    model: NotRequired[str]
+    model: NotRequired[AgentModelName]
     """Name of the model, as the endpoint knows it."""
     deployment: NotRequired[str]
     """Name of the model's deployment, for `azure` only."""
@@ -5204,7 +5210,7 @@ class NewAgent(TypedDict):
     """Environment variables of a program. They are not encrypted: use `credentials` for secrets."""
     credentials: NotRequired[list[CredentialName]]
     """Names of the tenant's credentials that the agent receives as environment variables."""
-    title: NotRequired[str]
+    title: NotRequired[AgentTitle]
     """Display name. Defaults to the name of a listed program, else to the agent type."""
     description: NotRequired[str]
     """Description shown to users."""
