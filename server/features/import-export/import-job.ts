@@ -90,7 +90,7 @@ async function importSessions(context: ImportContext, items: ImportedItems, shar
       if (record === null || agentTypes.has(record.agentType)) continue;
       agentTypes.add(record.agentType);
       if (await isInCatalogue(context, record.agentType)) continue;
-      const message = `This gateway has no agent "${record.agentType}". Its sessions can be read, and run turns once an operator adds it.`;
+      const message = `This gateway has no agent "${record.agentType}". Its sessions can be read, and run turns once it is added.`;
       tally.warn({ entry: originalId === null ? context.fileName : sessionEntries(originalId).session }, message);
     }
     reached = Math.max(reached, fraction);
