@@ -6768,7 +6768,7 @@ export interface SessionProcess {
   /** Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed. */
   exitCode?: number | null;
   /**
-   * What the sandbox has reported about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
+   * Reports of the sandbox about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
    * ones. The processes of a session share their network, so another one may be the cause.
    */
   notices?: ProcessNotice[];

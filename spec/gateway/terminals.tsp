@@ -34,7 +34,7 @@ model SessionProcess {
   exitCode?: int32 | null;
 
   /**
-   * What the sandbox has reported about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
+   * Reports of the sandbox about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
    * ones. The processes of a session share their network, so another one may be the cause.
    */
   notices?: ProcessNotice[];

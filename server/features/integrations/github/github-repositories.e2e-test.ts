@@ -112,7 +112,10 @@ test("a missing repository or branch is rejected at once, and a clone that fails
   await run("mv", [github.pathOf("acme", "website"), github.pathOf("acme", "hidden")]);
   const { id } = await create(client, REPOSITORY);
   const { repository } = (await settled(client, id)).session;
-  expect(repository).toMatchObject({ state: "failed", message: expect.stringMatching(/^The repository cannot be read\./) });
+  expect(repository).toMatchObject({
+    state: "failed",
+    message: expect.stringMatching(/^Cloning failed\. The repository cannot be read\./),
+  });
   expect(repository?.message).not.toContain("/git/");
   await run("mv", [github.pathOf("acme", "hidden"), github.pathOf("acme", "website")]);
   await client.request({ type: "run_turn", sessionId: id, text: "go" }, "ack");

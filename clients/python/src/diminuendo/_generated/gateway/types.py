@@ -5964,7 +5964,7 @@ class SessionProcess(TypedDict):
     exitCode: NotRequired[Optional[int]]
     """Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed."""
     notices: NotRequired[list[ProcessNotice]]
-    """What the sandbox has reported about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
+    """Reports of the sandbox about the network while it ran, oldest first: at most five rejected hosts, and one notice for all further
     ones. The processes of a session share their network, so another one may be the cause.
     """
 
