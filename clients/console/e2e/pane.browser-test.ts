@@ -60,7 +60,7 @@ test("comments on lines survive a reload and a change of the file, and go with t
   await button("Send").tap();
   await page.locator(".comment-chips").waitFor({ state: "detached" });
   expect(await page.locator(".prompt").textContent()).toContain(
-    "`cart.js:31`\n> sum += price * quantity;\n\nDefault to 1.\n\n`cart.js:31` (removed line)\n> sum += price;\n\nKeep this.",
+    "cart.js:31 sum += price * quantity;Default to 1.cart.js:31 (removed line) sum += price;Keep this.",
   );
   expect(complaints).toEqual([]);
 });

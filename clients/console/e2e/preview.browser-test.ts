@@ -1,5 +1,4 @@
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { dirname } from "node:path";
 import { expect, test } from "vitest";
 import type { Session } from "#sdk";
 import { createRepository, registerRepository, runShell, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
@@ -7,17 +6,7 @@ import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts"
 import { useBrowser } from "../../testing/browser.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
-
-const VITE = join(dirname(fileURLToPath(import.meta.resolve("vite/package.json"))), "bin/vite.js");
-const page = (body: string) => `<!doctype html><html lang="en"><title>Shop</title><link rel="icon" href="data:,">${body}`;
-const SHOP = {
-  "package.json": JSON.stringify({ scripts: { dev: `"${process.execPath}" "${VITE}" --host 127.0.0.1 --port 0` } }),
-  ".gitignore": "node_modules\n",
-  "index.html": page('<h1></h1><script type="module" src="/main.js"></script>'),
-  "main.js": 'document.querySelector("h1").textContent = "Two mugs at " + location.pathname;\nimport.meta.hot.accept();\n',
-  "report/index.html": page('<h1>Empty</h1><script src="fill.js"></script>'),
-  "report/fill.js": 'document.querySelector("h1").textContent = "Sales";\n',
-};
+import { SHOP } from "./vite-shop.ts";
 
 test("Vite starts from the preview and updates a module in it, HTML is rendered, and neither can use the API", async () => {
   const folder = await createRepository(SHOP);
@@ -42,6 +31,23 @@ test("Vite starts from the preview and updates a module in it, HTML is rendered,
   await heading.getByText("Three mugs at /").waitFor();
   expect(await heading.getAttribute("data-mark")).toBe("kept");
   expect(await findingsInBothThemes(page)).toEqual([]);
+
+  // The application cannot take the keys from a text field, but the person can give them to it.
+  const composer = page.getByRole("textbox", { name: "What should the agent do?" });
+  const coupon = page.frameLocator("iframe:visible").getByLabel("Coupon");
+  await composer.click();
+  const returned = await composer.evaluateHandle((field) => [new Promise((resolve) => field.addEventListener("focus", resolve))]);
+  await page.keyboard.type("Add ");
+  await coupon.evaluate((field) => field.focus());
+  await returned.evaluate((promises) => Promise.all(promises).then(() => undefined));
+  await page.keyboard.type("tea");
+  await composer.hover({ position: { x: 5, y: 5 } });
+  await coupon.click();
+  await page.keyboard.type("FREE", { delay: 20 });
+  expect([await composer.inputValue(), await coupon.inputValue()]).toEqual(["Add tea", "FREE"]);
+  await page.getByLabel("Path or address").click();
+  for (const key of ["Tab", "Tab", "End", "!"]) await page.keyboard.press(key, { delay: 20 });
+  expect(await coupon.inputValue()).toBe("FREE!");
 
   await page.getByRole("link", { name: `http://localhost:${port}/cart` }).click();
   await heading.getByText("Three mugs at /cart").waitFor();

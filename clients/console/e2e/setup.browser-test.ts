@@ -7,9 +7,14 @@ import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts"
 import { useBrowser } from "../../testing/browser.ts";
 import { findings, findingsInBothThemes } from "./accessibility.ts";
 import { DESK, expectNoOverflow, openConsole, PHONE, waitUntilRead } from "./console-page.ts";
+import { SHOP, shopScript } from "./vite-shop.ts";
 
 const KEY = "sk-of-the-newcomer";
-const WRITE = { call: "a", name: "write_file", input: JSON.stringify({ path: "hello.txt", content: "Hello\n" }) };
+const write = (heading: string) => ({
+  call: heading,
+  name: "write_file",
+  input: JSON.stringify({ path: "main.js", content: shopScript(heading) }),
+});
 
 /** Expects that axe finds nothing in both themes, nor on a phone, and that the page fits there. */
 async function expectGoodPage(page: Page): Promise<void> {
@@ -20,14 +25,14 @@ async function expectGoodPage(page: Page): Promise<void> {
   await page.setViewportSize(DESK);
 }
 
-test("a newcomer connects a provider, runs a task in a repository, and brings the reviewed commit to the folder", async () => {
-  let answered = 0;
+test("a newcomer connects a provider, runs a task, sees its preview, comments on a line, and brings the commit to the folder", async () => {
+  const steps = [write("Hello"), { text: "Done." }, write("Welcome")];
   const endpoint = await startModelEndpoint("openai", ({ headers, body }) => {
     if (headers.authorization !== `Bearer ${KEY}`) return { status: 401, body: '{"error": {"message": "Wrong key"}}' };
-    return { steps: [body.tools !== undefined && answered++ === 0 ? WRITE : { text: "Done." }] };
+    return { steps: [(body.tools === undefined ? undefined : steps.shift()) ?? { text: "Done." }] };
   });
   onTestFinished(endpoint.close);
-  const folder = await createRepository({ "README.md": "# Shop\n" });
+  const folder = await createRepository(SHOP);
   const gateway = await startTestGateway({ env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
   const { id } = await registerRepository(gateway, { kind: "folder", location: folder });
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/?repository=${id}`);
@@ -64,10 +69,29 @@ test("a newcomer connects a provider, runs a task in a repository, and brings th
   await page.keyboard.press("Enter");
   await button("Allow once").waitFor();
   await waitUntilRead(page);
-  await button("Allow once").click();
+  await page.getByRole("button", { name: "Allow all edits" }).click();
   await button("Rewind").waitFor();
+  await link("Preview").click();
+  await button("Start with npm run dev").click();
+  const preview = page.frameLocator("iframe");
+  await preview.getByText("Hello at /").waitFor();
+  await button("Show Preview below").click();
   await page.getByRole("link", { name: /^Changes \d/ }).click();
   await page.locator(".diff-cell.added", { hasText: "Hello" }).waitFor();
+  await button("Line 1: comment").click();
+  await page.keyboard.type("Say welcome.");
+  await button("Done").click();
+
+  // Until the changes of the second turn have arrived, a commit would be one of outdated files.
+  const arrival = Promise.withResolvers<void>();
+  await page.route(/\/changes\?/, (route) => arrival.promise.then(() => route.continue()));
+  await button("Send").click();
+  await preview.getByText("Welcome at /").waitFor();
+  await page.getByText("Done ·").nth(1).waitFor();
+  expect(JSON.stringify(endpoint.requests.map(({ body }) => body))).toMatch(/`main\.js:1`\\n> document[^\n]{1,100}Say welcome\./);
+  expect(await page.locator(".prompt blockquote").textContent()).toMatch(/^main\.js:1 document.*Hello/);
+  expect(await button("Commit").isDisabled()).toBe(true);
+  arrival.resolve();
   await button("Commit").click();
   await dialog.getByLabel("Message").fill("Greet");
   await dialog.getByRole("button", { name: "Commit" }).click();
@@ -76,7 +100,7 @@ test("a newcomer connects a provider, runs a task in a repository, and brings th
   await button("Bring branch to my folder").click();
   await dialog.getByRole("button", { name: "Bring branch to my folder" }).click();
   const branch = (await dialog.getByText(/^git switch /).innerText()).replace("git switch ", "");
-  expect(await git(folder, "show", `${branch}:hello.txt`)).toBe("Hello");
+  expect(await git(folder, "show", `${branch}:main.js`)).toBe(shopScript("Welcome").trim());
 
   // The test after a change passes only with the stored key.
   await page.goto(`${gateway.url}/settings/agents`);

@@ -1,10 +1,11 @@
-import type { JSX } from "preact";
+import { Fragment, type JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { TurnStarted } from "#sdk";
 import { MediaView } from "../content/media.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
+import { partsOfPrompt } from "../review/comment-prompt.ts";
 import { clockTime } from "../texts/format.ts";
 import { turnText as text } from "../texts/turn.ts";
 import { foldedPrompt } from "./folded-prompt.ts";
@@ -29,7 +30,16 @@ export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
       </span>
       <div>
         {!isOwn && <bdi class="author cut">{visibleText(name)}</bdi>}
-        <p dir="auto">{visibleText(folded === null || isOpen ? prompt : `${folded.excerpt} …`)}</p>
+        {partsOfPrompt(folded === null || isOpen ? prompt : `${folded.excerpt} …`).map(({ about, text: words }, index) => (
+          <Fragment key={index}>
+            {about !== undefined && (
+              <blockquote class="commented-line">
+                <code class="soft">{visibleText(about.place)}</code> <code>{visibleText(about.quote)}</code>
+              </blockquote>
+            )}
+            <p dir="auto">{visibleText(words)}</p>
+          </Fragment>
+        ))}
         {folded !== null && (
           <button type="button" class="quiet fold" aria-expanded={isOpen} onClick={toggle}>
             {isOpen ? text.showLess : text.showAll(folded.lines, prompt.length)}

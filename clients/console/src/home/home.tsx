@@ -176,7 +176,9 @@ function FirstSteps(): JSX.Element {
   return (
     <>
       <Examples tasks={isDemo ? text.exampleTasks : text.modelTasks} />
-      {chosen !== undefined && !isDemo && <p class="soft">{text.agentOfTask(chosen.title, chosen.description)}</p>}
+      {chosen !== undefined && !isDemo && chosen.description !== "" && (
+        <p class="soft">{text.agentOfTask(chosen.title, chosen.description)}</p>
+      )}
     </>
   );
 }

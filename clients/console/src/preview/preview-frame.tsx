@@ -1,7 +1,7 @@
 import "../styles/preview.css";
 import ExternalLink from "lucide/dist/esm/icons/external-link.mjs";
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { NewSessionPreview } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
@@ -10,6 +10,7 @@ import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { guardTyping } from "./guard-typing.ts";
 
 interface PreviewProps {
   readonly sessionId: string;
@@ -25,10 +26,14 @@ async function linkTo({ sessionId, target }: PreviewProps): Promise<string> {
 export function PreviewFrame({ title, revision, ...preview }: PreviewProps & { title: string; revision: unknown }): JSX.Element {
   const [tries, setTries] = useState(0);
   const { value: url, problem } = useLoaded(() => linkTo(preview), [JSON.stringify(preview), revision, tries]);
+  const frame = useRef<HTMLIFrameElement>(null);
+  useEffect(() => (frame.current === null ? undefined : guardTyping(frame.current)), [url]);
   if (problem !== null) return <Failure message={problem.message} onRetry={() => setTries(tries + 1)} />;
   if (url === null) return <Skeleton lines={4} />;
   // A new address in the same element would add to the browser's history.
-  return <iframe key={url} class="preview-frame" title={title} src={url} sandbox="allow-scripts allow-same-origin allow-forms" />;
+  return (
+    <iframe key={url} ref={frame} class="preview-frame" title={title} src={url} sandbox="allow-scripts allow-same-origin allow-forms" />
+  );
 }
 
 /** Opens a preview in a tab of the browser. */

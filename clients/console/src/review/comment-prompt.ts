@@ -31,3 +31,23 @@ export function promptWith(prompt: string, comments: readonly LineComment[]): st
   );
   return [prompt, ...parts].filter((part) => part !== "").join("\n\n");
 }
+
+/** The person's own words in a prompt, and the line that they are about, if any. */
+export interface PromptPart {
+  readonly about?: { readonly place: string; readonly quote: string };
+  readonly text: string;
+}
+
+/** What `promptWith` puts before the text of a comment. */
+const COMMENT_HEAD = /(?:^|\n\n)`([^\n]+:\d+)`( \(removed line\))?\n> ([^\n]*)\n\n/;
+
+/** Splits a prompt where `promptWith` has joined it. Pure. */
+export function partsOfPrompt(prompt: string): PromptPart[] {
+  const [own = "", ...rest] = prompt.split(COMMENT_HEAD);
+  const parts: PromptPart[] = own === "" ? [] : [{ text: own }];
+  for (let index = 0; index < rest.length; index += 4) {
+    const [place = "", side = "", quote = "", text = ""] = rest.slice(index, index + 4);
+    parts.push({ about: { place: place + side, quote }, text });
+  }
+  return parts;
+}

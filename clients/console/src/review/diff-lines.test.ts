@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { diffOf } from "../content/diff-parts.ts";
 import { highlight } from "../content/highlight.ts";
-import { promptWith } from "./comment-prompt.ts";
+import { partsOfPrompt, promptWith } from "./comment-prompt.ts";
 import { anchorOf, type DiffLine, fingerprintOf, lineOf, linesOf, rowsOf } from "./diff-lines.ts";
 import { diffOfHunks } from "./hunk-parts.ts";
 import { tokensByLine, tokensIn } from "./line-tokens.ts";
@@ -72,4 +72,15 @@ test("a file stays viewed when its changes move, but not when they change", () =
 test("a prompt names and quotes the line of each comment", () => {
   const comments = compare("  old\n", `${"x".repeat(400)}\n`).map((line) => ({ ...anchorOf("a.js", line), id: "", text: "Why?\n" }));
   expect(promptWith("", comments)).toBe(`\`a.js:1\` (removed line)\n> old\n\nWhy?\n\n\`a.js:1\`\n> ${"x".repeat(300)}…\n\nWhy?`);
+});
+
+test("a sent prompt is split into its own words and its comments again, and other text stays whole", () => {
+  const comments = compare("old\n", "\n").map((line) => ({ ...anchorOf("a.js", line), id: "", text: "Why?\n\n> Really" }));
+  expect(partsOfPrompt(promptWith("See\n\nbelow", comments))).toEqual([
+    { text: "See\n\nbelow" },
+    { about: { place: "a.js:1 (removed line)", quote: "old" }, text: "Why?\n\n> Really" },
+    { about: { place: "a.js:1", quote: "" }, text: "Why?\n\n> Really" },
+  ]);
+  const text = "See `a.js:1`\n> old\n\nWhy?";
+  expect(partsOfPrompt(text)).toEqual([{ text }]);
 });

@@ -39,7 +39,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const turn = view.turns.find(({ id }) => id === turnId);
   // The chosen turn may have been rewound. In a long session it may just not be loaded.
   const scope: Scope = turnId !== undefined && (turn !== undefined || view.firstSeq > 1) ? `turn ${turnId}` : wanted;
-  const { value, problem, reload } = useChanges(sessionId, view, scope, count, isPaneOpen ? route : null);
+  const { value, problem, isBehind, reload } = useChanges(sessionId, view, scope, count, isPaneOpen ? route : null);
   const failure = problem !== null && <Failure message={problem.message} onRetry={reload} />;
   if (scope === "branch" && problem instanceof GatewayError && problem.code === "INVALID_STATE") return withoutGit(failure);
   const shown = value?.scope === scope ? value.shown : null;
@@ -92,6 +92,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
               shown={value.shown}
               reviewed={value.scope === "uncommitted" ? value.shown : value.branch}
               branch={value.branch}
+              isBehind={isBehind}
               isInHeader={isPaneOpen}
               onChange={reload}
             />

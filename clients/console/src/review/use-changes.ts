@@ -15,6 +15,12 @@ interface Review {
   readonly branch: ChangedFilePage;
 }
 
+interface Changes extends Loaded<Review> {
+  /** Whether a turn has begun or ended since the value was requested. */
+  readonly isBehind: boolean;
+  readonly reload: () => void;
+}
+
 /** Reads the changes of a session with at least `count` files, if it has that many. @throws GatewayError */
 export async function readChanges(sessionId: string, scope: Scope, count: number): Promise<ChangedFilePage> {
   const compared =
@@ -34,13 +40,7 @@ export async function readChanges(sessionId: string, scope: Scope, count: number
  *
  * @param visit changes when the person returns to them; null while nobody sees them, and they are not renewed
  */
-export function useChanges(
-  sessionId: string,
-  view: SessionView,
-  scope: Scope,
-  count: number,
-  visit: object | null,
-): Loaded<Review> & { reload: () => void } {
+export function useChanges(sessionId: string, view: SessionView, scope: Scope, count: number, visit: object | null): Changes {
   const [reloads, setReloads] = useState(0);
   const reload = () => setReloads((earlier) => earlier + 1);
   const latest = useRef<Promise<unknown>>(Promise.resolve());
@@ -51,17 +51,19 @@ export function useChanges(
     addEventListener("focus", reload);
     return () => removeEventListener("focus", reload);
   }, []);
+  const turns = `${view.turns.length} ${view.activeTurn === null}`;
   const causes = useRef<readonly unknown[]>([]);
-  if (visit !== null) causes.current = [visit, scope, count, reloads, view.files, view.turns.length, view.activeTurn === null, lastEvent];
-  const loaded = useLoaded(() => {
+  if (visit !== null) causes.current = [visit, scope, count, reloads, view.files, turns, lastEvent];
+  const loaded = useLoaded(async () => {
     const request = {};
     newest.current = request;
     // One request runs at a time. Those that were replaced while they waited are skipped.
     const review = latest.current.then(() => (newest.current === request ? readReview(sessionId, scope, count) : null));
     latest.current = review.catch(() => undefined);
-    return review;
+    const read = await review;
+    return read && { ...read, turns };
   }, causes.current);
-  return { ...loaded, reload };
+  return { ...loaded, isBehind: loaded.value?.turns !== turns, reload };
 }
 
 async function readReview(sessionId: string, scope: Scope, count: number): Promise<Review> {

@@ -26,6 +26,8 @@ interface WayBackProps {
   readonly shown: ChangedFilePage;
   /** The changes up to the working files, which are committed or delivered. */
   readonly reviewed: ChangedFilePage;
+  /** Whether these changes may lack those of the latest turn. */
+  readonly isBehind: boolean;
   /** Whether the buttons go into the header of the session, if that has room. */
   readonly isInHeader: boolean;
   /** The changes of the whole branch. */
@@ -40,7 +42,7 @@ type Task =
   | { readonly way: "hook"; readonly from: string; readonly to: string };
 
 /** The next step for the changes of a session as a button, and the other ones in a menu. */
-export function WayBack({ session, view, shown, reviewed, branch, isInHeader, onChange }: WayBackProps): JSX.Element {
+export function WayBack({ session, view, shown, reviewed, branch, isBehind, isInHeader, onChange }: WayBackProps): JSX.Element {
   const [task, setTask] = useState<Task | null>(null);
   const [isOutdated, setOutdated] = useState(false);
   const { id: sessionId, pullRequest } = session;
@@ -92,7 +94,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isInHeader, on
           <button
             type="button"
             class="button primary"
-            disabled={mustWait}
+            disabled={mustWait || (next === "commit" && isBehind)}
             title={mustWait ? text.commitAfterTurn : undefined}
             onClick={() => begin(next)}
           >
