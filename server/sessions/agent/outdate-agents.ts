@@ -1,7 +1,6 @@
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
-import type { McpServerStore } from "../mcp/mcp-server-store.ts";
 import type { SessionDirectory } from "../session-directory.ts";
 
 /** Agents whose provisions have changed. */
@@ -20,14 +19,14 @@ export type OutdateAgents = (agents: OutdatedAgents) => Promise<void>;
 
 export function agentOutdater(
   directory: Pick<SessionDirectory, "all" | "ofTenant">,
-  mcpStore: Pick<McpServerStore, "list">,
+  mcpStore: { chosenBy(tenantId: string, sessionId: string): Promise<string[]> },
   gateways: Gateways,
   log: Logger,
 ): OutdateAgents {
   const isAffected = async ({ tenantId, agentTypes, mcpServers = [] }: OutdatedAgents, sessionId: string, agentType: string) => {
     if (agentTypes.includes(agentType)) return true;
     if (tenantId === undefined || mcpServers.length === 0) return false;
-    return (await mcpStore.list(tenantId, { sessionId })).some(({ name, summary }) => summary.ofTenant && mcpServers.includes(name));
+    return (await mcpStore.chosenBy(tenantId, sessionId)).some((name) => mcpServers.includes(name));
   };
   const outdate = onAllGateways<OutdatedAgents>(gateways, "agents.outdate", async (agents) => {
     const { tenantId, createdBy } = agents;

@@ -45,6 +45,11 @@ export class McpServerStore {
     return fromRows(COLUMNS, await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, [pathOf(owner)]));
   }
 
+  /** Returns the names of the tenant's servers that a session has chosen. */
+  async chosenBy(tenantId: string, sessionId: string): Promise<string[]> {
+    return (await this.list(tenantId, { sessionId })).filter(({ summary }) => summary.ofTenant).map(({ name }) => name);
+  }
+
   /** Encrypts a valid configuration, for `putServer`. */
   async seal(tenantId: string, name: string, { type, command, args, env, url, headers }: McpServerConfig): Promise<SealedServer> {
     const id = randomUUID();
