@@ -19,6 +19,7 @@ export const credentialsText = {
   cancel: "Cancel",
   actionsFor: (name: string) => `Actions for ${name}`,
   usedBy: (names: string) => `for ${names}`,
+  mcpServer: (name: string) => `the MCP server ${name}`,
   unused: "for no agent",
   usedAt: (time: string) => `last used ${time}`,
   neverUsed: "not used yet",
