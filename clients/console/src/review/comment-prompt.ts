@@ -38,7 +38,7 @@ export interface PromptPart {
   readonly text: string;
 }
 
-/** What `promptWith` puts before the text of a comment. */
+/** The place and the quote that `promptWith` puts before the text of a comment. */
 const COMMENT_HEAD = /(?:^|\n\n)`([^\n]+:\d+)`( \(removed line\))?\n> ([^\n]*)\n\n/;
 
 /** Splits a prompt where `promptWith` has joined it. Pure. */
