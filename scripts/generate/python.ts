@@ -1,7 +1,7 @@
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { emitGatewayCalls, emitGatewayMethods } from "./emit/python/gateway.ts";
 import { emitRpcMethods } from "./emit/python/methods.ts";
-import { emitPythonOperations } from "./emit/python/operations.ts";
+import { emitPythonOperations, SYNCHRONOUS } from "./emit/python/operations.ts";
 import { pythonModule } from "./emit/python/source.ts";
 import {
   emitPythonCloseCodes,
@@ -28,6 +28,7 @@ export function emitPython(document: ProtocolDocument): Map<string, string> {
     "gateway/gateway_methods.py": emitGatewayMethods(gateway),
     "gateway/config_methods.py": emitRpcMethods(gateway, { name: "ConfigMethods", doc: "Methods of `config/*`." }),
     "gateway/operations.py": emitPythonOperations(gateway, "GatewayOperations"),
+    "gateway/sync_operations.py": emitPythonOperations(gateway, "GatewayOperations", SYNCHRONOUS),
     "gateway/permissions.py": emitPythonPermissions(gateway),
     "concordance/__init__.py": pythonModule("spec/concordance/main.tsp", concordance.doc, []),
     "concordance/stream_methods.py": emitRpcMethods(concordance, {

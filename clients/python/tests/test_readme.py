@@ -21,6 +21,7 @@ PRINTED = [
     r"1 message \{'text': 'Hello'\} to 1\n",
     r"\S+ user:\S+ session\.created sessions/[0-9a-f-]{36}\n",
     r"True True\n409 VERSION_CONFLICT\nRenamed\nHello\n\['Renamed'\]\n",
+    r"Hello\nb'A long text'\n\['From a script'\]\n",
     (
         r"0 preferences\n\{'value': 'light', 'version': 2\} None\nVERSION_CONFLICT now at 2\n"
         r"set theme dark\nset theme light\ndelete theme None\n"

@@ -32,6 +32,7 @@ from .gateway.session_log import Ended, Reset, SessionItem
 from .gateway.turn import Turn, TurnEnd
 from .rest.client import RestClient
 from .rest.errors import RestError
+from .sync.client import SyncRestClient
 
 __all__ = [
     "ActivityWatch",
@@ -71,6 +72,7 @@ __all__ = [
     "SessionItem",
     "SessionResetError",
     "StateChange",
+    "SyncRestClient",
     "Turn",
     "TurnEnd",
     "Versioned",

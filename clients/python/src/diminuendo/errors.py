@@ -10,6 +10,10 @@ from ._generated.gateway.types import ErrorDetail
 class DiminuendoError(Exception):
     """Base class of the errors raised by the gateway's clients."""
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Lets `multiprocessing` pass an error to the parent. By default, it would call the constructor with the message only."""
+        return type(self).__new__, (type(self),), {**vars(self), "args": self.args}
+
 
 class GatewayError(DiminuendoError):
     """The gateway rejected a message, which had no effect, or reported the error for which it closed the connection."""

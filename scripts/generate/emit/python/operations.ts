@@ -17,23 +17,54 @@ type Answer =
   | { readonly kind: "bytes" }
   | { readonly kind: "nothing" };
 
+/** What differs between the methods of the asynchronous and the synchronous client. */
+interface Style {
+  /** Start of the names of classes. */
+  readonly prefix: string;
+  readonly def: string;
+  /** Call that sends `request` and returns the response. */
+  readonly send: string;
+  /** Call that returns the items of all pages of `request`. */
+  readonly pages: string;
+  iterator(item: string): string;
+  requester(hasStreams: boolean): string;
+}
+
+const ASYNCHRONOUS: Style = {
+  prefix: "",
+  def: "async def",
+  send: "await self._requester.request(request)",
+  pages: "pages(self._requester, request)",
+  iterator: (item) => `AsyncIterator[${item}]`,
+  requester: (hasStreams) => (hasStreams ? "StreamingRequester" : "Requester"),
+};
+
+export const SYNCHRONOUS: Style = {
+  prefix: "Sync",
+  def: "def",
+  send: "self._requester.request(request)",
+  pages: "self._requester.pages(request)",
+  iterator: (item) => `Generator[${item}, None, None]`,
+  requester: () => "SyncRequester",
+};
+
 /** Emits a class per resource with a method per operation, and a class that contains all resources. */
-export function emitPythonOperations(protocol: ProtocolModel, className: string): string {
+export function emitPythonOperations(protocol: ProtocolModel, className: string, style = ASYNCHRONOUS): string {
   const { operations } = protocol;
   const hasStreams = operations.some(({ responses }) => responses.some(({ content }) => EVENT_STREAM in content));
-  const requester = hasStreams ? "StreamingRequester" : "Requester";
+  const requester = style.requester(hasStreams);
   const resources = [...new Set(operations.map(({ resource }) => resource))];
   const classes = resources.map((resource) => {
     const methods = operations
       .filter((operation) => operation.resource === resource)
-      .flatMap((operation) => methodsOf(protocol, operation));
-    return `class ${resource}Operations:
+      .flatMap((operation) => methodsOf(protocol, operation, style));
+    return `class ${style.prefix}${resource}Operations:
     def __init__(self, requester: ${requester}) -> None:
         self._requester = requester
 
 ${methods.join("\n")}`;
   });
-  const properties = resources.map((resource) => `${INNER}self.${snakeCase(resource)} = ${resource}Operations(requester)\n`);
+  const properties = resources.map((resource) => `${INNER}self.${snakeCase(resource)} = ${style.prefix}${resource}Operations(requester)\n`);
   const types = operations.flatMap((operation) => [
     ...givenTo(protocol, operation).map(declaration),
     ...operation.responses.flatMap(({ content }) =>
@@ -42,46 +73,50 @@ ${methods.join("\n")}`;
     itemTypeOf(protocol, operation) ?? "",
   ]);
   const { typing, abc, own } = namesIn(types, protocol);
-  const text = classes.join("\n");
-  const used = (words: string[]) => words.filter((word) => new RegExp(`\\b${word}\\b`).test(text));
+  const code = classes.join("\n").replace(/""".*?"""/gs, "");
+  const used = (words: string[]) => words.filter((word) => new RegExp(`(?<![.\\w])${word}\\b`).test(code));
   return pythonModule(
     sourceOf(protocol, "spec/rest/*.tsp"),
     "Methods for all operations of the REST API.",
     [
-      importFrom("collections.abc", [...abc, ...used(["AsyncIterator", "Sequence"])]),
+      importFrom("collections.abc", [...abc, ...used(["AsyncIterator", "Generator", "Sequence"])]),
       importFrom("typing", [...typing, ...used(["Any"])]),
       "",
       importFrom("..._arguments", used(["UNSET", "Unset", "gathered"])),
-      importFrom("..._requester", [...used(["FileUpload", "ServerSentEvent", "Versioned", "pages"]), "Request", requester]),
+      importFrom(
+        "..._requester",
+        used(["FileUpload", "Request", "Requester", "ServerSentEvent", "StreamingRequester", "Versioned", "pages"]),
+      ),
+      importFrom("...sync.requester", used(["SyncRequester"])),
       importFrom(".types", own),
     ],
     ...classes,
-    `class ${className}:
+    `class ${style.prefix}${className}:
 ${docString("Every operation, by resource.", INDENT)}
     def __init__(self, requester: ${requester}) -> None:
 ${properties.join("")}`,
   );
 }
 
-function methodsOf(protocol: ProtocolModel, operation: OperationModel): string[] {
-  const methods = [method(protocol, operation)];
+function methodsOf(protocol: ProtocolModel, operation: OperationModel, style: Style): string[] {
+  const methods = [method(protocol, operation, style)];
   const item = itemTypeOf(protocol, operation);
-  if (item !== null) methods.push(pagingMethod(protocol, operation, item));
-  if (operation.responses.some(({ content }) => EVENT_STREAM in content)) methods.push(streamMethod(protocol, operation));
+  if (item !== null) methods.push(pagingMethod(protocol, operation, item, style));
+  if (operation.responses.some(({ content }) => EVENT_STREAM in content)) methods.push(streamMethod(protocol, operation, style));
   return methods;
 }
 
-function method(protocol: ProtocolModel, operation: OperationModel): string {
+function method(protocol: ProtocolModel, operation: OperationModel, style: Style): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => !isOfStream(operation, wireName));
   const answer = answerOf(operation);
   const files = operation.takesFiles ? ["files: Sequence[FileUpload]"] : operation.takesBytes ? ["data: bytes"] : [];
-  const head = (result: string, prefix?: string) => methodHead(snakeCase(operation.name), args, result, files, prefix);
+  const head = (result: string, prefix = style.def) => methodHead(snakeCase(operation.name), args, result, files, prefix);
   const doc = methodDoc(docOf(operation), args, INNER);
   switch (answer.kind) {
     case "nothing":
-      return `${head("None")}${doc}${requestOf(protocol, operation, args)}${INNER}await self._requester.request(request)\n`;
+      return `${head("None")}${doc}${requestOf(protocol, operation, args)}${INNER}${style.send}\n`;
     case "bytes":
-      return `${head("AsyncIterator[bytes]", "def")}${doc}${requestOf(protocol, operation, args)}${INNER}return self._requester.read(request)\n`;
+      return `${head(style.iterator("bytes"), "def")}${doc}${requestOf(protocol, operation, args)}${INNER}return self._requester.read(request)\n`;
     case "json": {
       const { type, isVersioned } = answer;
       const result = isVersioned ? `Versioned[${type}]` : type;
@@ -90,30 +125,30 @@ function method(protocol: ProtocolModel, operation: OperationModel): string {
         ? `${INNER}return Versioned(answer.body, answer.etag, answer.is_replayed)`
         : `${INNER}${body}: ${type} = answer.body\n${INNER}return ${body}`;
 
-      return `${head(result)}${doc}${requestOf(protocol, operation, args)}${INNER}answer = await self._requester.request(request)\n${returned}\n`;
+      return `${head(result)}${doc}${requestOf(protocol, operation, args)}${INNER}answer = ${style.send}\n${returned}\n`;
     }
   }
 }
 
 /** Emits a method that iterates over the items of all pages. */
-function pagingMethod(protocol: ProtocolModel, operation: OperationModel, item: string): string {
+function pagingMethod(protocol: ProtocolModel, operation: OperationModel, item: string, style: Style): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => wireName !== "cursor" && !isOfStream(operation, wireName));
   const doc = docString(
     `Iterates over all items of \`${snakeCase(operation.name)}\` and loads pages on demand. \`limit\` is the page size.`,
     INNER,
   );
-  const head = methodHead(`${snakeCase(operation.name)}_all`, args, `AsyncIterator[${item}]`, [], "def");
-  return `${head}${doc}${requestOf(protocol, operation, args)}${INNER}return pages(self._requester, request)\n`;
+  const head = methodHead(`${snakeCase(operation.name)}_all`, args, style.iterator(item), [], "def");
+  return `${head}${doc}${requestOf(protocol, operation, args)}${INNER}return ${style.pages}\n`;
 }
 
 /** Emits a method that returns the response as a stream of events. */
-function streamMethod(protocol: ProtocolModel, operation: OperationModel): string {
+function streamMethod(protocol: ProtocolModel, operation: OperationModel, style: Style): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => !["limit", "cursor"].includes(wireName));
   const doc = docString(
     `Streams \`${snakeCase(operation.name)}\`. After a lost connection it reconnects and resumes after the last event.`,
     INNER,
   );
-  const head = methodHead(`${snakeCase(operation.name)}_stream`, args, "AsyncIterator[ServerSentEvent]", [], "def");
+  const head = methodHead(`${snakeCase(operation.name)}_stream`, args, style.iterator("ServerSentEvent"), [], "def");
   return `${head}${doc}${requestOf(protocol, operation, args)}${INNER}return self._requester.events(request)\n`;
 }
 

@@ -1,0 +1,10690 @@
+# Generated from spec/rest/*.tsp by `npm run generate`. Do not edit.
+
+"""Methods for all operations of the REST API."""
+
+from collections.abc import (
+    Generator,
+    Mapping,
+    Sequence,
+)
+from typing import (
+    Any,
+    Literal,
+    Optional,
+    Union,
+)
+from ..._arguments import (
+    UNSET,
+    Unset,
+    gathered,
+)
+from ..._requester import (
+    FileUpload,
+    Request,
+    ServerSentEvent,
+    Versioned,
+)
+from ...sync.requester import SyncRequester
+from .types import (
+    AcceptedInvitation,
+    ActivityPage,
+    AddressRange,
+    Agent,
+    AgentCheck,
+    AgentModelName,
+    AgentPage,
+    AgentProgram,
+    AgentProgramPage,
+    AgentSettings,
+    AgentSignIn,
+    AgentTitle,
+    AgentType,
+    AgentValue,
+    AnswerReceipt,
+    ApiKey,
+    ApiKeyId,
+    ApiKeyName,
+    ApiKeyPage,
+    ApiKeyWithSecret,
+    Attachment,
+    AuditEntry,
+    AuditPage,
+    Automation,
+    AutomationId,
+    AutomationName,
+    AutomationPage,
+    AutomationReport,
+    AutomationRunId,
+    AutomationSession,
+    AutomationSteps,
+    AutomationTriggers,
+    Budget,
+    CatchUpPolicy,
+    ChangedFile,
+    ChangedFilePage,
+    Checkout,
+    ClientEventId,
+    ClientId,
+    ClientTurnId,
+    CommitReceipt,
+    CompanyName,
+    ContentHash,
+    CopyFiles,
+    Count,
+    Credential,
+    CredentialName,
+    CredentialPage,
+    CreditAmount,
+    CreditBalance,
+    CreditGrant,
+    Cursor,
+    Day,
+    DeliveryKind,
+    DeliveryReceipt,
+    Device,
+    DeviceId,
+    DevicePage,
+    DurableEvent,
+    EmailAddress,
+    EnabledFlags,
+    EntryOrder,
+    EntryTypePrefixes,
+    Epoch,
+    EventPage,
+    Export,
+    ExportExtent,
+    ExportPage,
+    FileContents,
+    FileDiff,
+    FileEntry,
+    FileId,
+    FileIteration,
+    FileIterationPage,
+    FileLink,
+    FilePage,
+    FileUsage,
+    FileVersion,
+    Flag,
+    FlagSet,
+    Folder,
+    FolderPage,
+    GatewayClaim,
+    GatewayClaimPage,
+    GatewayId,
+    GatewayPage,
+    GatewayStatus,
+    GitObjectId,
+    GitReference,
+    GithubBranch,
+    GithubBranchPage,
+    GithubComment,
+    GithubCommentPage,
+    GithubIssue,
+    GithubIssuePage,
+    GithubNumber,
+    GithubPullRequest,
+    GithubPullRequestPage,
+    GithubRepository,
+    GithubRepositoryPage,
+    GithubText,
+    GithubTitle,
+    Health,
+    HistoryMessage,
+    Identity,
+    Import,
+    ImportPage,
+    InboxChange,
+    InboxEntry,
+    InboxItemId,
+    InboxPage,
+    Instant,
+    Integration,
+    IntegrationName,
+    IntegrationPage,
+    IntegrationSecret,
+    Invitation,
+    InvitationId,
+    InvitationPage,
+    InvitationWithToken,
+    IssuerUrl,
+    Iteration,
+    Job,
+    JobId,
+    JobPage,
+    JobState,
+    JobType,
+    JournalEntry,
+    JournalPage,
+    JournalPosition,
+    KeyRotation,
+    LedgerEntry,
+    LedgerEntryKind,
+    LedgerPage,
+    LinearName,
+    McpServer,
+    McpServerConfig,
+    McpServerName,
+    McpServerPage,
+    McpServerValue,
+    McpTransport,
+    MessagePage,
+    ModelChoice,
+    ModelList,
+    NotificationChannel,
+    NotificationChannels,
+    NotificationSettings,
+    NotificationTestResult,
+    OperatorStatus,
+    OptionId,
+    OptionValue,
+    OverlapPolicy,
+    OwnerInvitation,
+    PathMatches,
+    PathQuery,
+    Permission,
+    PlannedRuns,
+    Preferences,
+    ProcessId,
+    Project,
+    ProjectId,
+    ProjectName,
+    ProjectPage,
+    Prompt,
+    PromptTemplate,
+    PushReceipt,
+    QuietHours,
+    ReachableChannels,
+    Readiness,
+    ReasoningEffort,
+    RecordedRun,
+    RecordedRunPage,
+    Repository,
+    RepositoryBranch,
+    RepositoryBranchPage,
+    RepositoryId,
+    RepositoryName,
+    RepositoryOwner,
+    RepositoryPage,
+    RepositoryReference,
+    RepositoryTitle,
+    RequestId,
+    ResumableUpload,
+    ResumableUploadPage,
+    RetriedJobs,
+    RewindPreview,
+    RoleDefinition,
+    RoleDefinitionPage,
+    RoleName,
+    Room,
+    RoomAddress,
+    RoomAgents,
+    RoomCapacity,
+    RoomDescription,
+    RoomEvent,
+    RoomEventDefinitions,
+    RoomEventName,
+    RoomEventPage,
+    RoomId,
+    RoomJoinHistory,
+    RoomMembers,
+    RoomName,
+    RoomPage,
+    RoomParticipant,
+    RoomParticipantPage,
+    RoomSubscriptions,
+    RoomSummary,
+    RoomVisibility,
+    SavedFile,
+    SearchHit,
+    SearchPage,
+    SearchQuery,
+    SearchSuggestions,
+    SearchType,
+    SentRoomEvent,
+    Session,
+    SessionActivity,
+    SessionId,
+    SessionName,
+    SessionPage,
+    SessionPreview,
+    SessionProcess,
+    SessionProcessList,
+    SessionPullRequest,
+    SettingValues,
+    Settings,
+    SetupCommand,
+    SignInProvider,
+    SignInProviderName,
+    SignInProviderPage,
+    SignedInAgent,
+    SignedInAgentPage,
+    Skill,
+    SkillContent,
+    SkillId,
+    SkillPage,
+    SourceReference,
+    SpendingLimits,
+    StepName,
+    Takeover,
+    TakeoverMove,
+    TakeoverMovePage,
+    TakeoverPage,
+    TcpPort,
+    Tenant,
+    TenantId,
+    TenantMcpServer,
+    TenantMcpServerPage,
+    TenantName,
+    TenantNote,
+    TenantPage,
+    TenantState,
+    TerminalColumns,
+    TerminalRows,
+    TimeZone,
+    TimeoutMinutes,
+    TransferProblem,
+    TransferProblemPage,
+    TurnId,
+    TurnQueue,
+    TurnReceipt,
+    TurnReference,
+    Upload,
+    UploadedFile,
+    UploadedFilePage,
+    UsageGroup,
+    UsageItem,
+    UsagePage,
+    UserId,
+    UserName,
+    Uuid,
+    Webhook,
+    WebhookDelivery,
+    WebhookDeliveryId,
+    WebhookDeliveryPage,
+    WebhookDeliveryState,
+    WebhookDescription,
+    WebhookId,
+    WebhookPage,
+    WebhookSecret,
+    WebhookUrl,
+    WebhookWithSecret,
+    WorkspacePath,
+)
+
+
+class SyncAuditOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        type: Optional[str] = None,
+        subject: Optional[str] = None,
+        actor: Optional[str] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        search: Optional[str] = None,
+        order: Optional[EntryOrder] = None,
+        diff: Optional[bool] = None,
+    ) -> AuditPage:
+        """Returns the changes and rejected requests in the tenant, or streams them. They are kept for the number of days in the tenant's setting
+        `journal.retentionDays`, 400 by default. A page can be empty although more follow: `nextCursor` is null at the end.
+
+        With `Accept: text/event-stream`, new entries follow as server-sent events, as at `/api/v1/journal`.
+
+        `GET /api/v1/audit`. Requires `audit:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - type: Prefixes of entry types, separated by commas, for example `session.,turn.failed`.
+        - subject: Path of a resource, for example `sessions/{sessionId}`.
+        - actor: Originator of the entries, for example `user:{userId}`.
+        - from_: Earliest time.
+        - to: Time before which the entries were written.
+        - search: Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator.
+        - order: Order of the page. Ignored for streams.
+        - diff: If true, each entry has a `diff`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/audit",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "type": type,
+                    "subject": subject,
+                    "actor": actor,
+                    "from": from_,
+                    "to": to,
+                    "search": search,
+                    "order": order,
+                    "diff": diff,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: AuditPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        type: Optional[str] = None,
+        subject: Optional[str] = None,
+        actor: Optional[str] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        search: Optional[str] = None,
+        order: Optional[EntryOrder] = None,
+        diff: Optional[bool] = None,
+    ) -> Generator[AuditEntry, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/audit",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "type": type,
+                    "subject": subject,
+                    "actor": actor,
+                    "from": from_,
+                    "to": to,
+                    "search": search,
+                    "order": order,
+                    "diff": diff,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def list_stream(
+        self,
+        *,
+        type: Optional[str] = None,
+        subject: Optional[str] = None,
+        actor: Optional[str] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        search: Optional[str] = None,
+        order: Optional[EntryOrder] = None,
+        diff: Optional[bool] = None,
+        last_event_id: Optional[JournalPosition] = None,
+    ) -> Generator[ServerSentEvent, None, None]:
+        """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
+        request = Request(
+            "GET",
+            "/api/v1/audit",
+            query=gathered(
+                {},
+                {
+                    "type": type,
+                    "subject": subject,
+                    "actor": actor,
+                    "from": from_,
+                    "to": to,
+                    "search": search,
+                    "order": order,
+                    "diff": diff,
+                },
+            ),
+            headers=gathered(
+                {},
+                {
+                    "last-event-id": last_event_id,
+                },
+            ),
+        )
+        return self._requester.events(request)
+
+    def export(
+        self,
+        *,
+        type: Optional[str] = None,
+        subject: Optional[str] = None,
+        actor: Optional[str] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        search: Optional[str] = None,
+        format: Optional[Literal["jsonl", "csv"]] = None,
+    ) -> Generator[bytes, None, None]:
+        """Downloads the changes and rejected requests, oldest first: as JSON Lines with one `AuditEntry` each, or as CSV with a header line. In
+        CSV, an apostrophe precedes what a spreadsheet would take for a formula.
+
+        `GET /api/v1/audit/export`. Requires `audit:read`.
+
+        Arguments:
+
+        - type: Prefixes of entry types, separated by commas, for example `session.,turn.failed`.
+        - subject: Path of a resource, for example `sessions/{sessionId}`.
+        - actor: Originator of the entries, for example `user:{userId}`.
+        - from_: Earliest time.
+        - to: Time before which the entries were written.
+        - search: Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator.
+        - format: File format: `jsonl` for JSON Lines, `csv` for spreadsheets.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/audit/export",
+            query=gathered(
+                {},
+                {
+                    "type": type,
+                    "subject": subject,
+                    "actor": actor,
+                    "from": from_,
+                    "to": to,
+                    "search": search,
+                    "format": format,
+                },
+            ),
+        )
+        return self._requester.read(request)
+
+
+class SyncJournalOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        type: Optional[str] = None,
+        subject: Optional[str] = None,
+        actor: Optional[str] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        order: Optional[EntryOrder] = None,
+    ) -> JournalPage:
+        """Returns the entries of the tenant's journal, or streams them. Callers without `audit:read` receive only entries about sessions. A page
+        can be empty although more follow: `nextCursor` is null at the end.
+
+        With `Accept: text/event-stream`, the response is a stream of server-sent events: one for each new entry, with its `type` as name and
+        its position as `id`. Events without data have only an `id`, by which the position moves past entries that the filter omits. After a
+        disconnect, `Last-Event-ID` continues the stream without a gap; 0 starts with the oldest entry. Fails with `COMPACTED` if entries in
+        between were removed, or if the journal was restored from a backup and has other entries from this position on.
+
+        `GET /api/v1/journal`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - type: Prefixes of entry types, separated by commas, for example `session.,turn.failed`.
+        - subject: Path of a resource, for example `sessions/{sessionId}`.
+        - actor: Originator of the entries, for example `user:{userId}`.
+        - from_: Earliest time.
+        - to: Time before which the entries were written.
+        - order: Order of the page. Ignored for streams.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/journal",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "type": type,
+                    "subject": subject,
+                    "actor": actor,
+                    "from": from_,
+                    "to": to,
+                    "order": order,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: JournalPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        type: Optional[str] = None,
+        subject: Optional[str] = None,
+        actor: Optional[str] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        order: Optional[EntryOrder] = None,
+    ) -> Generator[JournalEntry, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/journal",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "type": type,
+                    "subject": subject,
+                    "actor": actor,
+                    "from": from_,
+                    "to": to,
+                    "order": order,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def list_stream(
+        self,
+        *,
+        type: Optional[str] = None,
+        subject: Optional[str] = None,
+        actor: Optional[str] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        order: Optional[EntryOrder] = None,
+        last_event_id: Optional[JournalPosition] = None,
+    ) -> Generator[ServerSentEvent, None, None]:
+        """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
+        request = Request(
+            "GET",
+            "/api/v1/journal",
+            query=gathered(
+                {},
+                {
+                    "type": type,
+                    "subject": subject,
+                    "actor": actor,
+                    "from": from_,
+                    "to": to,
+                    "order": order,
+                },
+            ),
+            headers=gathered(
+                {},
+                {
+                    "last-event-id": last_event_id,
+                },
+            ),
+        )
+        return self._requester.events(request)
+
+
+class SyncSessionsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        include_archived: Optional[bool] = None,
+        project_id: Optional[ProjectId] = None,
+        query: Optional[str] = None,
+        id_prefix: Optional[str] = None,
+    ) -> SessionPage:
+        """Lists the tenant's sessions, most recently updated first. Archived sessions are omitted by default.
+
+        `GET /api/v1/sessions`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - include_archived: If true, archived sessions are included.
+        - project_id: Return only sessions of this project.
+        - query: Return only sessions whose name contains each word of this text. Case and accents do not matter.
+        - id_prefix: Return only sessions whose ID begins with this text, in any case.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "includeArchived": include_archived,
+                    "projectId": project_id,
+                    "query": query,
+                    "idPrefix": id_prefix,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SessionPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        include_archived: Optional[bool] = None,
+        project_id: Optional[ProjectId] = None,
+        query: Optional[str] = None,
+        id_prefix: Optional[str] = None,
+    ) -> Generator[Session, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "includeArchived": include_archived,
+                    "projectId": project_id,
+                    "query": query,
+                    "idPrefix": id_prefix,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+        agent_type: Optional[AgentType] = None,
+        name: Optional[SessionName] = None,
+        project_id: Optional[ProjectId] = None,
+        repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        source: Optional[SourceReference] = None,
+        branch_hint: Optional[SessionName] = None,
+        settings: Optional[SettingValues] = None,
+        metadata: Optional[Mapping[str, Any]] = None,
+        mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
+        mcp_server_names: Optional[Sequence[McpServerName]] = None,
+    ) -> Versioned[Session]:
+        """Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
+
+        `POST /api/v1/sessions`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - agent_type: Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.
+        - name: Display name of the session. A session without one is named after the first line of its first prompt.
+        - project_id: Project that the session belongs to.
+        - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
+          not connected, and with `NOT_FOUND` if the repository does not exist.
+        - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
+        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+          repository has its own branch.
+        - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+          agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
+        - metadata: Custom data of the client. The gateway only stores it.
+        - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+          `INVALID_MESSAGE` if the agent cannot use one of them.
+        - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+          with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "agentType": agent_type,
+                    "name": name,
+                    "projectId": project_id,
+                    "source": source,
+                    "branchHint": branch_hint,
+                    "settings": settings,
+                    "metadata": metadata,
+                    "mcpServers": mcp_servers,
+                    "mcpServerNames": mcp_server_names,
+                },
+                {
+                    "repository": repository,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> Versioned[Session]:
+        """Returns a session.
+
+        `GET /api/v1/sessions/{sessionId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        session_id: SessionId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[SessionName] = None,
+        project_id: Union[Optional[ProjectId], Unset] = UNSET,
+        metadata: Optional[Mapping[str, Any]] = None,
+    ) -> Versioned[Session]:
+        """Updates the name, project or metadata of a session. Omitted fields stay unchanged.
+
+        `PATCH /api/v1/sessions/{sessionId}`. Requires `session:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - name: New name of the session.
+        - project_id: Project that the session belongs to. Null removes the session from its project.
+        - metadata: Custom data of the client. Replaces the previous data as a whole.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/sessions/{sessionId}",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "metadata": metadata,
+                },
+                {
+                    "projectId": project_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        session_id: SessionId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a session with its log, workspace and configuration. A running turn is stopped.
+
+        `DELETE /api/v1/sessions/{sessionId}`. Requires `session:delete`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def archive(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[Session]:
+        """Archives a session. Archived sessions accept no turns and are omitted from lists by default. Fails with `TURN_IN_PROGRESS`
+        while a turn is running or queued.
+
+        `POST /api/v1/sessions/{sessionId}/archive`. Requires `session:archive`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/archive",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def unarchive(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[Session]:
+        """Unarchives a session. It accepts turns again.
+
+        `POST /api/v1/sessions/{sessionId}/unarchive`. Requires `session:archive`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/unarchive",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def messages(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> MessagePage:
+        """Lists the messages of a session's conversation. Pages go from newest to oldest; messages within a page are in chronological
+        order.
+
+        `GET /api/v1/sessions/{sessionId}/messages`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/messages",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: MessagePage = answer.body
+        return body
+
+    def messages_all(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+    ) -> Generator[HistoryMessage, None, None]:
+        """Iterates over all items of `messages` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/messages",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def run_turn(
+        self,
+        *,
+        session_id: SessionId,
+        text: Prompt,
+        idempotency_key: Optional[str] = None,
+        client_turn_id: Optional[ClientTurnId] = None,
+        when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
+        attachments: Optional[Sequence[Attachment]] = None,
+    ) -> TurnReceipt:
+        """Runs a turn. The response is sent as soon as the turn is accepted; `GET /api/v1/sessions/{sessionId}/events` returns its
+        events.
+
+        `POST /api/v1/sessions/{sessionId}/turns`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - text: Text of the prompt.
+        - client_turn_id: Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
+        - when_busy: Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
+          run this one next.
+        - attachments: Files sent with the text.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/turns",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+            body=gathered(
+                {
+                    "text": text,
+                },
+                {
+                    "clientTurnId": client_turn_id,
+                    "whenBusy": when_busy,
+                    "attachments": attachments,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TurnReceipt = answer.body
+        return body
+
+    def stop(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+    ) -> TurnReference:
+        """Stops the running turn. Fails with `NO_ACTIVE_TURN` if none is running.
+
+        `POST /api/v1/sessions/{sessionId}/stop`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/stop",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: TurnReference = answer.body
+        return body
+
+    def steer(
+        self,
+        *,
+        session_id: SessionId,
+        content: Prompt,
+        idempotency_key: Optional[str] = None,
+    ) -> TurnReference:
+        """Sends guidance to the running turn. Fails with `NO_ACTIVE_TURN` if none is running.
+
+        `POST /api/v1/sessions/{sessionId}/steer`. Requires `session:steer`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - content: Text of the guidance.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/steer",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+            body={
+                "content": content,
+            },
+        )
+        answer = self._requester.request(request)
+        body: TurnReference = answer.body
+        return body
+
+    def answer(
+        self,
+        *,
+        session_id: SessionId,
+        request_id: RequestId,
+        idempotency_key: Optional[str] = None,
+        answers: Optional[Mapping[str, Any]] = None,
+        option_id: Optional[OptionId] = None,
+        dismissed: Optional[bool] = None,
+    ) -> AnswerReceipt:
+        """Answers a question or permission request of the agent. Only the first answer counts; later ones fail with
+        `QUESTION_NOT_FOUND`.
+
+        `POST /api/v1/sessions/{sessionId}/answers`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - request_id: The question or permission request to answer.
+        - answers: Answers to a question, by the names of its fields.
+        - option_id: The chosen option. Required for a permission request, unless it is dismissed.
+        - dismissed: If true, declines the question or rejects the permission request.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/answers",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+            body=gathered(
+                {
+                    "requestId": request_id,
+                },
+                {
+                    "answers": answers,
+                    "optionId": option_id,
+                    "dismissed": dismissed,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: AnswerReceipt = answer.body
+        return body
+
+    def rewind(
+        self,
+        *,
+        session_id: SessionId,
+        turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
+        confirm: Optional[bool] = None,
+    ) -> TurnReference:
+        """Rewinds a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
+        the rewound turns. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
+        such turn. A repository also gets its earlier HEAD, branch and index. If git fails at that, the turns are rewound all the same, and the
+        request fails with `CONFLICT`.
+
+        `POST /api/v1/sessions/{sessionId}/rewind`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - turn_id: First turn to rewind.
+        - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
+          rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/rewind",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+            body=gathered(
+                {
+                    "turnId": turn_id,
+                },
+                {
+                    "confirm": confirm,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TurnReference = answer.body
+        return body
+
+    def restore_file(
+        self,
+        *,
+        session_id: SessionId,
+        path: str,
+        iteration: Iteration,
+        idempotency_key: Optional[str] = None,
+    ) -> FileVersion:
+        """Restores a stored version of a workspace file. It becomes the newest version, which is returned. Fails with `TURN_IN_PROGRESS` while a
+        turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.
+
+        `POST /api/v1/sessions/{sessionId}/files/restore`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - path: Path of the file, relative to the workspace.
+        - iteration: Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/files/restore",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+            body={
+                "path": path,
+                "iteration": iteration,
+            },
+        )
+        answer = self._requester.request(request)
+        body: FileVersion = answer.body
+        return body
+
+    def events(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+    ) -> EventPage:
+        """Returns the events of a session in pages, or streams them. With `Accept: text/event-stream`, the response is a stream of
+        server-sent events:
+
+        - first `state_snapshot`,
+        - then the events after `Last-Event-ID` or `afterSeq`, each with its `seq` as `id` and its `type` as `event`; without
+        either, this part is empty,
+        - then `session_synced`, followed by live events,
+        - and, before the gateway ends the stream, its reason: `session_deleted`, `server_shutdown`, or `error` if the log cannot
+        be read.
+
+        `GET /api/v1/sessions/{sessionId}/events`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - after_seq: Return only events after this sequence number. Ignored if `cursor` or `Last-Event-ID` is given.
+        - epoch: Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are
+          returned.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/events",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: EventPage = answer.body
+        return body
+
+    def events_all(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+    ) -> Generator[DurableEvent, None, None]:
+        """Iterates over all items of `events` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/events",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def events_stream(
+        self,
+        *,
+        session_id: SessionId,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+        last_event_id: Optional[Count] = None,
+    ) -> Generator[ServerSentEvent, None, None]:
+        """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/events",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+            headers=gathered(
+                {},
+                {
+                    "last-event-id": last_event_id,
+                },
+            ),
+        )
+        return self._requester.events(request)
+
+    def export(
+        self,
+        *,
+        session_id: SessionId,
+        format: Optional[Literal["jsonl", "markdown"]] = None,
+    ) -> Generator[bytes, None, None]:
+        """Exports a session. As `jsonl`, each line is one event, and media files are included; as `markdown`, only the conversation
+        is exported.
+
+        `GET /api/v1/sessions/{sessionId}/export`. Requires `session:read`.
+
+        Arguments:
+
+        - format: File format: `jsonl` for the event log, `markdown` for the conversation.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/export",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "format": format,
+                },
+            ),
+        )
+        return self._requester.read(request)
+
+    def fork(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        seq: Optional[int] = None,
+        name: Optional[SessionName] = None,
+        mcp_server_names: Optional[Sequence[McpServerName]] = None,
+    ) -> Versioned[Session]:
+        """Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event.
+
+        `POST /api/v1/sessions/{sessionId}/fork`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - seq: Sequence number of the last event to copy. By default, the whole log is copied.
+        - name: Name of the new session. By default that of the original session.
+        - mcp_server_names: Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/fork",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "seq": seq,
+                    "name": name,
+                    "mcpServerNames": mcp_server_names,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+
+class SyncActivityOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        waiting: Optional[bool] = None,
+        recent: Optional[int] = None,
+    ) -> ActivityPage:
+        """Lists the sessions at work, with the questions and permission requests that wait for an answer, or streams the activity of all
+        sessions. At work are sessions whose turn is running, queued, or was interrupted by the end of the gateway.
+        `POST /api/v1/sessions/{sessionId}/answers` answers a request.
+
+        With `Accept: text/event-stream`, the response is a stream of server-sent events: the same as after the message
+        `watch_sessions` on `/ws`, and the announcements to the tenant, such as `session_created`. Each stream begins with the current
+        state, so its events have no `id`.
+
+        `GET /api/v1/activity`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - waiting: If true, the page contains only sessions that wait for an answer. Ignored for streams.
+        - recent: Number of most recently updated sessions that a stream reports at first, in addition to those at work. Ignored for pages.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/activity",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "waiting": waiting,
+                    "recent": recent,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ActivityPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        waiting: Optional[bool] = None,
+        recent: Optional[int] = None,
+    ) -> Generator[SessionActivity, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/activity",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "waiting": waiting,
+                    "recent": recent,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def list_stream(
+        self,
+        *,
+        waiting: Optional[bool] = None,
+        recent: Optional[int] = None,
+    ) -> Generator[ServerSentEvent, None, None]:
+        """Streams `list`. After a lost connection it reconnects and resumes after the last event."""
+        request = Request(
+            "GET",
+            "/api/v1/activity",
+            query=gathered(
+                {},
+                {
+                    "waiting": waiting,
+                    "recent": recent,
+                },
+            ),
+        )
+        return self._requester.events(request)
+
+
+class SyncSessionQueueOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> TurnQueue:
+        """Lists the queued turns of a session in the order in which they will run. The running turn is not included.
+
+        `GET /api/v1/sessions/{sessionId}/queue`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/queue",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: TurnQueue = answer.body
+        return body
+
+    def update(
+        self,
+        *,
+        session_id: SessionId,
+        turn_id: TurnId,
+        text: Optional[Prompt] = None,
+        position: Optional[int] = None,
+    ) -> TurnReceipt:
+        """Changes the text of a queued turn, or moves it. Fails with `TURN_NOT_QUEUED` if it has started in the meantime.
+
+        `PATCH /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
+
+        Arguments:
+
+        - text: New prompt.
+        - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/sessions/{sessionId}/queue/{turnId}",
+            path_parameters={
+                "sessionId": session_id,
+                "turnId": turn_id,
+            },
+            body=gathered(
+                {},
+                {
+                    "text": text,
+                    "position": position,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TurnReceipt = answer.body
+        return body
+
+    def withdraw(
+        self,
+        *,
+        session_id: SessionId,
+        turn_id: TurnId,
+    ) -> None:
+        """Withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime.
+
+        `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/queue/{turnId}",
+            path_parameters={
+                "sessionId": session_id,
+                "turnId": turn_id,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncSessionSettingsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> AgentSettings:
+        """Returns the modes, options and commands of a session's agent, as it last reported them. Does not start the agent.
+
+        `GET /api/v1/sessions/{sessionId}/settings`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/settings",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentSettings = answer.body
+        return body
+
+    def update(
+        self,
+        *,
+        session_id: SessionId,
+        mode_id: Optional[str] = None,
+        options: Optional[Mapping[str, Union[OptionValue, bool]]] = None,
+        reset: Optional[bool] = None,
+    ) -> AgentSettings:
+        """Changes the mode or options of a session's agent, and returns its settings after the change. Starts the agent if necessary. If the
+        agent does not have one of the settings, none is changed.
+
+        `PATCH /api/v1/sessions/{sessionId}/settings`. Requires `session:write`.
+
+        Arguments:
+
+        - mode_id: ID of the new mode.
+        - options: New values of options, by option ID.
+        - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
+          applied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/sessions/{sessionId}/settings",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            body=gathered(
+                {},
+                {
+                    "modeId": mode_id,
+                    "options": options,
+                    "reset": reset,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: AgentSettings = answer.body
+        return body
+
+
+class SyncSessionFilesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        path: Optional[WorkspacePath] = None,
+        depth: Optional[int] = None,
+    ) -> FilePage:
+        """Lists the files and folders in a folder of a session's workspace.
+
+        `GET /api/v1/sessions/{sessionId}/files`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - path: Path of the folder, relative to the workspace. Empty for the workspace itself.
+        - depth: Number of folder levels to list. 1 lists only the direct entries of the folder.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "path": path,
+                    "depth": depth,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: FilePage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        path: Optional[WorkspacePath] = None,
+        depth: Optional[int] = None,
+    ) -> Generator[FileEntry, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "path": path,
+                    "depth": depth,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def find(
+        self,
+        *,
+        session_id: SessionId,
+        query: Optional[PathQuery] = None,
+    ) -> PathMatches:
+        """Finds files and folders of a session's workspace by their paths. Omits folders that `.gitignore` names, and those of tools, such as
+        `node_modules`. In a large workspace, the result may be some seconds old.
+
+        `GET /api/v1/sessions/{sessionId}/files/matches`. Requires `session:read`.
+
+        Arguments:
+
+        - query: Text to search for. If it is empty, the top entries come first.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/matches",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "query": query,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: PathMatches = answer.body
+        return body
+
+    def content(
+        self,
+        *,
+        session_id: SessionId,
+        path: str,
+    ) -> FileContents:
+        """Returns the current content of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`.
+
+        `GET /api/v1/sessions/{sessionId}/files/content`. Requires `session:read`.
+
+        Arguments:
+
+        - path: Path of the file, relative to the workspace.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/content",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "path": path,
+            },
+        )
+        answer = self._requester.request(request)
+        body: FileContents = answer.body
+        return body
+
+    def download(
+        self,
+        *,
+        session_id: SessionId,
+        path: str,
+    ) -> Generator[bytes, None, None]:
+        """Downloads the current content of a workspace file of any size. Browsers save it, and never run anything in it. Fails with
+        `FILE_TOO_LARGE` for a sparse file with more than 1 GiB of holes.
+
+        `GET /api/v1/sessions/{sessionId}/files/raw`. Requires `session:read`.
+
+        Arguments:
+
+        - path: Path of the file, relative to the workspace.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/raw",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "path": path,
+            },
+        )
+        return self._requester.read(request)
+
+    def save(
+        self,
+        *,
+        session_id: SessionId,
+        path: str,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        data: bytes,
+    ) -> Versioned[SavedFile]:
+        """Creates or replaces a workspace file, also while a turn runs. Replacing requires `If-Match`, and fails with `PRECONDITION_FAILED`
+        without it. The file keeps its permissions, and missing folders are created. Both the earlier and the new content get a version, and
+        `file_saved` reports it. The agent is not informed.
+
+        Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
+        `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+
+        `PUT /api/v1/sessions/{sessionId}/files/raw`. Requires `session:write`.
+
+        Arguments:
+
+        - path: Path of the file, relative to the workspace.
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sessions/{sessionId}/files/raw",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "path": path,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            data=data,
+            media_type="application/octet-stream",
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def history(
+        self,
+        *,
+        session_id: SessionId,
+        path: str,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> FileIterationPage:
+        """Lists the stored versions of a workspace file. Files whose changes no event has reported have none.
+
+        `GET /api/v1/sessions/{sessionId}/files/history`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - path: Path of the file, relative to the workspace.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/history",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {
+                    "path": path,
+                },
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: FileIterationPage = answer.body
+        return body
+
+    def history_all(
+        self,
+        *,
+        session_id: SessionId,
+        path: str,
+        limit: Optional[int] = None,
+    ) -> Generator[FileIteration, None, None]:
+        """Iterates over all items of `history` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/history",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {
+                    "path": path,
+                },
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def at(
+        self,
+        *,
+        session_id: SessionId,
+        iteration: Iteration,
+        path: str,
+    ) -> FileContents:
+        """Returns a stored version of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`.
+
+        `GET /api/v1/sessions/{sessionId}/files/at/{iteration}`. Requires `session:read`.
+
+        Arguments:
+
+        - iteration: Iteration number of the version.
+        - path: Path of the file, relative to the workspace.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/at/{iteration}",
+            path_parameters={
+                "sessionId": session_id,
+                "iteration": iteration,
+            },
+            query={
+                "path": path,
+            },
+        )
+        answer = self._requester.request(request)
+        body: FileContents = answer.body
+        return body
+
+    def kept(
+        self,
+        *,
+        session_id: SessionId,
+        hash: ContentHash,
+    ) -> Generator[bytes, None, None]:
+        """Downloads a stored file by its hash. Images and other large media from the agent are stored, and so are the versions of
+        workspace files. The content for a hash never changes.
+
+        `GET /api/v1/sessions/{sessionId}/files/kept/{hash}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/kept/{hash}",
+            path_parameters={
+                "sessionId": session_id,
+                "hash": hash,
+            },
+        )
+        return self._requester.read(request)
+
+
+class SyncSessionRewindsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def preview(
+        self,
+        *,
+        session_id: SessionId,
+        turn_id: TurnId,
+    ) -> RewindPreview:
+        """Returns what a rewind would delete and restore. Changes no file. Fails like the rewind itself.
+
+        `GET /api/v1/sessions/{sessionId}/rewind`. Requires `session:write`.
+
+        Arguments:
+
+        - turn_id: First turn to rewind.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/rewind",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "turnId": turn_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: RewindPreview = answer.body
+        return body
+
+
+class SyncSessionPreviewsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create(
+        self,
+        *,
+        session_id: SessionId,
+        port: Optional[TcpPort] = None,
+        page: Optional[str] = None,
+        path: Optional[str] = None,
+    ) -> SessionPreview:
+        """Creates a link that shows a server or a file of the session in a browser, on a separate origin. The link is valid once, within
+        `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE` in
+        a cluster, and outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
+
+        `POST /api/v1/sessions/{sessionId}/previews`. Requires `session:write`.
+
+        Arguments:
+
+        - port: Port of an HTTP server of the session. It does not have to listen yet.
+        - page: With `port`: the path to which the link leads, with its query and fragment. By default `/`.
+        - path: File to show, relative to the workspace. Its page can load the other files of the workspace, except for hidden ones.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/previews",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            statuses=[201],
+            body=gathered(
+                {},
+                {
+                    "port": port,
+                    "page": page,
+                    "path": path,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SessionPreview = answer.body
+        return body
+
+
+class SyncSessionProcessesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionProcessList:
+        """Lists the processes of a session, including those that have exited.
+
+        `GET /api/v1/sessions/{sessionId}/processes`. Requires `session:write`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/processes",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: SessionProcessList = answer.body
+        return body
+
+    def create(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        command: Optional[str] = None,
+        columns: Optional[TerminalColumns] = None,
+        rows: Optional[TerminalRows] = None,
+    ) -> SessionProcess:
+        """Starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use `attach_process` on `/ws` to see it.
+        It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
+        permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
+        agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
+
+        `POST /api/v1/sessions/{sessionId}/processes`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - command: Command for the shell, on one line. By default the shell is interactive.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/processes",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "command": command,
+                    "columns": columns,
+                    "rows": rows,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SessionProcess = answer.body
+        return body
+
+    def delete(
+        self,
+        *,
+        session_id: SessionId,
+        process_id: ProcessId,
+    ) -> None:
+        """Ends a process as if its terminal were closed, and removes it from the list.
+
+        `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/processes/{processId}",
+            path_parameters={
+                "sessionId": session_id,
+                "processId": process_id,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncRepositoriesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RepositoryPage:
+        """Lists the tenant's repositories, newest first.
+
+        `GET /api/v1/repositories`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RepositoryPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Repository, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/repositories",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        kind: Literal["folder", "git", "github", "gitlab", "gitea"],
+        location: str,
+        idempotency_key: Optional[str] = None,
+        name: Optional[RepositoryTitle] = None,
+        credential: Optional[CredentialName] = None,
+        setup_command: Optional[SetupCommand] = None,
+        copy_files: Optional[CopyFiles] = None,
+    ) -> Versioned[Repository]:
+        """Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
+        `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
+        registered already, or if the tenant has `repositories` of them.
+
+        `POST /api/v1/repositories`. Requires `integration:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - kind: See `RepositoryKind`.
+        - location: Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.
+        - name: Display name. By default the last part of `location`.
+        - credential: Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,
+          `github` uses the tenant's integration if that is for the same server.
+        - setup_command: Command that runs in each new clone before its first turn, such as `npm ci`.
+        - copy_files: Ignored files of a folder that each new clone gets, such as `.env`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/repositories",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "kind": kind,
+                    "location": location,
+                },
+                {
+                    "name": name,
+                    "credential": credential,
+                    "setupCommand": setup_command,
+                    "copyFiles": copy_files,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        repository_id: RepositoryId,
+    ) -> Versioned[Repository]:
+        """Returns a repository.
+
+        `GET /api/v1/repositories/{repositoryId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        repository_id: RepositoryId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[RepositoryTitle] = None,
+        credential: Union[Optional[CredentialName], Unset] = UNSET,
+        setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
+        copy_files: Optional[CopyFiles] = None,
+    ) -> Versioned[Repository]:
+        """Updates a repository. Omitted fields stay unchanged.
+
+        `PATCH /api/v1/repositories/{repositoryId}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - name: New display name.
+        - credential: New credential. The caller also needs `credential:manage`.
+        - setup_command: New command for new clones.
+        - copy_files: New list of ignored files for new clones. It may be empty.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "copyFiles": copy_files,
+                },
+                {
+                    "credential": credential,
+                    "setupCommand": setup_command,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        repository_id: RepositoryId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
+        or deliver.
+
+        `DELETE /api/v1/repositories/{repositoryId}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def branches(
+        self,
+        *,
+        repository_id: RepositoryId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RepositoryBranchPage:
+        """Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored.
+
+        `GET /api/v1/repositories/{repositoryId}/branches`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/branches",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RepositoryBranchPage = answer.body
+        return body
+
+    def branches_all(
+        self,
+        *,
+        repository_id: RepositoryId,
+        limit: Optional[int] = None,
+    ) -> Generator[RepositoryBranch, None, None]:
+        """Iterates over all items of `branches` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/branches",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def find_files(
+        self,
+        *,
+        repository_id: RepositoryId,
+        query: Optional[PathQuery] = None,
+        ref: Optional[GitReference] = None,
+        include_uncommitted: Optional[bool] = None,
+    ) -> PathMatches:
+        """Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and
+        for a URL with `INVALID_STATE` until it is mirrored.
+
+        `GET /api/v1/repositories/{repositoryId}/files/matches`. Requires `session:create`.
+
+        Arguments:
+
+        - query: Text to search for. If it is empty, the top entries come first.
+        - ref: Branch or tag to search. By default the default branch.
+        - include_uncommitted: Whether to search the working files of a folder, with its untracked files. Fails with `INVALID_MESSAGE` for a URL, or with `ref`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/files/matches",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "query": query,
+                    "ref": ref,
+                    "includeUncommitted": include_uncommitted,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: PathMatches = answer.body
+        return body
+
+
+class SyncFoldersOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        path: Optional[str] = None,
+    ) -> FolderPage:
+        """Lists folders on the gateway's machine, from which the tenant may register repositories. Fails with `FORBIDDEN` for others.
+
+        `GET /api/v1/folders`. Requires `integration:manage`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - path: Absolute path of the folder whose folders are listed. Without it, the tenant's roots are listed: none if it may register no folders.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/folders",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "path": path,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: FolderPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        path: Optional[str] = None,
+    ) -> Generator[Folder, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/folders",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "path": path,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+
+class SyncSessionChangesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
+        turn_id: Optional[TurnId] = None,
+    ) -> ChangedFilePage:
+        """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
+
+        `GET /api/v1/sessions/{sessionId}/changes`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - scope: State that the files are compared with.
+          - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+          - `uncommitted`: HEAD.
+          - `turn`: the start of the turn `turnId` is compared with its end.
+        - turn_id: The turn. Required for the scope `turn`, and rejected for others.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/changes",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "scope": scope,
+                    "turnId": turn_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ChangedFilePage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
+        turn_id: Optional[TurnId] = None,
+    ) -> Generator[ChangedFile, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/changes",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "scope": scope,
+                    "turnId": turn_id,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def diff(
+        self,
+        *,
+        session_id: SessionId,
+        from_: GitObjectId,
+        to: GitObjectId,
+        path: str,
+        old_path: Optional[str] = None,
+    ) -> FileDiff:
+        """Returns the difference of one file.
+
+        `GET /api/v1/sessions/{sessionId}/changes/diff`. Requires `session:read`.
+
+        Arguments:
+
+        - from_: Tree before the changes.
+        - to: Tree with the changes.
+        - path: Path of the file.
+        - old_path: Earlier path of a renamed file.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/changes/diff",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                    "path": path,
+                },
+                {
+                    "oldPath": old_path,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: FileDiff = answer.body
+        return body
+
+    def patch(
+        self,
+        *,
+        session_id: SessionId,
+        from_: GitObjectId,
+        to: GitObjectId,
+    ) -> Generator[bytes, None, None]:
+        """Downloads the difference as a patch for `git apply`, with binary files.
+
+        `GET /api/v1/sessions/{sessionId}/changes/patch`. Requires `session:read`.
+
+        Arguments:
+
+        - from_: Tree before the changes.
+        - to: Tree with the changes.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/changes/patch",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "from": from_,
+                "to": to,
+            },
+        )
+        return self._requester.read(request)
+
+
+class SyncSessionCommitsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create(
+        self,
+        *,
+        session_id: SessionId,
+        message: str,
+        tree: GitObjectId,
+        idempotency_key: Optional[str] = None,
+        paths: Optional[Sequence[WorkspacePath]] = None,
+    ) -> CommitReceipt:
+        """Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
+        the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
+        the last lines of the hook's output.
+
+        `POST /api/v1/sessions/{sessionId}/commits`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - message: Message of the commit.
+        - tree: Tree of the working files that was reviewed: `to` of the changes.
+        - paths: Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/commits",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "message": message,
+                    "tree": tree,
+                },
+                {
+                    "paths": paths,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: CommitReceipt = answer.body
+        return body
+
+    def deliver(
+        self,
+        *,
+        session_id: SessionId,
+        commit: GitObjectId,
+        idempotency_key: Optional[str] = None,
+        how: Optional[DeliveryKind] = None,
+        replaces: Optional[GitObjectId] = None,
+    ) -> DeliveryReceipt:
+        """Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
+        work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
+        `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
+        is replaced. Fails with `INVALID_STATE` if the repository is no folder.
+
+        `POST /api/v1/sessions/{sessionId}/deliveries`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - commit: A commit of the session. For `apply` it can also be a checkpoint.
+        - how: Way of the delivery.
+        - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/deliveries",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "commit": commit,
+                },
+                {
+                    "how": how,
+                    "replaces": replaces,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: DeliveryReceipt = answer.body
+        return body
+
+
+class SyncSessionPullRequestsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def push(
+        self,
+        *,
+        session_id: SessionId,
+        commit: GitObjectId,
+        idempotency_key: Optional[str] = None,
+        replaces: Optional[GitObjectId] = None,
+    ) -> PushReceipt:
+        """Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
+        contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
+        `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
+
+        `POST /api/v1/sessions/{sessionId}/push`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - commit: A commit of the session.
+        - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/push",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "commit": commit,
+                },
+                {
+                    "replaces": replaces,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: PushReceipt = answer.body
+        return body
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionPullRequest:
+        """Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none.
+
+        `GET /api/v1/sessions/{sessionId}/pull-request`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/pull-request",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: SessionPullRequest = answer.body
+        return body
+
+    def propose(
+        self,
+        *,
+        session_id: SessionId,
+        commit: GitObjectId,
+        title: GithubTitle,
+        replaces: Optional[GitObjectId] = None,
+        body: Optional[GithubText] = None,
+        base: Optional[GitReference] = None,
+        draft: Optional[bool] = None,
+    ) -> SessionPullRequest:
+        """Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
+        `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit.
+
+        `PUT /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
+
+        Arguments:
+
+        - commit: A commit of the session.
+        - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
+        - body: Text in Markdown. Unchanged if it is omitted.
+        - base: Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted.
+        - draft: Whether it is not ready for review yet. Unchanged if it is omitted.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sessions/{sessionId}/pull-request",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            body=gathered(
+                {
+                    "commit": commit,
+                    "title": title,
+                },
+                {
+                    "replaces": replaces,
+                    "body": body,
+                    "base": base,
+                    "draft": draft,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        answer_body: SessionPullRequest = answer.body
+        return answer_body
+
+
+class SyncFilesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        deleted: Optional[bool] = None,
+    ) -> UploadedFilePage:
+        """Lists the tenant's uploaded files, newest first.
+
+        `GET /api/v1/files`. Requires `file:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - deleted: List the deleted files that the caller can restore instead.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/files",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "deleted": deleted,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: UploadedFilePage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        deleted: Optional[bool] = None,
+    ) -> Generator[UploadedFile, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/files",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "deleted": deleted,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def usage(self) -> FileUsage:
+        """Returns the tenant's quota for files, and how much of it is used.
+
+        `GET /api/v1/files/usage`. Requires `file:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/files/usage",
+        )
+        answer = self._requester.request(request)
+        body: FileUsage = answer.body
+        return body
+
+    def create(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+        keep: Optional[bool] = None,
+        files: Sequence[FileUpload],
+    ) -> Versioned[Upload]:
+        """Uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
+        files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
+        together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
+        file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
+
+        `POST /api/v1/files`. Requires `file:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - keep: Keep the files until somebody deletes them, even if no prompt uses them.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/files",
+            query=gathered(
+                {},
+                {
+                    "keep": keep,
+                },
+            ),
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            files=files,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        file_id: FileId,
+    ) -> Versioned[UploadedFile]:
+        """Returns the name, type and size of an uploaded file.
+
+        `GET /api/v1/files/{fileId}`. Requires `file:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/files/{fileId}",
+            path_parameters={
+                "fileId": file_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        file_id: FileId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        permanent: Optional[bool] = None,
+    ) -> None:
+        """Deletes an uploaded file. It can be restored for `deletedFileTime`, and counts against the quota until then. Deleting a file of
+        another user requires `file:manage`. Sessions keep their own copies of the files that were sent with their prompts, also in queued
+        turns.
+
+        `DELETE /api/v1/files/{fileId}`. Requires `file:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/files/{fileId}",
+            path_parameters={
+                "fileId": file_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "permanent": permanent,
+                },
+            ),
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def restore(
+        self,
+        *,
+        file_id: FileId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[UploadedFile]:
+        """Restores a deleted file. It then stays until somebody deletes it again. Restoring a file of another user requires `file:manage`. A
+        file that is not deleted stays unchanged.
+
+        `POST /api/v1/files/{fileId}/restore`. Requires `file:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/files/{fileId}/restore",
+            path_parameters={
+                "fileId": file_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def content(
+        self,
+        *,
+        file_id: FileId,
+        range: Optional[str] = None,
+        if_range: Optional[str] = None,
+    ) -> Generator[bytes, None, None]:
+        """Downloads an uploaded file. Browsers show only images and plain text, and never run anything in it.
+
+        `GET /api/v1/files/{fileId}/content`. Requires `file:read`.
+
+        Arguments:
+
+        - range: Part to return, for example `bytes=0-99` or `bytes=-500` (RFC 9110, section 14). Several ranges return the whole file. Fails with
+          `RANGE_NOT_SATISFIABLE` if the range begins after the end of the file.
+        - if_range: Ignore `Range` unless the file has this `ETag`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/files/{fileId}/content",
+            path_parameters={
+                "fileId": file_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "range": range,
+                    "if-range": if_range,
+                },
+            ),
+            statuses=[200, 206],
+        )
+        return self._requester.read(request)
+
+    def sign(
+        self,
+        *,
+        file_id: FileId,
+        expires_in_seconds: Optional[int] = None,
+    ) -> FileLink:
+        """Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
+        deleted, and when the caller may no longer read the file.
+
+        `POST /api/v1/files/{fileId}/sign`. Requires `file:read`.
+
+        Arguments:
+
+        - expires_in_seconds: Time for which the link is valid, in seconds.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/files/{fileId}/sign",
+            path_parameters={
+                "fileId": file_id,
+            },
+            body=gathered(
+                {},
+                {
+                    "expiresInSeconds": expires_in_seconds,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: FileLink = answer.body
+        return body
+
+
+class SyncFileLinksOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def content(
+        self,
+        *,
+        token: str,
+        range: Optional[str] = None,
+        if_range: Optional[str] = None,
+    ) -> Generator[bytes, None, None]:
+        """Downloads a file by a signed link. Fails with `FORBIDDEN` if the link is invalid or has expired, or if its signer may no longer read
+        the file.
+
+        `GET /api/v1/links/{token}`.
+
+        Arguments:
+
+        - token: Signed part of the link.
+        - range: Part to return, for example `bytes=0-99` or `bytes=-500` (RFC 9110, section 14). Several ranges return the whole file. Fails with
+          `RANGE_NOT_SATISFIABLE` if the range begins after the end of the file.
+        - if_range: Ignore `Range` unless the file has this `ETag`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/links/{token}",
+            path_parameters={
+                "token": token,
+            },
+            headers=gathered(
+                {},
+                {
+                    "range": range,
+                    "if-range": if_range,
+                },
+            ),
+            statuses=[200, 206],
+        )
+        return self._requester.read(request)
+
+
+class SyncUploadsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        all: Optional[bool] = None,
+    ) -> ResumableUploadPage:
+        """Lists the caller's unfinished uploads, newest first.
+
+        `GET /api/v1/uploads`. Requires `file:write`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - all: List those of all users, which requires `file:manage`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/uploads",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "all": all,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ResumableUploadPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        all: Optional[bool] = None,
+    ) -> Generator[ResumableUpload, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/uploads",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "all": all,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        upload_length: Count,
+        idempotency_key: Optional[str] = None,
+        tus_resumable: Optional[str] = None,
+        upload_metadata: Optional[str] = None,
+    ) -> ResumableUpload:
+        """Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can continue
+        it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
+
+        `POST /api/v1/uploads`. Requires `file:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
+        - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
+          `filetype` (or `type`), `fingerprint`, `keep` and `purpose`; others are ignored. With `keep` set to `true`, the file stays even if
+          no prompt uses it. With `purpose` set to `import`, only the caller can read it, and it is removed after `unusedUploadTime`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/uploads",
+            headers=gathered(
+                {
+                    "upload-length": upload_length,
+                },
+                {
+                    "idempotency-key": idempotency_key,
+                    "tus-resumable": tus_resumable,
+                    "upload-metadata": upload_metadata,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: ResumableUpload = answer.body
+        return body
+
+    def read(
+        self,
+        *,
+        upload_id: FileId,
+        tus_resumable: Optional[str] = None,
+    ) -> ResumableUpload:
+        """Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`.
+
+        `GET /api/v1/uploads/{uploadId}`. Requires `file:write`.
+
+        Arguments:
+
+        - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/uploads/{uploadId}",
+            path_parameters={
+                "uploadId": upload_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "tus-resumable": tus_resumable,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ResumableUpload = answer.body
+        return body
+
+    def append(
+        self,
+        *,
+        upload_id: FileId,
+        upload_offset: Count,
+        tus_resumable: Optional[str] = None,
+        data: bytes,
+    ) -> None:
+        """Appends bytes to an upload. With the last byte the file exists, under the ID of the upload. The bytes of a request that is cut off
+        are kept: read the offset, and continue there. A new request ends an earlier one that is still being received.
+
+        `PATCH /api/v1/uploads/{uploadId}`. Requires `file:write`.
+
+        Arguments:
+
+        - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        - upload_offset: Position of the first byte of the body. Fails with `CONFLICT` unless it is the offset of the upload.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/uploads/{uploadId}",
+            path_parameters={
+                "uploadId": upload_id,
+            },
+            headers=gathered(
+                {
+                    "upload-offset": upload_offset,
+                },
+                {
+                    "tus-resumable": tus_resumable,
+                },
+            ),
+            statuses=[204],
+            data=data,
+            media_type="application/offset+octet-stream",
+        )
+        self._requester.request(request)
+
+    def delete(
+        self,
+        *,
+        upload_id: FileId,
+        tus_resumable: Optional[str] = None,
+    ) -> None:
+        """Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays.
+
+        `DELETE /api/v1/uploads/{uploadId}`. Requires `file:write`.
+
+        Arguments:
+
+        - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/uploads/{uploadId}",
+            path_parameters={
+                "uploadId": upload_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "tus-resumable": tus_resumable,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncAgentsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> AgentPage:
+        """Lists the agents available for new sessions.
+
+        `GET /api/v1/agents`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: AgentPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Agent, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> Versioned[Agent]:
+        """Returns an agent.
+
+        `GET /api/v1/agents/{agentType}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def settings(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> AgentSettings:
+        """Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
+        caller, else the tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+
+        `GET /api/v1/agents/{agentType}/settings`. Requires `session:create`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agents/{agentType}/settings",
+            path_parameters={
+                "agentType": agent_type,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentSettings = answer.body
+        return body
+
+    def check(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> AgentCheck:
+        """Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the caller, else the
+        tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
+
+        `POST /api/v1/agents/{agentType}/check`. Requires `session:create`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/agents/{agentType}/check",
+            path_parameters={
+                "agentType": agent_type,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentCheck = answer.body
+        return body
+
+    def write(
+        self,
+        *,
+        agent_type: AgentType,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        api: Optional[
+            Literal["ensemble", "openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"]
+        ] = None,
+        url: Optional[str] = None,
+        model: Optional[AgentModelName] = None,
+        deployment: Optional[str] = None,
+        context_tokens: Optional[int] = None,
+        output_tokens: Optional[int] = None,
+        reasoning_effort: Optional[ReasoningEffort] = None,
+        models: Optional[Sequence[ModelChoice]] = None,
+        api_key: Optional[CredentialName] = None,
+        secret_headers: Optional[Mapping[str, CredentialName]] = None,
+        tools: Optional[Sequence[Literal["files", "run", "mcp"]]] = None,
+        instructions: Optional[str] = None,
+        program_id: Optional[str] = None,
+        command: Optional[str] = None,
+        args: Optional[Sequence[AgentValue]] = None,
+        auth_method: Optional[str] = None,
+        env: Optional[Mapping[str, AgentValue]] = None,
+        credentials: Optional[Sequence[CredentialName]] = None,
+        title: Optional[AgentTitle] = None,
+        description: Optional[str] = None,
+        default_settings: Optional[SettingValues] = None,
+        default: Optional[bool] = None,
+        key: Optional[str] = None,
+        keys: Optional[Mapping[str, AgentValue]] = None,
+    ) -> Versioned[Agent]:
+        """Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
+        agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
+
+        `PUT /api/v1/agents/{agentType}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - api: Provider or protocol of the model's endpoint. Required with `model`.
+        - url: Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
+          `INTEGRATION_NETWORKS`.
+        - model: Name of the model, as the endpoint knows it.
+        - deployment: Name of the model's deployment, for `azure` only.
+        - context_tokens: Maximum number of tokens that the model can process in one request.
+        - output_tokens: Maximum number of tokens in one answer of the model.
+        - reasoning_effort: Reasoning effort of sessions that choose none.
+        - models: Models that a session can choose instead of `model`.
+        - api_key: Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent.
+        - secret_headers: Further HTTP headers of each request to the model. Each names a credential of the tenant.
+        - tools: Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode.
+        - instructions: Instructions for the model, in addition to those of the gateway.
+        - program_id: ID of a program that the gateway lists.
+        - command: Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`.
+        - args: Command-line arguments. Only with `command`.
+        - auth_method: ID of the authentication method to use if the agent requires authentication. Only with `command`.
+        - env: Environment variables of a program. They are not encrypted: use `credentials` for secrets.
+        - credentials: Names of the tenant's credentials that the agent receives as environment variables.
+        - title: Display name. Defaults to the name of a listed program, else to the agent type.
+        - description: Description shown to users.
+        - default_settings: Mode, model and other options of sessions for which neither a user nor a project has chosen them.
+        - default: Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
+        - key: Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned.
+        - keys: Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body=gathered(
+                {},
+                {
+                    "api": api,
+                    "url": url,
+                    "model": model,
+                    "deployment": deployment,
+                    "contextTokens": context_tokens,
+                    "outputTokens": output_tokens,
+                    "reasoningEffort": reasoning_effort,
+                    "models": models,
+                    "apiKey": api_key,
+                    "secretHeaders": secret_headers,
+                    "tools": tools,
+                    "instructions": instructions,
+                    "programId": program_id,
+                    "command": command,
+                    "args": args,
+                    "authMethod": auth_method,
+                    "env": env,
+                    "credentials": credentials,
+                    "title": title,
+                    "description": description,
+                    "defaultSettings": default_settings,
+                    "default": default,
+                    "key": key,
+                    "keys": keys,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        agent_type: AgentType,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
+        `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+
+        `DELETE /api/v1/agents/{agentType}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncAgentSignInsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def start(
+        self,
+        *,
+        agent_type: AgentType,
+        method_id: Optional[str] = None,
+    ) -> AgentSignIn:
+        """Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+        `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
+
+        `POST /api/v1/agent-sign-ins`.
+
+        Arguments:
+
+        - method_id: One of the agent's methods; with another one the sign-in fails. Defaults to the first.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/agent-sign-ins",
+            statuses=[202],
+            body=gathered(
+                {
+                    "agentType": agent_type,
+                },
+                {
+                    "methodId": method_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def read(
+        self,
+        *,
+        sign_in_id: Uuid,
+    ) -> AgentSignIn:
+        """Returns a sign-in. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`.
+
+        `GET /api/v1/agent-sign-ins/{signInId}`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def send_code(
+        self,
+        *,
+        sign_in_id: Uuid,
+        code: str,
+    ) -> AgentSignIn:
+        """Passes a code to the agent. Fails with `CONFLICT` unless `needsCode` is true.
+
+        `POST /api/v1/agent-sign-ins/{signInId}/code`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        - code: The code that the linked page shows.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/agent-sign-ins/{signInId}/code",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+            body={
+                "code": code,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def cancel(
+        self,
+        *,
+        sign_in_id: Uuid,
+    ) -> AgentSignIn:
+        """Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged.
+
+        `POST /api/v1/agent-sign-ins/{signInId}/cancel`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/agent-sign-ins/{signInId}/cancel",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+
+class SyncAgentProgramsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> AgentProgramPage:
+        """Lists the agent programs that are tested with the gateway.
+
+        `GET /api/v1/agent-programs`. Requires `credential:manage`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: AgentProgramPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[AgentProgram, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+
+class SyncModelListsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create(
+        self,
+        *,
+        api: Literal["openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"],
+        url: Optional[str] = None,
+        api_key: Optional[str] = None,
+        credential: Optional[CredentialName] = None,
+    ) -> ModelList:
+        """Asks a provider for its language models. Stores nothing, and takes up to 15 seconds. Fails with `INVALID_MESSAGE` for the field
+        `apiKey` or `credential` if the provider rejects the key, and for the field `url` if it returns no list.
+
+        `POST /api/v1/model-lists`. Requires `credential:manage`.
+
+        Arguments:
+
+        - api: Provider or protocol of the endpoint, as in the agent's entry. An Ensemble gateway has no list.
+        - url: Base URL of the endpoint, as in the agent's entry. Its host must be public, or in a network of `INTEGRATION_NETWORKS`.
+        - api_key: Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent.
+        - credential: Name of the tenant's credential that has the key. Excludes `apiKey`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/model-lists",
+            body=gathered(
+                {
+                    "api": api,
+                },
+                {
+                    "url": url,
+                    "apiKey": api_key,
+                    "credential": credential,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ModelList = answer.body
+        return body
+
+
+class SyncSessionMcpServersOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> McpServerPage:
+        """Lists the MCP servers of a session, including those of its agent.
+
+        `GET /api/v1/sessions/{sessionId}/mcp-servers`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/mcp-servers",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: McpServerPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+    ) -> Generator[McpServer, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/mcp-servers",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def write(
+        self,
+        *,
+        session_id: SessionId,
+        name: McpServerName,
+        command: Optional[str] = None,
+        args: Optional[Sequence[McpServerValue]] = None,
+        env: Optional[Mapping[str, McpServerValue]] = None,
+        url: Optional[str] = None,
+        headers: Optional[Mapping[str, McpServerValue]] = None,
+        type: Optional[McpTransport] = None,
+    ) -> McpServer:
+        """Adds or replaces an MCP server of a session. A running agent is shut down after its turn, and starts with the server for the next one.
+        Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+
+        `PUT /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
+
+        Arguments:
+
+        - command: Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.
+        - args: Command-line arguments. Only with `command`.
+        - env: Environment variables of the program, by name. Only with `command`.
+        - url: HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.
+        - headers: HTTP headers of each request, by name. Only with `url`.
+        - type: Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sessions/{sessionId}/mcp-servers/{name}",
+            path_parameters={
+                "sessionId": session_id,
+                "name": name,
+            },
+            body=gathered(
+                {},
+                {
+                    "command": command,
+                    "args": args,
+                    "env": env,
+                    "url": url,
+                    "headers": headers,
+                    "type": type,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: McpServer = answer.body
+        return body
+
+    def delete(
+        self,
+        *,
+        session_id: SessionId,
+        name: McpServerName,
+    ) -> None:
+        """Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent.
+
+        `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/mcp-servers/{name}",
+            path_parameters={
+                "sessionId": session_id,
+                "name": name,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncAgentMcpServersOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        agent_type: AgentType,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> McpServerPage:
+        """Lists the MCP servers that all of the tenant's sessions with an agent have.
+
+        `GET /api/v1/agents/{agentType}/mcp-servers`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agents/{agentType}/mcp-servers",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: McpServerPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        agent_type: AgentType,
+        limit: Optional[int] = None,
+    ) -> Generator[McpServer, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/agents/{agentType}/mcp-servers",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def write(
+        self,
+        *,
+        agent_type: AgentType,
+        name: McpServerName,
+        command: Optional[str] = None,
+        args: Optional[Sequence[McpServerValue]] = None,
+        env: Optional[Mapping[str, McpServerValue]] = None,
+        url: Optional[str] = None,
+        headers: Optional[Mapping[str, McpServerValue]] = None,
+        type: Optional[McpTransport] = None,
+    ) -> McpServer:
+        """Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
+        the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+
+        `PUT /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+
+        Arguments:
+
+        - command: Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.
+        - args: Command-line arguments. Only with `command`.
+        - env: Environment variables of the program, by name. Only with `command`.
+        - url: HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.
+        - headers: HTTP headers of each request, by name. Only with `url`.
+        - type: Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/agents/{agentType}/mcp-servers/{name}",
+            path_parameters={
+                "agentType": agent_type,
+                "name": name,
+            },
+            body=gathered(
+                {},
+                {
+                    "command": command,
+                    "args": args,
+                    "env": env,
+                    "url": url,
+                    "headers": headers,
+                    "type": type,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: McpServer = answer.body
+        return body
+
+    def delete(
+        self,
+        *,
+        agent_type: AgentType,
+        name: McpServerName,
+    ) -> None:
+        """Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file.
+
+        `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/agents/{agentType}/mcp-servers/{name}",
+            path_parameters={
+                "agentType": agent_type,
+                "name": name,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncMcpServersOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TenantMcpServerPage:
+        """Lists the tenant's MCP servers. A session has only those that it names in `mcpServerNames`.
+
+        `GET /api/v1/mcp-servers`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/mcp-servers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TenantMcpServerPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[TenantMcpServer, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/mcp-servers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        name: McpServerName,
+    ) -> Versioned[TenantMcpServer]:
+        """Returns an MCP server of the tenant.
+
+        `GET /api/v1/mcp-servers/{name}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/mcp-servers/{name}",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write(
+        self,
+        *,
+        name: McpServerName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        command: Optional[str] = None,
+        args: Optional[Sequence[McpServerValue]] = None,
+        env: Optional[Mapping[str, McpServerValue]] = None,
+        url: Optional[str] = None,
+        headers: Optional[Mapping[str, McpServerValue]] = None,
+        type: Optional[McpTransport] = None,
+        credentials: Optional[Mapping[str, CredentialName]] = None,
+    ) -> Versioned[TenantMcpServer]:
+        """Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+        `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
+
+        `PUT /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - command: Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.
+        - args: Command-line arguments. Only with `command`.
+        - env: Environment variables of the program, by name. Only with `command`.
+        - url: HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.
+        - headers: HTTP headers of each request, by name. Only with `url`.
+        - type: Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.
+        - credentials: Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
+          header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/mcp-servers/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body=gathered(
+                {},
+                {
+                    "command": command,
+                    "args": args,
+                    "env": env,
+                    "url": url,
+                    "headers": headers,
+                    "type": type,
+                    "credentials": credentials,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        name: McpServerName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end.
+
+        `DELETE /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/mcp-servers/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncMeOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(self) -> Identity:
+        """Returns the caller's identity, role and permissions.
+
+        `GET /api/v1/me`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me",
+        )
+        answer = self._requester.request(request)
+        body: Identity = answer.body
+        return body
+
+    def read_preferences(self) -> Versioned[Preferences]:
+        """Returns the caller's preferences. Their common `ETag` changes with every change of a preference. Fails with
+        `MESSAGE_TOO_LARGE` if they exceed `listBytes`; `config/list` on `/acp` then returns them in pages.
+
+        `GET /api/v1/me/preferences`. Requires `config:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/preferences",
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update_preferences(
+        self,
+        *,
+        preferences: Mapping[str, Any],
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[Preferences]:
+        """Updates the caller's preferences. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if
+        the preferences have changed since. Exception: a key that `config/*` adds while the request is being processed can go
+        undetected.
+
+        `PATCH /api/v1/me/preferences`. Requires `config:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - preferences: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/me/preferences",
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body={
+                "preferences": preferences,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def list_devices(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> DevicePage:
+        """Lists the caller's devices, sorted by ID.
+
+        `GET /api/v1/me/devices`. Requires `config:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/devices",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: DevicePage = answer.body
+        return body
+
+    def list_devices_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Device, None, None]:
+        """Iterates over all items of `list_devices` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/devices",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read_device(
+        self,
+        *,
+        device_id: DeviceId,
+    ) -> Versioned[Device]:
+        """Returns a device of the caller. Fails with `NOT_FOUND` if it does not exist.
+
+        `GET /api/v1/me/devices/{deviceId}`. Requires `config:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/devices/{deviceId}",
+            path_parameters={
+                "deviceId": device_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write_device(
+        self,
+        *,
+        device_id: DeviceId,
+        name: str,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        platform: Optional[str] = None,
+        push_token: Optional[str] = None,
+        capabilities: Optional[Mapping[str, Any]] = None,
+    ) -> Versioned[Device]:
+        """Creates or replaces a device.
+
+        `PUT /api/v1/me/devices/{deviceId}`. Requires `config:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - name: Display name.
+        - platform: Platform of the device, for example `ios` or `web`.
+        - push_token: Push notification token.
+        - capabilities: Capabilities of the device, defined by the client.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/me/devices/{deviceId}",
+            path_parameters={
+                "deviceId": device_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body=gathered(
+                {
+                    "name": name,
+                },
+                {
+                    "platform": platform,
+                    "pushToken": push_token,
+                    "capabilities": capabilities,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete_device(
+        self,
+        *,
+        device_id: DeviceId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a device and its configuration. Fails with `NOT_FOUND` if it does not exist.
+
+        `DELETE /api/v1/me/devices/{deviceId}`. Requires `config:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/devices/{deviceId}",
+            path_parameters={
+                "deviceId": device_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncUsersOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read_name(
+        self,
+        *,
+        user_id: UserId,
+    ) -> UserName:
+        """Returns the name of a current or former member of the tenant. An API key acts under the ID of the member who created it.
+
+        `GET /api/v1/users/name`. Requires `session:read`.
+
+        Arguments:
+
+        - user_id: The user to name.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/users/name",
+            query={
+                "userId": user_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: UserName = answer.body
+        return body
+
+
+class SyncNotificationsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(self) -> Versioned[NotificationSettings]:
+        """Returns the caller's notification settings.
+
+        `GET /api/v1/me/notifications`. Requires `config:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/notifications",
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def replace(
+        self,
+        *,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        channels: Optional[NotificationChannels] = None,
+        quiet_hours: Optional[QuietHours] = None,
+        time_zone: Optional[TimeZone] = None,
+        webhook_url: Optional[str] = None,
+    ) -> Versioned[NotificationSettings]:
+        """Replaces the caller's notification settings.
+
+        `PUT /api/v1/me/notifications`. Requires `config:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - channels: Channels by kind of notification.
+        - time_zone: Time zone of the quiet hours.
+        - webhook_url: URL that receives a `WebhookNotification` for each notification, for example an incoming webhook of a chat. Addresses in private networks
+          fail, unless the operator permits them.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/me/notifications",
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "channels": channels,
+                    "quietHours": quiet_hours,
+                    "timeZone": time_zone,
+                    "webhookUrl": webhook_url,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def channels(self) -> ReachableChannels:
+        """Returns the channels by which the caller can be reached.
+
+        `GET /api/v1/me/notifications/channels`. Requires `config:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/notifications/channels",
+        )
+        answer = self._requester.request(request)
+        body: ReachableChannels = answer.body
+        return body
+
+    def test(
+        self,
+        *,
+        channel: NotificationChannel,
+        idempotency_key: Optional[str] = None,
+    ) -> NotificationTestResult:
+        """Sends a notification to the caller at once, even in quiet hours. Fails with `INVALID_STATE` if the channel is not set up, and with
+        `INTEGRATION_UNAVAILABLE` if nobody accepts the notification.
+
+        `POST /api/v1/me/notifications/test`. Requires `config:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/notifications/test",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body={
+                "channel": channel,
+            },
+        )
+        answer = self._requester.request(request)
+        body: NotificationTestResult = answer.body
+        return body
+
+
+class SyncInboxOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        archived: Optional[bool] = None,
+    ) -> InboxPage:
+        """Lists the caller's notifications, newest first. They are kept for 90 days.
+
+        `GET /api/v1/inbox`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - archived: Whether to list archived items instead of the others.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/inbox",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "archived": archived,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: InboxPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        archived: Optional[bool] = None,
+    ) -> Generator[InboxEntry, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/inbox",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "archived": archived,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        item_id: InboxItemId,
+        idempotency_key: Optional[str] = None,
+    ) -> InboxEntry:
+        """Marks an item as read. Succeeds if it is read already.
+
+        `POST /api/v1/inbox/{itemId}/read`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/inbox/{itemId}/read",
+            path_parameters={
+                "itemId": item_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: InboxEntry = answer.body
+        return body
+
+    def archive(
+        self,
+        *,
+        item_id: InboxItemId,
+        idempotency_key: Optional[str] = None,
+    ) -> InboxEntry:
+        """Archives an item, which marks it as read. Succeeds if it is archived already.
+
+        `POST /api/v1/inbox/{itemId}/archive`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/inbox/{itemId}/archive",
+            path_parameters={
+                "itemId": item_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: InboxEntry = answer.body
+        return body
+
+    def read_all(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+    ) -> InboxChange:
+        """Marks all items as read.
+
+        `POST /api/v1/inbox/read-all`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/inbox/read-all",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: InboxChange = answer.body
+        return body
+
+
+class SyncTenantSettingsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(self) -> Versioned[Settings]:
+        """Returns the tenant's settings. Their common `ETag` changes with every change of a setting. Fails with `MESSAGE_TOO_LARGE` if
+        they exceed `listBytes`; `config/list` on `/acp` then returns them in pages.
+
+        `GET /api/v1/settings`. Requires `config:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/settings",
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        settings: Mapping[str, Any],
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[Settings]:
+        """Updates the tenant's settings. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if the
+        settings have changed since. Exception: a key that `config/*` adds while the request is being processed can go undetected.
+
+        `PATCH /api/v1/settings`. Requires `config:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - settings: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/settings",
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body={
+                "settings": settings,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+
+class SyncProjectsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ProjectPage:
+        """Lists the tenant's projects, sorted by ID.
+
+        `GET /api/v1/projects`. Requires `project:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/projects",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ProjectPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Project, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/projects",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        name: ProjectName,
+        idempotency_key: Optional[str] = None,
+        description: Optional[str] = None,
+        metadata: Optional[Mapping[str, Any]] = None,
+        agent_type: Optional[AgentType] = None,
+        repository: Optional[RepositoryReference] = None,
+        source: Optional[SourceReference] = None,
+        settings: Optional[SettingValues] = None,
+    ) -> Versioned[Project]:
+        """Creates a project.
+
+        `POST /api/v1/projects`. Requires `project:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - description: Description of the project.
+        - metadata: Custom data of the client. The gateway only stores it. Empty by default.
+        - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
+        - repository: Repository of new sessions, unless they name another one.
+        - source: Registered repository of new sessions, unless they name another one. Excludes `repository`.
+        - settings: Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/projects",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "name": name,
+                },
+                {
+                    "description": description,
+                    "metadata": metadata,
+                    "agentType": agent_type,
+                    "repository": repository,
+                    "source": source,
+                    "settings": settings,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        project_id: ProjectId,
+    ) -> Versioned[Project]:
+        """Returns a project. Fails with `NOT_FOUND` if it does not exist.
+
+        `GET /api/v1/projects/{projectId}`. Requires `project:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/projects/{projectId}",
+            path_parameters={
+                "projectId": project_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        project_id: ProjectId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[ProjectName] = None,
+        description: Optional[str] = None,
+        metadata: Optional[Mapping[str, Any]] = None,
+        agent_type: Union[Optional[AgentType], Unset] = UNSET,
+        repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        source: Union[Optional[SourceReference], Unset] = UNSET,
+        settings: Union[Optional[SettingValues], Unset] = UNSET,
+    ) -> Versioned[Project]:
+        """Updates a project. Omitted fields stay unchanged. Fails with `NOT_FOUND` if the project does not exist.
+
+        `PATCH /api/v1/projects/{projectId}`. Requires `project:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - description: New description of the project.
+        - metadata: Custom data of the client. Replaces the previous data as a whole.
+        - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
+        - repository: New repository of new sessions; null for none.
+        - source: New registered repository of new sessions; null for none. Setting this or `repository` removes the other one.
+        - settings: New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/projects/{projectId}",
+            path_parameters={
+                "projectId": project_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "description": description,
+                    "metadata": metadata,
+                },
+                {
+                    "agentType": agent_type,
+                    "repository": repository,
+                    "source": source,
+                    "settings": settings,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        project_id: ProjectId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a project and its configuration. Its sessions are kept, including their `projectId`.
+
+        `DELETE /api/v1/projects/{projectId}`. Requires `project:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/projects/{projectId}",
+            path_parameters={
+                "projectId": project_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncRoomsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RoomPage:
+        """Lists the rooms that the caller may see, sorted by ID.
+
+        `GET /api/v1/rooms`. Requires `room:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/rooms",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RoomPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[RoomSummary, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/rooms",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        id: RoomId,
+        name: RoomName,
+        idempotency_key: Optional[str] = None,
+        description: Optional[RoomDescription] = None,
+        max_size: Optional[RoomCapacity] = None,
+        visibility: Optional[RoomVisibility] = None,
+        members: Optional[RoomMembers] = None,
+        default_subscriptions: Optional[RoomSubscriptions] = None,
+        sync_history_on_join: Optional[RoomJoinHistory] = None,
+        events: Optional[RoomEventDefinitions] = None,
+        agents: Optional[RoomAgents] = None,
+    ) -> Versioned[Room]:
+        """Creates a room. Fails with `CONFLICT` if the tenant has `rooms` rooms already, and with `RATE_LIMITED` if the caller has created
+        `roomsPerHour` rooms in the last hour.
+
+        `POST /api/v1/rooms`. Requires `room:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - max_size: Maximum number of people; unlimited by default.
+        - visibility: Audience of the room; `public` by default.
+        - members: Users who are invited, if the room is private.
+        - default_subscriptions: Events that clients receive unless they choose others; all by default.
+        - sync_history_on_join: Number of stored events that clients receive when they join; none by default.
+        - events: Events that the room accepts; any by default, without storing them.
+        - agents: Agents that take part; none by default.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/rooms",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "id": id,
+                    "name": name,
+                },
+                {
+                    "description": description,
+                    "maxSize": max_size,
+                    "visibility": visibility,
+                    "members": members,
+                    "defaultSubscriptions": default_subscriptions,
+                    "syncHistoryOnJoin": sync_history_on_join,
+                    "events": events,
+                    "agents": agents,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        room_id: RoomId,
+    ) -> Versioned[Room]:
+        """Returns the definition of a room.
+
+        `GET /api/v1/rooms/{roomId}`. Requires `room:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}",
+            path_parameters={
+                "roomId": room_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        room_id: RoomId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[RoomName] = None,
+        description: Union[Optional[RoomDescription], Unset] = UNSET,
+        max_size: Union[Optional[RoomCapacity], Unset] = UNSET,
+        visibility: Optional[RoomVisibility] = None,
+        members: Optional[RoomMembers] = None,
+        default_subscriptions: Optional[RoomSubscriptions] = None,
+        sync_history_on_join: Optional[RoomJoinHistory] = None,
+        events: Optional[RoomEventDefinitions] = None,
+        agents: Optional[RoomAgents] = None,
+    ) -> Versioned[Room]:
+        """Updates a room. Omitted fields stay unchanged. Requires `room:manage` for a room of another user; fails with `FORBIDDEN` for a predefined one.
+
+        `PATCH /api/v1/rooms/{roomId}`. Requires `room:create`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - description: New description; null to remove it.
+        - max_size: New maximum number of people; null for no limit. People who are in the room stay.
+        - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
+        - members: Users who are invited, if the room is private.
+        - default_subscriptions: Events that clients receive who join from now on, unless they choose others.
+        - events: Events that the room accepts from now on.
+        - agents: Agents that take part from now on.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/rooms/{roomId}",
+            path_parameters={
+                "roomId": room_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "visibility": visibility,
+                    "members": members,
+                    "defaultSubscriptions": default_subscriptions,
+                    "syncHistoryOnJoin": sync_history_on_join,
+                    "events": events,
+                    "agents": agents,
+                },
+                {
+                    "description": description,
+                    "maxSize": max_size,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        room_id: RoomId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
+        `FORBIDDEN` for a predefined one.
+
+        `DELETE /api/v1/rooms/{roomId}`. Requires `room:create`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/rooms/{roomId}",
+            path_parameters={
+                "roomId": room_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def invite(
+        self,
+        *,
+        room_id: RoomId,
+        user_id: UserId,
+    ) -> Versioned[Room]:
+        """Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
+        inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
+        is full.
+
+        `PUT /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:create`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/rooms/{roomId}/members/{userId}",
+            path_parameters={
+                "roomId": room_id,
+                "userId": user_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def uninvite(
+        self,
+        *,
+        room_id: RoomId,
+        user_id: UserId,
+    ) -> None:
+        """Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
+        invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
+
+        `DELETE /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:read`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/rooms/{roomId}/members/{userId}",
+            path_parameters={
+                "roomId": room_id,
+                "userId": user_id,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def participants(
+        self,
+        *,
+        room_id: RoomId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RoomParticipantPage:
+        """Lists the people and agents who are in a room, sorted by ID.
+
+        `GET /api/v1/rooms/{roomId}/participants`. Requires `room:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/participants",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RoomParticipantPage = answer.body
+        return body
+
+    def participants_all(
+        self,
+        *,
+        room_id: RoomId,
+        limit: Optional[int] = None,
+    ) -> Generator[RoomParticipant, None, None]:
+        """Iterates over all items of `participants` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/participants",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def events(
+        self,
+        *,
+        room_id: RoomAddress,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        event: Optional[str] = None,
+        order: Optional[Literal["oldest", "newest"]] = None,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+    ) -> RoomEventPage:
+        """Returns the events of a room in pages, or streams them. Pages contain the events that the room stores, and all of the last
+        `roomRetention`.
+
+        With `Accept: text/event-stream`, the caller joins the room as by `join_room`, and the response is a stream of server-sent events:
+
+        - first `room_joined`,
+        - then the events after `Last-Event-ID` or `afterSeq`, each as `room_event` with its `seq` as `id`; without either, this part is empty,
+        - then `room_synced`, followed by live events and `room_presence`,
+        - and, before the gateway ends the stream, its reason: `room_deleted`, `server_shutdown`, or `error` if the log cannot be read.
+
+        `GET /api/v1/rooms/{roomId}/events`. Requires `room:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - event: Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of
+          `defaultSubscriptions`.
+        - order: Order of the events in pages.
+        - after_seq: Return only events after this sequence number. Ignored if `Last-Event-ID` is given.
+        - epoch: Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/events",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "event": event,
+                    "order": order,
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RoomEventPage = answer.body
+        return body
+
+    def events_all(
+        self,
+        *,
+        room_id: RoomAddress,
+        limit: Optional[int] = None,
+        event: Optional[str] = None,
+        order: Optional[Literal["oldest", "newest"]] = None,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+    ) -> Generator[RoomEvent, None, None]:
+        """Iterates over all items of `events` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/events",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "event": event,
+                    "order": order,
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def events_stream(
+        self,
+        *,
+        room_id: RoomAddress,
+        event: Optional[str] = None,
+        order: Optional[Literal["oldest", "newest"]] = None,
+        after_seq: Optional[Count] = None,
+        epoch: Optional[Epoch] = None,
+        last_event_id: Optional[Count] = None,
+    ) -> Generator[ServerSentEvent, None, None]:
+        """Streams `events`. After a lost connection it reconnects and resumes after the last event."""
+        request = Request(
+            "GET",
+            "/api/v1/rooms/{roomId}/events",
+            path_parameters={
+                "roomId": room_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "event": event,
+                    "order": order,
+                    "afterSeq": after_seq,
+                    "epoch": epoch,
+                },
+            ),
+            headers=gathered(
+                {},
+                {
+                    "last-event-id": last_event_id,
+                },
+            ),
+        )
+        return self._requester.events(request)
+
+    def trigger(
+        self,
+        *,
+        room_id: RoomAddress,
+        event: RoomEventName,
+        idempotency_key: Optional[str] = None,
+        data: Union[Any, Unset] = UNSET,
+        meta: Optional[Mapping[str, Any]] = None,
+        client_event_id: Optional[ClientEventId] = None,
+    ) -> SentRoomEvent:
+        """Sends an event to a room that the caller may see, or to an inbox, without joining it. Responds once the event is committed.
+
+        `POST /api/v1/rooms/{roomId}/events`. Requires `room:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.
+        - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
+        - meta: Additional data, which no schema checks.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/rooms/{roomId}/events",
+            path_parameters={
+                "roomId": room_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "event": event,
+                },
+                {
+                    "meta": meta,
+                    "clientEventId": client_event_id,
+                },
+                {
+                    "data": data,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SentRoomEvent = answer.body
+        return body
+
+
+class SyncApiKeysOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ApiKeyPage:
+        """Lists the caller's API keys, newest first. With `member:write`, lists those of all members.
+
+        `GET /api/v1/api-keys`. Requires `config:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/api-keys",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ApiKeyPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[ApiKey, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/api-keys",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        name: ApiKeyName,
+        permissions: Sequence[Permission],
+        allowed_addresses: Optional[Sequence[AddressRange]] = None,
+        expires_at: Optional[Instant] = None,
+    ) -> Versioned[ApiKeyWithSecret]:
+        """Creates an API key. The response is not stored, so a repeated request creates another key. Fails with `CONFLICT` if the caller
+        has `apiKeys` keys already.
+
+        `POST /api/v1/api-keys`. Requires `config:write`.
+
+        Arguments:
+
+        - permissions: Permissions of the key. The caller must have all of them. Whatever its permissions are, a key cannot manage API keys and roles.
+        - allowed_addresses: Addresses from which the key can be used. Everywhere by default.
+        - expires_at: Time at which the key expires. By default it does not expire.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/api-keys",
+            statuses=[201],
+            body=gathered(
+                {
+                    "name": name,
+                    "permissions": permissions,
+                },
+                {
+                    "allowedAddresses": allowed_addresses,
+                    "expiresAt": expires_at,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        api_key_id: ApiKeyId,
+    ) -> Versioned[ApiKey]:
+        """Returns an API key. Fails with `NOT_FOUND` if it does not exist, or belongs to another user and the caller lacks `member:write`.
+
+        `GET /api/v1/api-keys/{apiKeyId}`. Requires `config:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/api-keys/{apiKeyId}",
+            path_parameters={
+                "apiKeyId": api_key_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        api_key_id: ApiKeyId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[ApiKeyName] = None,
+        permissions: Optional[Sequence[Permission]] = None,
+        allowed_addresses: Optional[Sequence[AddressRange]] = None,
+        expires_at: Union[Optional[Instant], Unset] = UNSET,
+    ) -> Versioned[ApiKey]:
+        """Updates an API key of the caller. Omitted fields stay unchanged.
+
+        `PATCH /api/v1/api-keys/{apiKeyId}`. Requires `config:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - permissions: Permissions of the key, as for a new key.
+        - allowed_addresses: Addresses from which the key can be used. An empty list allows all.
+        - expires_at: Time at which the key expires; null if it does not expire.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/api-keys/{apiKeyId}",
+            path_parameters={
+                "apiKeyId": api_key_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "permissions": permissions,
+                    "allowedAddresses": allowed_addresses,
+                },
+                {
+                    "expiresAt": expires_at,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        api_key_id: ApiKeyId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`.
+
+        `DELETE /api/v1/api-keys/{apiKeyId}`. Requires `config:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/api-keys/{apiKeyId}",
+            path_parameters={
+                "apiKeyId": api_key_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def rotate(
+        self,
+        *,
+        api_key_id: ApiKeyId,
+        overlap_minutes: Optional[int] = None,
+    ) -> ApiKeyWithSecret:
+        """Replaces the secret of an API key of the caller. The previous secret stays valid for `overlapMinutes`, so that programs can change
+        over without a failure. Older ones stop working at once.
+
+        `POST /api/v1/api-keys/{apiKeyId}/rotate`. Requires `config:write`.
+
+        Arguments:
+
+        - overlap_minutes: Time for which the previous secret stays valid, in minutes.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/api-keys/{apiKeyId}/rotate",
+            path_parameters={
+                "apiKeyId": api_key_id,
+            },
+            body=gathered(
+                {},
+                {
+                    "overlapMinutes": overlap_minutes,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ApiKeyWithSecret = answer.body
+        return body
+
+
+class SyncRolesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RoleDefinitionPage:
+        """Lists the roles that members can have.
+
+        `GET /api/v1/roles`. Requires `member:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/roles",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RoleDefinitionPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[RoleDefinition, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/roles",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        name: RoleName,
+    ) -> Versioned[RoleDefinition]:
+        """Returns a role. Fails with `NOT_FOUND` if it does not exist.
+
+        `GET /api/v1/roles/{name}`. Requires `member:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/roles/{name}",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write(
+        self,
+        *,
+        name: RoleName,
+        permissions: Sequence[Permission],
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        description: Optional[str] = None,
+    ) -> Versioned[RoleDefinition]:
+        """Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
+        grant a permission that they lack, or change a role with such a permission. Fails with `CONFLICT` for a predefined role, and beyond
+        `ownRoles`.
+
+        `PUT /api/v1/roles/{name}`. Requires `member:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - description: Purpose of the role.
+        - permissions: Permissions that the role grants. The caller must have all of them.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/roles/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body=gathered(
+                {
+                    "permissions": permissions,
+                },
+                {
+                    "description": description,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        name: RoleName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
+
+        `DELETE /api/v1/roles/{name}`. Requires `member:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/roles/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncJobsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        state: Optional[JobState] = None,
+        type: Optional[JobType] = None,
+    ) -> JobPage:
+        """Lists the jobs that run on behalf of the caller, newest first. With `automation:manage`, lists all jobs of the tenant.
+
+        `GET /api/v1/jobs`. Requires `automation:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - state: State of the jobs. All by default.
+        - type: Type of the jobs. All by default.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/jobs",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "state": state,
+                    "type": type,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: JobPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        state: Optional[JobState] = None,
+        type: Optional[JobType] = None,
+    ) -> Generator[Job, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/jobs",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "state": state,
+                    "type": type,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        job_id: JobId,
+    ) -> Versioned[Job]:
+        """Returns a job. Fails with `NOT_FOUND` if it does not exist, or belongs to another user and the caller lacks `automation:manage`.
+
+        `GET /api/v1/jobs/{jobId}`. Requires `automation:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/jobs/{jobId}",
+            path_parameters={
+                "jobId": job_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def cancel(
+        self,
+        *,
+        job_id: JobId,
+        idempotency_key: Optional[str] = None,
+    ) -> Job:
+        """Cancels a job. If it is running, it is interrupted, and its result is discarded. Cancelling a cancelled job changes nothing. Fails with
+        `CONFLICT` if the job has ended otherwise, or if it keeps a schedule going: change the automation instead.
+
+        `POST /api/v1/jobs/{jobId}/cancel`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/jobs/{jobId}/cancel",
+            path_parameters={
+                "jobId": job_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: Job = answer.body
+        return body
+
+    def retry(
+        self,
+        *,
+        job_id: JobId,
+        idempotency_key: Optional[str] = None,
+    ) -> Job:
+        """Runs a job now that waits, is dead or was cancelled. Fails with `CONFLICT` if it is running or done, or if another job has taken its
+        place.
+
+        `POST /api/v1/jobs/{jobId}/retry`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/jobs/{jobId}/retry",
+            path_parameters={
+                "jobId": job_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: Job = answer.body
+        return body
+
+    def retry_all(
+        self,
+        *,
+        type: JobType,
+        idempotency_key: Optional[str] = None,
+    ) -> RetriedJobs:
+        """Runs all dead jobs of a type again: those of the caller, and with `automation:manage` those of the tenant.
+
+        `POST /api/v1/jobs/retry`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - type: Type of the jobs.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/jobs/retry",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body={
+                "type": type,
+            },
+        )
+        answer = self._requester.request(request)
+        body: RetriedJobs = answer.body
+        return body
+
+
+class SyncSkillsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        project_id: Optional[ProjectId] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> SkillPage:
+        """Lists the tenant's skills, sorted by name. At most one of `projectId` and `sessionId` can be given.
+
+        `GET /api/v1/skills`. Requires `skill:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - project_id: Project whose agents `enabled` refers to.
+        - session_id: Session whose agent `enabled` refers to.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/skills",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "projectId": project_id,
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SkillPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        project_id: Optional[ProjectId] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> Generator[Skill, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/skills",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "projectId": project_id,
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+        files: Sequence[FileUpload],
+    ) -> Versioned[Skill]:
+        """Uploads a skill. Agents get it once it is enabled. The body is a form (`multipart/form-data`) with a ZIP archive, or with the files
+        of the skill, whose names are their paths. The files can be in one folder, which then has the name of the skill. Fails with
+        `CONFLICT` if a skill of this name exists, and with `FILE_TOO_LARGE` beyond `skillBytes`, `skillUnpackedBytes` or `skillTextBytes`.
+
+        `POST /api/v1/skills`. Requires `skill:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/skills",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            files=files,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        skill_id: SkillId,
+    ) -> Versioned[SkillContent]:
+        """Returns a skill with its instructions.
+
+        `GET /api/v1/skills/{skillId}`. Requires `skill:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/skills/{skillId}",
+            path_parameters={
+                "skillId": skill_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def replace(
+        self,
+        *,
+        skill_id: SkillId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        files: Sequence[FileUpload],
+    ) -> Versioned[Skill]:
+        """Replaces the files of a skill. The body is the same as for an upload. Agents get the new files when they start the next time. If the
+        name changes, the skill keeps its ID and its settings.
+
+        `PUT /api/v1/skills/{skillId}`. Requires `skill:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/skills/{skillId}",
+            path_parameters={
+                "skillId": skill_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            files=files,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        skill_id: SkillId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a skill. It is removed from the workspace of a session when its agent starts the next time.
+
+        `DELETE /api/v1/skills/{skillId}`. Requires `skill:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/skills/{skillId}",
+            path_parameters={
+                "skillId": skill_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def content(
+        self,
+        *,
+        skill_id: SkillId,
+    ) -> Generator[bytes, None, None]:
+        """Downloads a skill as a ZIP archive with its folder.
+
+        `GET /api/v1/skills/{skillId}/content`. Requires `skill:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/skills/{skillId}/content",
+            path_parameters={
+                "skillId": skill_id,
+            },
+        )
+        return self._requester.read(request)
+
+    def enable(
+        self,
+        *,
+        skill_id: SkillId,
+        idempotency_key: Optional[str] = None,
+        project_id: Optional[ProjectId] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> Skill:
+        """Enables a skill for a session, a project or the whole tenant. Agents get it when they start the next time. Requires `session:write`
+        for a session, `project:write` for a project, and `skill:manage` for the tenant.
+
+        `POST /api/v1/skills/{skillId}/enable`. Requires `skill:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/skills/{skillId}/enable",
+            path_parameters={
+                "skillId": skill_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "projectId": project_id,
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: Skill = answer.body
+        return body
+
+    def disable(
+        self,
+        *,
+        skill_id: SkillId,
+        idempotency_key: Optional[str] = None,
+        project_id: Optional[ProjectId] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> Skill:
+        """Disables a skill for a session, a project or the whole tenant. Otherwise like `enable`.
+
+        `POST /api/v1/skills/{skillId}/disable`. Requires `skill:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/skills/{skillId}/disable",
+            path_parameters={
+                "skillId": skill_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "projectId": project_id,
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: Skill = answer.body
+        return body
+
+    def reset(
+        self,
+        *,
+        skill_id: SkillId,
+        idempotency_key: Optional[str] = None,
+        project_id: Optional[ProjectId] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> Skill:
+        """Removes the setting of a session or project, so that the one of its project or tenant applies again. Disables the skill if neither
+        is given. Otherwise like `enable`.
+
+        `POST /api/v1/skills/{skillId}/reset`. Requires `skill:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/skills/{skillId}/reset",
+            path_parameters={
+                "skillId": skill_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "projectId": project_id,
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: Skill = answer.body
+        return body
+
+
+class SyncSearchOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def find(
+        self,
+        *,
+        q: SearchQuery,
+        type: Optional[SearchType] = None,
+        session_id: Optional[SessionId] = None,
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        meaning: Optional[bool] = None,
+    ) -> SearchPage:
+        """Searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
+        results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
+        searched. Results can move between pages if the data changes meanwhile.
+
+        `GET /api/v1/search`. Requires `session:read`.
+
+        Arguments:
+
+        - type: Kind of the results.
+        - session_id: Session whose name and messages are searched.
+        - agent_type: Agent of the sessions and automations.
+        - project_id: Project of the sessions and automations.
+        - user_id: User who wrote the message, created the resource, or caused the entry.
+        - from_: Earliest time of a result.
+        - to: Time before which the results lie.
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - meaning: Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/search",
+            query=gathered(
+                {
+                    "q": q,
+                },
+                {
+                    "type": type,
+                    "sessionId": session_id,
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                    "limit": limit,
+                    "cursor": cursor,
+                    "meaning": meaning,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SearchPage = answer.body
+        return body
+
+    def find_all(
+        self,
+        *,
+        q: SearchQuery,
+        type: Optional[SearchType] = None,
+        session_id: Optional[SessionId] = None,
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        limit: Optional[int] = None,
+        meaning: Optional[bool] = None,
+    ) -> Generator[SearchHit, None, None]:
+        """Iterates over all items of `find` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/search",
+            query=gathered(
+                {
+                    "q": q,
+                },
+                {
+                    "type": type,
+                    "sessionId": session_id,
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                    "limit": limit,
+                    "meaning": meaning,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def suggest(
+        self,
+        *,
+        q: SearchQuery,
+        type: Optional[SearchType] = None,
+        session_id: Optional[SessionId] = None,
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+        limit: Optional[int] = None,
+    ) -> SearchSuggestions:
+        """Completes the last word of a query, from two characters on, by the words of the newest results.
+
+        `GET /api/v1/search/suggest`. Requires `session:read`.
+
+        Arguments:
+
+        - type: Kind of the results.
+        - session_id: Session whose name and messages are searched.
+        - agent_type: Agent of the sessions and automations.
+        - project_id: Project of the sessions and automations.
+        - user_id: User who wrote the message, created the resource, or caused the entry.
+        - from_: Earliest time of a result.
+        - to: Time before which the results lie.
+        - limit: Maximum number of suggestions.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/search/suggest",
+            query=gathered(
+                {
+                    "q": q,
+                },
+                {
+                    "type": type,
+                    "sessionId": session_id,
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                    "limit": limit,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SearchSuggestions = answer.body
+        return body
+
+
+class SyncSignInProvidersOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> SignInProviderPage:
+        """Lists the tenant's single sign-on (SSO) providers by name.
+
+        `GET /api/v1/sign-in-providers`. Requires `tenant:admin`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sign-in-providers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SignInProviderPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[SignInProvider, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sign-in-providers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        name: SignInProviderName,
+    ) -> Versioned[SignInProvider]:
+        """Returns a single sign-on provider. Fails with `NOT_FOUND` if it does not exist.
+
+        `GET /api/v1/sign-in-providers/{name}`. Requires `tenant:admin`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sign-in-providers/{name}",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write(
+        self,
+        *,
+        name: SignInProviderName,
+        issuer: IssuerUrl,
+        client_id: ClientId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        company: Optional[CompanyName] = None,
+        client_secret: Optional[str] = None,
+        role: Optional[RoleName] = None,
+    ) -> Versioned[SignInProvider]:
+        """Creates or replaces a single sign-on provider. The gateway asks the provider first, and fails with `INVALID_MESSAGE` if it does not answer as
+        an OpenID Connect provider or rejects client ID or secret. With another issuer, all sessions that began there end. Fails with
+        `CONFLICT` if people have no accounts at the gateway.
+
+        `PUT /api/v1/sign-in-providers/{name}`. Requires `tenant:admin`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - company: Name on the sign-in page. By default the name of the provider.
+        - issuer: The provider's issuer. The gateway finds its endpoints by OpenID Connect Discovery.
+        - client_id: ID of the gateway at the provider.
+        - client_secret: Secret of the gateway at the provider. It is stored encrypted and never returned. Can be omitted if the provider exists with this
+          issuer and client ID: it then keeps its secret.
+        - role: Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sign-in-providers/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body=gathered(
+                {
+                    "issuer": issuer,
+                    "clientId": client_id,
+                },
+                {
+                    "company": company,
+                    "clientSecret": client_secret,
+                    "role": role,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        name: SignInProviderName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a single sign-on provider, and ends all sessions that began there.
+
+        `DELETE /api/v1/sign-in-providers/{name}`. Requires `tenant:admin`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sign-in-providers/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncCredentialsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> CredentialPage:
+        """Lists the tenant's credentials by name.
+
+        `GET /api/v1/credentials`. Requires `credential:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/credentials",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: CredentialPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Credential, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/credentials",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        name: CredentialName,
+    ) -> Versioned[Credential]:
+        """Returns a credential without its value. Fails with `NOT_FOUND` if it does not exist.
+
+        `GET /api/v1/credentials/{name}`. Requires `credential:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write(
+        self,
+        *,
+        name: CredentialName,
+        value: str,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[Credential]:
+        """Creates or replaces a credential.
+
+        `PUT /api/v1/credentials/{name}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - value: Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body={
+                "value": value,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def rotate(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+        all_tenants: Optional[bool] = None,
+    ) -> KeyRotation:
+        """Encrypts all stored secrets of the tenant with the current key, also those of integrations and sign-in providers. They stay usable
+        meanwhile. The request can be repeated at any time, and has no effect if all secrets have the current key.
+
+        `POST /api/v1/credentials/rotate`. Requires `credential:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - all_tenants: Whether to rotate the key for all tenants of the gateway. Only operators can do this.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/credentials/rotate",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "allTenants": all_tenants,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: KeyRotation = answer.body
+        return body
+
+    def delete(
+        self,
+        *,
+        name: CredentialName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a credential. Running agents keep its value until their turn ends.
+
+        `DELETE /api/v1/credentials/{name}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncPersonalCredentialsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> CredentialPage:
+        """Lists the caller's credentials by name.
+
+        `GET /api/v1/me/credentials`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/credentials",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: CredentialPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Credential, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/credentials",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        name: CredentialName,
+    ) -> Versioned[Credential]:
+        """Returns a credential of the caller without its value. Fails with `NOT_FOUND` if it does not exist.
+
+        `GET /api/v1/me/credentials/{name}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write(
+        self,
+        *,
+        name: CredentialName,
+        value: str,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[Credential]:
+        """Creates or replaces a credential of the caller. Agents that list its name in `personalCredentials` use it from their next turn on.
+        Fails with `INVALID_MESSAGE` beyond the limit `personalCredentials`.
+
+        `PUT /api/v1/me/credentials/{name}`. Requires `session:create`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - value: Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/me/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body={
+                "value": value,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        name: CredentialName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a credential of the caller. A running turn keeps its value until it ends.
+
+        `DELETE /api/v1/me/credentials/{name}`. Requires `session:read`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncPersonalSignInsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def start(
+        self,
+        *,
+        agent_type: AgentType,
+        method_id: Optional[str] = None,
+    ) -> AgentSignIn:
+        """Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+        `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
+        is cancelled.
+
+        `POST /api/v1/me/agent-sign-ins`. Requires `session:create`.
+
+        Arguments:
+
+        - method_id: One of the agent's methods; with another one the sign-in fails. Defaults to the first.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/agent-sign-ins",
+            statuses=[202],
+            body=gathered(
+                {
+                    "agentType": agent_type,
+                },
+                {
+                    "methodId": method_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def read(
+        self,
+        *,
+        sign_in_id: Uuid,
+    ) -> AgentSignIn:
+        """Returns a sign-in of the caller. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`.
+
+        `GET /api/v1/me/agent-sign-ins/{signInId}`. Requires `session:create`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def send_code(
+        self,
+        *,
+        sign_in_id: Uuid,
+        code: str,
+    ) -> AgentSignIn:
+        """Passes a code to the agent of the caller's sign-in. Fails with `CONFLICT` unless `needsCode` is true.
+
+        `POST /api/v1/me/agent-sign-ins/{signInId}/code`. Requires `session:create`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        - code: The code that the linked page shows.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/agent-sign-ins/{signInId}/code",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+            body={
+                "code": code,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def cancel(
+        self,
+        *,
+        sign_in_id: Uuid,
+    ) -> AgentSignIn:
+        """Cancels a sign-in of the caller. A sign-in that has ended stays unchanged.
+
+        `POST /api/v1/me/agent-sign-ins/{signInId}/cancel`. Requires `session:create`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/agent-sign-ins/{signInId}/cancel",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+
+class SyncPersonalSignedInAgentsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> SignedInAgentPage:
+        """Lists the agents to which the caller has signed in.
+
+        `GET /api/v1/me/signed-in-agents`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/signed-in-agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SignedInAgentPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[SignedInAgent, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/signed-in-agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def delete(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> None:
+        """Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider.
+
+        `DELETE /api/v1/me/signed-in-agents/{agentType}`. Requires `session:read`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/signed-in-agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncSignedInAgentsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> SignedInAgentPage:
+        """Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user.
+
+        `GET /api/v1/signed-in-agents`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/signed-in-agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SignedInAgentPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[SignedInAgent, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/signed-in-agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def delete(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> None:
+        """Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider.
+
+        `DELETE /api/v1/signed-in-agents/{agentType}`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/signed-in-agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncInvitationsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> InvitationPage:
+        """Lists the invitations that can still be accepted, newest first.
+
+        `GET /api/v1/invitations`. Requires `member:write`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/invitations",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: InvitationPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Invitation, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/invitations",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        role: RoleName,
+        email: Optional[EmailAddress] = None,
+        expires_in_hours: Optional[int] = None,
+    ) -> InvitationWithToken:
+        """Invites somebody. Emails the link if the invitation is for an email address and the gateway has a mail server. The response is not
+        stored, so a repeated request creates another invitation. Fails with `CONFLICT` beyond `openInvitations`.
+
+        `POST /api/v1/invitations`. Requires `member:write`.
+
+        Arguments:
+
+        - email: Address of the invited person. By default, everybody with the token can accept the invitation.
+        - role: Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.
+        - expires_in_hours: Time until the invitation expires, in hours.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/invitations",
+            statuses=[201],
+            body=gathered(
+                {
+                    "role": role,
+                },
+                {
+                    "email": email,
+                    "expiresInHours": expires_in_hours,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: InvitationWithToken = answer.body
+        return body
+
+    def delete(
+        self,
+        *,
+        invitation_id: InvitationId,
+    ) -> None:
+        """Deletes an invitation, which can no longer be accepted. Fails with `NOT_FOUND` if it does not exist or was accepted.
+
+        `DELETE /api/v1/invitations/{invitationId}`. Requires `member:write`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/invitations/{invitationId}",
+            path_parameters={
+                "invitationId": invitation_id,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def accept(
+        self,
+        *,
+        invitation_id: InvitationId,
+        token: str,
+    ) -> AcceptedInvitation:
+        """Makes the caller a member of the tenant in their token. An invitation works once. Members keep their role. Fails with `NOT_FOUND` if
+        the invitation has expired, was accepted by somebody else, or is for another email address or tenant.
+
+        `POST /api/v1/invitations/{invitationId}/accept`.
+
+        Arguments:
+
+        - token: The invitation's token.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/invitations/{invitationId}/accept",
+            path_parameters={
+                "invitationId": invitation_id,
+            },
+            body={
+                "token": token,
+            },
+        )
+        answer = self._requester.request(request)
+        body: AcceptedInvitation = answer.body
+        return body
+
+
+class SyncIntegrationsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> IntegrationPage:
+        """Lists the services that the tenant can connect, by name, with the state of each connection.
+
+        `GET /api/v1/integrations`. Requires `config:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/integrations",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: IntegrationPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Integration, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/integrations",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        integration: IntegrationName,
+    ) -> Versioned[Integration]:
+        """Returns an integration. Fails with `NOT_FOUND` if the gateway does not support the service.
+
+        `GET /api/v1/integrations/{integration}`. Requires `config:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/integrations/{integration}",
+            path_parameters={
+                "integration": integration,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write(
+        self,
+        *,
+        integration: IntegrationName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        token: Optional[IntegrationSecret] = None,
+        app_token: Optional[IntegrationSecret] = None,
+        signing_secret: Optional[IntegrationSecret] = None,
+        url: Optional[str] = None,
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        strangers: Optional[UserId] = None,
+        label: Optional[LinearName] = None,
+        working_state: Optional[LinearName] = None,
+        done_state: Optional[LinearName] = None,
+    ) -> Versioned[Integration]:
+        """Connects a service, or changes its connection. The gateway asks the service first, and fails with `INVALID_MESSAGE` if the service
+        rejects the token.
+
+        `PUT /api/v1/integrations/{integration}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - token: Access token of the service. Required for a new connection, and for another `url`.
+        - app_token: App-level token of Slack, by which the gateway receives events without a public address.
+        - signing_secret: Secret with which Slack or Linear signs the requests that it sends to the gateway.
+        - url: URL of the service's API, for an installation of one's own such as GitHub Enterprise Server. By default the public service.
+        - agent_type: Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.
+        - project_id: Project of these sessions.
+        - strangers: Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,
+          such people are rejected.
+        - label: Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.
+        - working_state: State in Linear to which an issue moves when the agent begins to work. By default it stays.
+        - done_state: State in Linear to which an issue moves when the agent has answered. By default it stays.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/integrations/{integration}",
+            path_parameters={
+                "integration": integration,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "token": token,
+                    "appToken": app_token,
+                    "signingSecret": signing_secret,
+                    "url": url,
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "strangers": strangers,
+                    "label": label,
+                    "workingState": working_state,
+                    "doneState": done_state,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        integration: IntegrationName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Disconnects a service and deletes its secrets. Fails with `NOT_FOUND` if it is not connected.
+
+        `DELETE /api/v1/integrations/{integration}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/integrations/{integration}",
+            path_parameters={
+                "integration": integration,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+
+class SyncWebhooksOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> WebhookPage:
+        """Lists the tenant's webhooks, newest first.
+
+        `GET /api/v1/webhooks`. Requires `integration:manage`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/webhooks",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: WebhookPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Webhook, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/webhooks",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        url: WebhookUrl,
+        types: EntryTypePrefixes,
+        description: Optional[WebhookDescription] = None,
+    ) -> Versioned[WebhookWithSecret]:
+        """Creates a webhook. The caller also needs `audit:read`, because webhooks receive entries about the whole tenant. The response is not stored, so a
+        repeated request creates another webhook. Fails with `CONFLICT` if the tenant has `webhooks` webhooks already.
+
+        `POST /api/v1/webhooks`. Requires `integration:manage`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/webhooks",
+            statuses=[201],
+            body=gathered(
+                {
+                    "url": url,
+                    "types": types,
+                },
+                {
+                    "description": description,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        webhook_id: WebhookId,
+    ) -> Versioned[Webhook]:
+        """Returns a webhook.
+
+        `GET /api/v1/webhooks/{webhookId}`. Requires `integration:manage`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/webhooks/{webhookId}",
+            path_parameters={
+                "webhookId": webhook_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        webhook_id: WebhookId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        url: Optional[WebhookUrl] = None,
+        types: Optional[EntryTypePrefixes] = None,
+        description: Union[Optional[WebhookDescription], Unset] = UNSET,
+        enabled: Optional[bool] = None,
+    ) -> Versioned[Webhook]:
+        """Updates a webhook. Omitted fields stay unchanged. The caller also needs `audit:read`.
+
+        `PATCH /api/v1/webhooks/{webhookId}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - description: New description; null to remove it.
+        - enabled: Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/webhooks/{webhookId}",
+            path_parameters={
+                "webhookId": webhook_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "url": url,
+                    "types": types,
+                    "enabled": enabled,
+                },
+                {
+                    "description": description,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        webhook_id: WebhookId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a webhook with its deliveries.
+
+        `DELETE /api/v1/webhooks/{webhookId}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/webhooks/{webhookId}",
+            path_parameters={
+                "webhookId": webhook_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def test(
+        self,
+        *,
+        webhook_id: WebhookId,
+        idempotency_key: Optional[str] = None,
+    ) -> WebhookDelivery:
+        """Sends an entry of the type `webhook.tested` to the endpoint, once, and returns the result. Works for disabled webhooks, too.
+
+        `POST /api/v1/webhooks/{webhookId}/test`. Requires `integration:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/webhooks/{webhookId}/test",
+            path_parameters={
+                "webhookId": webhook_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: WebhookDelivery = answer.body
+        return body
+
+    def rotate_secret(
+        self,
+        *,
+        webhook_id: WebhookId,
+    ) -> WebhookWithSecret:
+        """Replaces the secret of a webhook. For 24 hours, deliveries are signed with the previous secret, too, so that the endpoint can change over without a
+        failure.
+
+        `POST /api/v1/webhooks/{webhookId}/rotate-secret`. Requires `integration:manage`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/webhooks/{webhookId}/rotate-secret",
+            path_parameters={
+                "webhookId": webhook_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: WebhookWithSecret = answer.body
+        return body
+
+    def list_deliveries(
+        self,
+        *,
+        webhook_id: WebhookId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        state: Optional[WebhookDeliveryState] = None,
+    ) -> WebhookDeliveryPage:
+        """Lists the deliveries of the last 30 days, newest first.
+
+        `GET /api/v1/webhooks/{webhookId}/deliveries`. Requires `integration:manage`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - state: Only deliveries in this state.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/webhooks/{webhookId}/deliveries",
+            path_parameters={
+                "webhookId": webhook_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "state": state,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: WebhookDeliveryPage = answer.body
+        return body
+
+    def list_deliveries_all(
+        self,
+        *,
+        webhook_id: WebhookId,
+        limit: Optional[int] = None,
+        state: Optional[WebhookDeliveryState] = None,
+    ) -> Generator[WebhookDelivery, None, None]:
+        """Iterates over all items of `list_deliveries` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/webhooks/{webhookId}/deliveries",
+            path_parameters={
+                "webhookId": webhook_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "state": state,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def redeliver(
+        self,
+        *,
+        webhook_id: WebhookId,
+        delivery_id: WebhookDeliveryId,
+        idempotency_key: Optional[str] = None,
+    ) -> WebhookDelivery:
+        """Sends a delivery again at once, whatever its state is, and returns the result. If a pending delivery fails, the gateway tries again as
+        planned.
+
+        `POST /api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver`. Requires `integration:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver",
+            path_parameters={
+                "webhookId": webhook_id,
+                "deliveryId": delivery_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: WebhookDelivery = answer.body
+        return body
+
+
+class SyncTenantsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        state: Optional[TenantState] = None,
+    ) -> TenantPage:
+        """Lists the tenants, including those that a token has created.
+
+        `GET /api/v1/tenants`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - state: State of the tenants. All by default.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/tenants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "state": state,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TenantPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        state: Optional[TenantState] = None,
+    ) -> Generator[Tenant, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/tenants",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "state": state,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        id: TenantId,
+        idempotency_key: Optional[str] = None,
+        name: Optional[TenantName] = None,
+        note: Optional[TenantNote] = None,
+    ) -> Versioned[Tenant]:
+        """Creates a tenant without members. Fails with `CONFLICT` if a tenant has or had the ID, in whatever case.
+
+        `POST /api/v1/tenants`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - name: Display name. The ID by default.
+        - note: Empty by default.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "id": id,
+                },
+                {
+                    "name": name,
+                    "note": note,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        tenant_id: TenantId,
+    ) -> Versioned[Tenant]:
+        """Returns a tenant. Its `ETag` changes with its name, note and state.
+
+        `GET /api/v1/tenants/{tenantId}`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/tenants/{tenantId}",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        tenant_id: TenantId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[TenantName] = None,
+        note: Optional[TenantNote] = None,
+    ) -> Versioned[Tenant]:
+        """Changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started.
+
+        `PATCH /api/v1/tenants/{tenantId}`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/tenants/{tenantId}",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "note": note,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def invite(
+        self,
+        *,
+        tenant_id: TenantId,
+    ) -> OwnerInvitation:
+        """Creates the link for the first owner of a tenant, in place of earlier ones. Fails with `CONFLICT` if the tenant has members, who decide
+        themselves who joins, or if it is not active.
+
+        `POST /api/v1/tenants/{tenantId}/invitation`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/invitation",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: OwnerInvitation = answer.body
+        return body
+
+    def suspend(
+        self,
+        *,
+        tenant_id: TenantId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[Tenant]:
+        """Suspends a tenant. Its connections close, its running turns stop, and its agents end. Jobs, automations, webhooks, integrations and
+        queued turns wait until it is resumed. Fails with `CONFLICT` once a purge has started.
+
+        `POST /api/v1/tenants/{tenantId}/suspend`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/suspend",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def resume(
+        self,
+        *,
+        tenant_id: TenantId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[Tenant]:
+        """Resumes a suspended or archived tenant. Work that has waited continues. Fails with `CONFLICT` once a purge has started.
+
+        `POST /api/v1/tenants/{tenantId}/resume`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/resume",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def archive(
+        self,
+        *,
+        tenant_id: TenantId,
+        idempotency_key: Optional[str] = None,
+    ) -> Versioned[Tenant]:
+        """Archives a tenant. It stops like a suspended one, but its clients are asked not to retry. Fails with `CONFLICT` from the start of a
+        purge.
+
+        `POST /api/v1/tenants/{tenantId}/archive`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/archive",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def purge(
+        self,
+        *,
+        tenant_id: TenantId,
+        name: TenantName,
+        idempotency_key: Optional[str] = None,
+    ) -> Tenant:
+        """Permanently removes all data of a tenant. The purge continues in the background, also after a restart, until the state is `purged`. Fails
+        with `INVALID_MESSAGE` if `name` is not that of the tenant. On a gateway with its own accounts, fails with `CONFLICT` for the tenant in
+        the caller's token.
+
+        `POST /api/v1/tenants/{tenantId}/purge`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - name: The current name of the tenant, as a confirmation.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/tenants/{tenantId}/purge",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+            body={
+                "name": name,
+            },
+        )
+        answer = self._requester.request(request)
+        body: Tenant = answer.body
+        return body
+
+    def read_operator_status(self) -> OperatorStatus:
+        """Returns whether the caller is an operator.
+
+        `GET /api/v1/me/operator`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/operator",
+        )
+        answer = self._requester.request(request)
+        body: OperatorStatus = answer.body
+        return body
+
+
+class SyncFlagsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(self) -> Versioned[FlagSet]:
+        """Returns all flags.
+
+        `GET /api/v1/flags`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/flags",
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write(
+        self,
+        *,
+        flags: Sequence[Flag],
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[FlagSet]:
+        """Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
+        the same name, or if a flag is both on and off for a tenant.
+
+        `PUT /api/v1/flags`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - flags: Flags with different names. Responses order them by name.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/flags",
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body={
+                "flags": flags,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read_enabled(self) -> EnabledFlags:
+        """Returns the flags that are on for the caller's tenant.
+
+        `GET /api/v1/me/flags`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/flags",
+        )
+        answer = self._requester.request(request)
+        body: EnabledFlags = answer.body
+        return body
+
+
+class SyncGatewaysOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> GatewayPage:
+        """Lists the running gateways.
+
+        `GET /api/v1/gateways`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/gateways",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: GatewayPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[GatewayStatus, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/gateways",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        gateway_id: GatewayId,
+    ) -> GatewayStatus:
+        """Returns a running gateway. Fails with `NOT_FOUND` once it has ended.
+
+        `GET /api/v1/gateways/{gatewayId}`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/gateways/{gatewayId}",
+            path_parameters={
+                "gatewayId": gateway_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: GatewayStatus = answer.body
+        return body
+
+    def drain(
+        self,
+        *,
+        gateway_id: GatewayId,
+        idempotency_key: Optional[str] = None,
+    ) -> GatewayStatus:
+        """Shuts a gateway down after its running turns have ended. Its `/ready` fails at once, and it starts no further turn. Its clients receive
+        `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
+        `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
+
+        `POST /api/v1/gateways/{gatewayId}/drain`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/gateways/{gatewayId}/drain",
+            path_parameters={
+                "gatewayId": gateway_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: GatewayStatus = answer.body
+        return body
+
+    def list_claims(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        gateway_id: Optional[GatewayId] = None,
+        kind: Optional[str] = None,
+    ) -> GatewayClaimPage:
+        """Lists what the gateways own.
+
+        `GET /api/v1/claims`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - gateway_id: The owner. All gateways by default.
+        - kind: Kind of the claims, for example `session`. All by default.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/claims",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "gatewayId": gateway_id,
+                    "kind": kind,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: GatewayClaimPage = answer.body
+        return body
+
+    def list_claims_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        gateway_id: Optional[GatewayId] = None,
+        kind: Optional[str] = None,
+    ) -> Generator[GatewayClaim, None, None]:
+        """Iterates over all items of `list_claims` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/claims",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "gatewayId": gateway_id,
+                    "kind": kind,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def list_takeovers(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TakeoverPage:
+        """Lists the gateways that have ended recently, with those that took over from them.
+
+        `GET /api/v1/takeovers`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/takeovers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TakeoverPage = answer.body
+        return body
+
+    def list_takeovers_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Takeover, None, None]:
+        """Iterates over all items of `list_takeovers` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/takeovers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def list_moves(
+        self,
+        *,
+        gateway_id: GatewayId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TakeoverMovePage:
+        """Lists what other gateways have taken over from one that has ended. The list of a running gateway is empty.
+
+        `GET /api/v1/takeovers/{gatewayId}/moves`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/takeovers/{gatewayId}/moves",
+            path_parameters={
+                "gatewayId": gateway_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TakeoverMovePage = answer.body
+        return body
+
+    def list_moves_all(
+        self,
+        *,
+        gateway_id: GatewayId,
+        limit: Optional[int] = None,
+    ) -> Generator[TakeoverMove, None, None]:
+        """Iterates over all items of `list_moves` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/takeovers/{gatewayId}/moves",
+            path_parameters={
+                "gatewayId": gateway_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+
+class SyncBillingOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def balance(self) -> CreditBalance:
+        """Returns the credits of the tenant.
+
+        `GET /api/v1/billing/balance`. Requires `billing:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/billing/balance",
+        )
+        answer = self._requester.request(request)
+        body: CreditBalance = answer.body
+        return body
+
+    def ledger(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        kind: Optional[LedgerEntryKind] = None,
+        session_id: Optional[SessionId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+    ) -> LedgerPage:
+        """Lists the entries of the ledger, newest first.
+
+        `GET /api/v1/billing/ledger`. Requires `billing:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - kind: Kind of the entries. All by default.
+        - session_id: Session of the turns.
+        - user_id: User who ran the turns, or granted the credits.
+        - from_: Time of the first entry.
+        - to: Time after the last entry.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/billing/ledger",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "kind": kind,
+                    "sessionId": session_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: LedgerPage = answer.body
+        return body
+
+    def ledger_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        kind: Optional[LedgerEntryKind] = None,
+        session_id: Optional[SessionId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+    ) -> Generator[LedgerEntry, None, None]:
+        """Iterates over all items of `ledger` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/billing/ledger",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "kind": kind,
+                    "sessionId": session_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def export(
+        self,
+        *,
+        kind: Optional[LedgerEntryKind] = None,
+        session_id: Optional[SessionId] = None,
+        user_id: Optional[UserId] = None,
+        from_: Optional[Instant] = None,
+        to: Optional[Instant] = None,
+    ) -> Generator[bytes, None, None]:
+        """Downloads the ledger as CSV with a header line, oldest entry first. An apostrophe precedes what a spreadsheet would take for a formula.
+
+        `GET /api/v1/billing/ledger/export`. Requires `billing:read`.
+
+        Arguments:
+
+        - kind: Kind of the entries. All by default.
+        - session_id: Session of the turns.
+        - user_id: User who ran the turns, or granted the credits.
+        - from_: Time of the first entry.
+        - to: Time after the last entry.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/billing/ledger/export",
+            query=gathered(
+                {},
+                {
+                    "kind": kind,
+                    "sessionId": session_id,
+                    "userId": user_id,
+                    "from": from_,
+                    "to": to,
+                },
+            ),
+        )
+        return self._requester.read(request)
+
+    def usage(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        by: Optional[UsageGroup] = None,
+        from_: Optional[Day] = None,
+        to: Optional[Day] = None,
+    ) -> UsagePage:
+        """Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
+        reported. They have no credits, unless they ended because the credits or the budget ran out.
+
+        `GET /api/v1/billing/usage`. Requires `billing:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - by: Dimension of the groups.
+        - from_: First day.
+        - to: Last day.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/billing/usage",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "by": by,
+                    "from": from_,
+                    "to": to,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: UsagePage = answer.body
+        return body
+
+    def usage_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        by: Optional[UsageGroup] = None,
+        from_: Optional[Day] = None,
+        to: Optional[Day] = None,
+    ) -> Generator[UsageItem, None, None]:
+        """Iterates over all items of `usage` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/billing/usage",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "by": by,
+                    "from": from_,
+                    "to": to,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def grant(
+        self,
+        *,
+        amount: CreditAmount,
+        idempotency_key: Optional[str] = None,
+        note: Optional[str] = None,
+    ) -> CreditGrant:
+        """Grants credits to the tenant. From then on its turns are charged. Only operators of the gateway can do this, unless it is configured
+        with `CREDIT_GRANTS=tenant`; others get `FORBIDDEN`.
+
+        `POST /api/v1/billing/grants`. Requires `billing:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - note: Reason of the grant, for example the number of an invoice.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/billing/grants",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "amount": amount,
+                },
+                {
+                    "note": note,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: CreditGrant = answer.body
+        return body
+
+    def read_budget(self) -> Versioned[Budget]:
+        """Returns the budget.
+
+        `GET /api/v1/billing/budget`. Requires `billing:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/billing/budget",
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def write_budget(
+        self,
+        *,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        tenant: Optional[SpendingLimits] = None,
+        each_member: Optional[SpendingLimits] = None,
+        members: Optional[Mapping[str, SpendingLimits]] = None,
+    ) -> Versioned[Budget]:
+        """Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
+        or changed limit cannot hold: if no agent has a price, if its period is unknown, or if it is a soft limit above the hard one. Fails
+        with `MEMBER_NOT_FOUND` if it is for a user who is not a member. Stored limits can always be kept or removed.
+
+        `PUT /api/v1/billing/budget`. Requires `billing:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - tenant: Limits for the tenant as a whole.
+        - each_member: Default limits for members without individual ones.
+        - members: Limits for certain members, by user ID. At most `memberLimits`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/billing/budget",
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "tenant": tenant,
+                    "eachMember": each_member,
+                    "members": members,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+
+class SyncAutomationsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> AutomationPage:
+        """Lists the automations of the tenant, newest first.
+
+        `GET /api/v1/automations`. Requires `automation:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/automations",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: AutomationPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Automation, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/automations",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        name: AutomationName,
+        idempotency_key: Optional[str] = None,
+        agent_type: Optional[AgentType] = None,
+        project_id: Optional[ProjectId] = None,
+        prompt: Optional[PromptTemplate] = None,
+        steps: Optional[AutomationSteps] = None,
+        session: Optional[AutomationSession] = None,
+        triggers: Optional[AutomationTriggers] = None,
+        webhook_secret: Optional[WebhookSecret] = None,
+        overlap: Optional[OverlapPolicy] = None,
+        catch_up: Optional[CatchUpPolicy] = None,
+        timeout_minutes: Optional[TimeoutMinutes] = None,
+        report: Optional[AutomationReport] = None,
+        max_cost: Optional[CreditAmount] = None,
+    ) -> Versioned[Automation]:
+        """Creates an automation. It acts for the caller, who therefore also needs `session:create` and `session:write`. Fails with `CONFLICT` if
+        the tenant has `automations` automations already.
+
+        `POST /api/v1/automations`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - agent_type: Agent that does the work. By default that of the project, or the default agent of the gateway.
+        - project_id: Project of the sessions.
+        - prompt: Prompt of each run. Required unless there are `steps`.
+        - steps: Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.
+        - webhook_secret: Secret of the webhook trigger. Required for every scheme except `none`.
+        - overlap: By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.
+        - max_cost: Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
+          an agent of the automation has no price.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automations",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "name": name,
+                },
+                {
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "prompt": prompt,
+                    "steps": steps,
+                    "session": session,
+                    "triggers": triggers,
+                    "webhookSecret": webhook_secret,
+                    "overlap": overlap,
+                    "catchUp": catch_up,
+                    "timeoutMinutes": timeout_minutes,
+                    "report": report,
+                    "maxCost": max_cost,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def preview(
+        self,
+        *,
+        triggers: AutomationTriggers,
+        count: Optional[int] = None,
+    ) -> PlannedRuns:
+        """Returns the times at which triggers would start runs if they were set now. Creates nothing.
+
+        `POST /api/v1/automations/preview`. Requires `automation:read`.
+
+        Arguments:
+
+        - count: Number of times.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automations/preview",
+            body=gathered(
+                {
+                    "triggers": triggers,
+                },
+                {
+                    "count": count,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: PlannedRuns = answer.body
+        return body
+
+    def read(
+        self,
+        *,
+        automation_id: AutomationId,
+    ) -> Versioned[Automation]:
+        """Returns an automation. Its `ETag` also changes with its runs, but `If-Match` compares its settings only.
+
+        `GET /api/v1/automations/{automationId}`. Requires `automation:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/automations/{automationId}",
+            path_parameters={
+                "automationId": automation_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def update(
+        self,
+        *,
+        automation_id: AutomationId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[AutomationName] = None,
+        agent_type: Union[Optional[AgentType], Unset] = UNSET,
+        project_id: Union[Optional[ProjectId], Unset] = UNSET,
+        prompt: Optional[PromptTemplate] = None,
+        steps: Optional[AutomationSteps] = None,
+        session: Optional[AutomationSession] = None,
+        triggers: Optional[AutomationTriggers] = None,
+        webhook_secret: Optional[WebhookSecret] = None,
+        overlap: Optional[OverlapPolicy] = None,
+        catch_up: Optional[CatchUpPolicy] = None,
+        timeout_minutes: Optional[TimeoutMinutes] = None,
+        report: Optional[AutomationReport] = None,
+        max_cost: Union[Optional[CreditAmount], Unset] = UNSET,
+    ) -> Versioned[Automation]:
+        """Updates an automation of the caller. Nobody else can, because it acts for its creator. Runs that have started are not affected.
+
+        `PATCH /api/v1/automations/{automationId}`. Requires `automation:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - agent_type: Agent that does the work; null for the default agent.
+        - project_id: Project of the sessions; null for none.
+        - prompt: Prompt of each run. Replaces the steps of a workflow.
+        - steps: All steps of a workflow. They replace the prompt.
+        - triggers: All triggers. Intervals restart.
+        - webhook_secret: Secret of the webhook trigger.
+        - max_cost: Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/automations/{automationId}",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                    "prompt": prompt,
+                    "steps": steps,
+                    "session": session,
+                    "triggers": triggers,
+                    "webhookSecret": webhook_secret,
+                    "overlap": overlap,
+                    "catchUp": catch_up,
+                    "timeoutMinutes": timeout_minutes,
+                    "report": report,
+                },
+                {
+                    "agentType": agent_type,
+                    "projectId": project_id,
+                    "maxCost": max_cost,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def delete(
+        self,
+        *,
+        automation_id: AutomationId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes an automation with its runs, and stops those that have not ended. For automations of others, requires `automation:manage`.
+
+        `DELETE /api/v1/automations/{automationId}`. Requires `automation:write`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/automations/{automationId}",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def run(
+        self,
+        *,
+        automation_id: AutomationId,
+        idempotency_key: Optional[str] = None,
+    ) -> RecordedRun:
+        """Starts a run of an automation of the caller, even if it is paused. The policy `overlap` applies.
+
+        `POST /api/v1/automations/{automationId}/run`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automations/{automationId}/run",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[202],
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: RecordedRun = answer.body
+        return body
+
+    def pause(
+        self,
+        *,
+        automation_id: AutomationId,
+        idempotency_key: Optional[str] = None,
+    ) -> Automation:
+        """Pauses an automation: its triggers start no runs. Runs that have started continue. For automations of others, requires `automation:manage`.
+
+        `POST /api/v1/automations/{automationId}/pause`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automations/{automationId}/pause",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: Automation = answer.body
+        return body
+
+    def resume(
+        self,
+        *,
+        automation_id: AutomationId,
+        idempotency_key: Optional[str] = None,
+    ) -> Automation:
+        """Resumes a paused automation of the caller. Runs that were due in the meantime are not made up for.
+
+        `POST /api/v1/automations/{automationId}/resume`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automations/{automationId}/resume",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: Automation = answer.body
+        return body
+
+    def rotate_url(
+        self,
+        *,
+        automation_id: AutomationId,
+    ) -> Automation:
+        """Replaces the secret in `webhookUrl` of an automation of the caller. The previous URL stops working at once. The response is not stored, so a
+        repeated request replaces the secret again.
+
+        `POST /api/v1/automations/{automationId}/rotate-url`. Requires `automation:write`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automations/{automationId}/rotate-url",
+            path_parameters={
+                "automationId": automation_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: Automation = answer.body
+        return body
+
+    def next(
+        self,
+        *,
+        automation_id: AutomationId,
+        count: Optional[int] = None,
+    ) -> PlannedRuns:
+        """Returns the times at which an automation will run next, as if it were active. Events and webhooks have no planned times.
+
+        `GET /api/v1/automations/{automationId}/next`. Requires `automation:read`.
+
+        Arguments:
+
+        - count: Number of times.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/automations/{automationId}/next",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "count": count,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: PlannedRuns = answer.body
+        return body
+
+    def runs(
+        self,
+        *,
+        automation_id: AutomationId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RecordedRunPage:
+        """Lists the runs of an automation, newest first. The gateway keeps the last 1000.
+
+        `GET /api/v1/automations/{automationId}/runs`. Requires `automation:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/automations/{automationId}/runs",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RecordedRunPage = answer.body
+        return body
+
+    def runs_all(
+        self,
+        *,
+        automation_id: AutomationId,
+        limit: Optional[int] = None,
+    ) -> Generator[RecordedRun, None, None]:
+        """Iterates over all items of `runs` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/automations/{automationId}/runs",
+            path_parameters={
+                "automationId": automation_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+
+class SyncAutomationRunsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        run_id: AutomationRunId,
+    ) -> RecordedRun:
+        """Returns a run.
+
+        `GET /api/v1/automation-runs/{runId}`. Requires `automation:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/automation-runs/{runId}",
+            path_parameters={
+                "runId": run_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: RecordedRun = answer.body
+        return body
+
+    def cancel(
+        self,
+        *,
+        run_id: AutomationRunId,
+        idempotency_key: Optional[str] = None,
+    ) -> RecordedRun:
+        """Cancels a run, and stops its turn. Fails with `INVALID_STATE` if the run has ended. For automations of others, requires
+        `automation:manage`.
+
+        `POST /api/v1/automation-runs/{runId}/cancel`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automation-runs/{runId}/cancel",
+            path_parameters={
+                "runId": run_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: RecordedRun = answer.body
+        return body
+
+
+class SyncAutomationRunStepsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def decide(
+        self,
+        *,
+        run_id: AutomationRunId,
+        step: StepName,
+        approved: bool,
+        idempotency_key: Optional[str] = None,
+        comment: Optional[str] = None,
+    ) -> RecordedRun:
+        """Approves or rejects a step that waits for a decision. Everybody with `automation:write` can decide. Fails with `INVALID_STATE` if the step
+        does not wait.
+
+        `POST /api/v1/automation-runs/{runId}/steps/{step}/decide`. Requires `automation:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - approved: Whether the run continues.
+        - comment: Comment for the steps that follow.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/automation-runs/{runId}/steps/{step}/decide",
+            path_parameters={
+                "runId": run_id,
+                "step": step,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "approved": approved,
+                },
+                {
+                    "comment": comment,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: RecordedRun = answer.body
+        return body
+
+
+class SyncExportsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ExportPage:
+        """Lists the exports of the caller, newest first.
+
+        `GET /api/v1/exports`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ExportPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Export, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/exports",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        what: ExportExtent,
+        idempotency_key: Optional[str] = None,
+        session_id: Optional[SessionId] = None,
+    ) -> Versioned[Export]:
+        """Starts an export. A whole tenant also requires the permissions to read files, configuration, projects, skills, automations, members
+        and credentials. Fails with `CONFLICT` if the caller has `openTransfers` exports and imports that have not ended.
+
+        `POST /api/v1/exports`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - session_id: The session to export. Required if `what` is `session`, and not allowed otherwise.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/exports",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "what": what,
+                },
+                {
+                    "sessionId": session_id,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        export_id: JobId,
+    ) -> Versioned[Export]:
+        """Returns an export with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user.
+
+        `GET /api/v1/exports/{exportId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}",
+            path_parameters={
+                "exportId": export_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def problems(
+        self,
+        *,
+        export_id: JobId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TransferProblemPage:
+        """Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done.
+
+        `GET /api/v1/exports/{exportId}/problems`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}/problems",
+            path_parameters={
+                "exportId": export_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TransferProblemPage = answer.body
+        return body
+
+    def problems_all(
+        self,
+        *,
+        export_id: JobId,
+        limit: Optional[int] = None,
+    ) -> Generator[TransferProblem, None, None]:
+        """Iterates over all items of `problems` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}/problems",
+            path_parameters={
+                "exportId": export_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+
+class SyncImportsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ImportPage:
+        """Lists the imports of the caller, newest first.
+
+        `GET /api/v1/imports`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ImportPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[Import, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/imports",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create(
+        self,
+        *,
+        file_id: FileId,
+        idempotency_key: Optional[str] = None,
+        dry_run: Optional[bool] = None,
+        copy_existing: Optional[bool] = None,
+        agent_type: Optional[AgentType] = None,
+    ) -> Versioned[Import]:
+        """Starts the import of an uploaded file. It adds what the tenant lacks and replaces nothing. Each item requires the permissions of the
+        request that would create it; bad and forbidden items are reported and left out. Without `tenant:admin`, the caller becomes the author
+        of everything. The file of another user requires `file:read`. Fails with `CONFLICT` if the caller has `openTransfers` exports and
+        imports that have not ended.
+
+        `POST /api/v1/imports`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - file_id: An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.
+        - dry_run: Whether to check everything and change nothing.
+        - copy_existing: Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.
+        - agent_type: Agent that continues conversations of other products. By default that of sessions which are created without one.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/imports",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "fileId": file_id,
+                },
+                {
+                    "dryRun": dry_run,
+                    "copyExisting": copy_existing,
+                    "agentType": agent_type,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def read(
+        self,
+        *,
+        import_id: JobId,
+    ) -> Versioned[Import]:
+        """Returns an import with its progress. Fails with `NOT_FOUND` if it does not exist or belongs to another user.
+
+        `GET /api/v1/imports/{importId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}",
+            path_parameters={
+                "importId": import_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def problems(
+        self,
+        *,
+        import_id: JobId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TransferProblemPage:
+        """Lists the bad entries and the warnings of an import, at most `transferProblems`. The list is empty until the import is done.
+
+        `GET /api/v1/imports/{importId}/problems`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}/problems",
+            path_parameters={
+                "importId": import_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TransferProblemPage = answer.body
+        return body
+
+    def problems_all(
+        self,
+        *,
+        import_id: JobId,
+        limit: Optional[int] = None,
+    ) -> Generator[TransferProblem, None, None]:
+        """Iterates over all items of `problems` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}/problems",
+            path_parameters={
+                "importId": import_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+
+class SyncGithubOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def repositories(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        query: Optional[str] = None,
+    ) -> GithubRepositoryPage:
+        """Lists the repositories that the tenant's token has access to, those with the latest pushes first.
+
+        `GET /api/v1/github/repositories`. Requires `session:create`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - query: Return only repositories whose `owner/name` contains this text. Case does not matter.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "query": query,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: GithubRepositoryPage = answer.body
+        return body
+
+    def repositories_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        query: Optional[str] = None,
+    ) -> Generator[GithubRepository, None, None]:
+        """Iterates over all items of `repositories` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "query": query,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def branches(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> GithubBranchPage:
+        """Lists the branches of a repository.
+
+        `GET /api/v1/github/repositories/{owner}/{repository}/branches`. Requires `session:create`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/branches",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: GithubBranchPage = answer.body
+        return body
+
+    def branches_all(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        limit: Optional[int] = None,
+    ) -> Generator[GithubBranch, None, None]:
+        """Iterates over all items of `branches` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/branches",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def issues(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        state: Optional[Literal["open", "closed", "all"]] = None,
+    ) -> GithubIssuePage:
+        """Lists the issues of a repository, the newest first.
+
+        `GET /api/v1/github/repositories/{owner}/{repository}/issues`. Requires `session:create`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - state: Return only issues in this state.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/issues",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "state": state,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: GithubIssuePage = answer.body
+        return body
+
+    def issues_all(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        limit: Optional[int] = None,
+        state: Optional[Literal["open", "closed", "all"]] = None,
+    ) -> Generator[GithubIssue, None, None]:
+        """Iterates over all items of `issues` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/issues",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "state": state,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create_issue(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        title: GithubTitle,
+        idempotency_key: Optional[str] = None,
+        body: Optional[GithubText] = None,
+    ) -> GithubIssue:
+        """Creates an issue.
+
+        `POST /api/v1/github/repositories/{owner}/{repository}/issues`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - body: Text in Markdown.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/github/repositories/{owner}/{repository}/issues",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "title": title,
+                },
+                {
+                    "body": body,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        answer_body: GithubIssue = answer.body
+        return answer_body
+
+    def issue(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        number: GithubNumber,
+    ) -> GithubIssue:
+        """Returns an issue.
+
+        `GET /api/v1/github/repositories/{owner}/{repository}/issues/{number}`. Requires `session:create`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/issues/{number}",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+                "number": number,
+            },
+        )
+        answer = self._requester.request(request)
+        body: GithubIssue = answer.body
+        return body
+
+    def comments(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        number: GithubNumber,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> GithubCommentPage:
+        """Lists the comments on an issue or pull request, the oldest first.
+
+        `GET /api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments`. Requires `session:create`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+                "number": number,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: GithubCommentPage = answer.body
+        return body
+
+    def comments_all(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        number: GithubNumber,
+        limit: Optional[int] = None,
+    ) -> Generator[GithubComment, None, None]:
+        """Iterates over all items of `comments` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+                "number": number,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def comment(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        number: GithubNumber,
+        body: str,
+        idempotency_key: Optional[str] = None,
+    ) -> GithubComment:
+        """Comments on an issue or pull request.
+
+        `POST /api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - body: Text in Markdown.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/github/repositories/{owner}/{repository}/issues/{number}/comments",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+                "number": number,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body={
+                "body": body,
+            },
+        )
+        answer = self._requester.request(request)
+        answer_body: GithubComment = answer.body
+        return answer_body
+
+    def pull_requests(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        state: Optional[Literal["open", "closed", "all"]] = None,
+    ) -> GithubPullRequestPage:
+        """Lists the pull requests of a repository, the newest first.
+
+        `GET /api/v1/github/repositories/{owner}/{repository}/pull-requests`. Requires `session:create`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - state: Return only pull requests in this state.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/pull-requests",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "state": state,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: GithubPullRequestPage = answer.body
+        return body
+
+    def pull_requests_all(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        limit: Optional[int] = None,
+        state: Optional[Literal["open", "closed", "all"]] = None,
+    ) -> Generator[GithubPullRequest, None, None]:
+        """Iterates over all items of `pull_requests` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/github/repositories/{owner}/{repository}/pull-requests",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "state": state,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def create_pull_request(
+        self,
+        *,
+        owner: RepositoryOwner,
+        repository: RepositoryName,
+        title: GithubTitle,
+        head: GitReference,
+        base: GitReference,
+        idempotency_key: Optional[str] = None,
+        body: Optional[GithubText] = None,
+        draft: Optional[bool] = None,
+    ) -> GithubPullRequest:
+        """Creates a pull request from a branch that is at GitHub.
+
+        `POST /api/v1/github/repositories/{owner}/{repository}/pull-requests`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - body: Text in Markdown.
+        - head: Branch with the changes.
+        - base: Branch that the changes are for.
+        - draft: Whether it is not ready for review yet.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/github/repositories/{owner}/{repository}/pull-requests",
+            path_parameters={
+                "owner": owner,
+                "repository": repository,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "title": title,
+                    "head": head,
+                    "base": base,
+                },
+                {
+                    "body": body,
+                    "draft": draft,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        answer_body: GithubPullRequest = answer.body
+        return answer_body
+
+
+class SyncCheckoutsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> Checkout:
+        """Returns the state of the repository in a session's workspace. Fails with `NOT_FOUND` if it has none.
+
+        `GET /api/v1/sessions/{sessionId}/repository`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/repository",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: Checkout = answer.body
+        return body
+
+    def create_pull_request(
+        self,
+        *,
+        session_id: SessionId,
+        title: GithubTitle,
+        idempotency_key: Optional[str] = None,
+        body: Optional[GithubText] = None,
+        base: Optional[GitReference] = None,
+        draft: Optional[bool] = None,
+    ) -> GithubPullRequest:
+        """Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
+        of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
+        session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
+        base than it has. Fails with `INVALID_STATE` if there is nothing to push.
+
+        `POST /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - body: Text in Markdown.
+        - base: Branch that the changes are for. By default the one that the session began with.
+        - draft: Whether it is not ready for review yet.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/pull-request",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "title": title,
+                },
+                {
+                    "body": body,
+                    "base": base,
+                    "draft": draft,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        answer_body: GithubPullRequest = answer.body
+        return answer_body
+
+
+class SyncOperationsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def health(self) -> Health:
+        """Liveness probe. Does not check dependencies.
+
+        `GET /health`.
+        """
+        request = Request(
+            "GET",
+            "/health",
+        )
+        answer = self._requester.request(request)
+        body: Health = answer.body
+        return body
+
+    def ready(self) -> Readiness:
+        """Readiness probe. Reports the status and latency of each dependency. The HTTP status is 503 if a required dependency is
+        unavailable.
+
+        `GET /ready`.
+        """
+        request = Request(
+            "GET",
+            "/ready",
+        )
+        answer = self._requester.request(request)
+        body: Readiness = answer.body
+        return body
+
+    def metrics(self) -> Generator[bytes, None, None]:
+        """Returns metrics in the Prometheus text format.
+
+        `GET /metrics`.
+        """
+        request = Request(
+            "GET",
+            "/metrics",
+        )
+        return self._requester.read(request)
+
+    def openapi(self) -> dict[str, Any]:
+        """Returns the OpenAPI document of this API.
+
+        `GET /api/v1/openapi.json`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/openapi.json",
+        )
+        answer = self._requester.request(request)
+        body: dict[str, Any] = answer.body
+        return body
+
+
+class SyncGatewayOperations:
+    """Every operation, by resource."""
+
+    def __init__(self, requester: SyncRequester) -> None:
+        self.audit = SyncAuditOperations(requester)
+        self.journal = SyncJournalOperations(requester)
+        self.sessions = SyncSessionsOperations(requester)
+        self.activity = SyncActivityOperations(requester)
+        self.session_queue = SyncSessionQueueOperations(requester)
+        self.session_settings = SyncSessionSettingsOperations(requester)
+        self.session_files = SyncSessionFilesOperations(requester)
+        self.session_rewinds = SyncSessionRewindsOperations(requester)
+        self.session_previews = SyncSessionPreviewsOperations(requester)
+        self.session_processes = SyncSessionProcessesOperations(requester)
+        self.repositories = SyncRepositoriesOperations(requester)
+        self.folders = SyncFoldersOperations(requester)
+        self.session_changes = SyncSessionChangesOperations(requester)
+        self.session_commits = SyncSessionCommitsOperations(requester)
+        self.session_pull_requests = SyncSessionPullRequestsOperations(requester)
+        self.files = SyncFilesOperations(requester)
+        self.file_links = SyncFileLinksOperations(requester)
+        self.uploads = SyncUploadsOperations(requester)
+        self.agents = SyncAgentsOperations(requester)
+        self.agent_sign_ins = SyncAgentSignInsOperations(requester)
+        self.agent_programs = SyncAgentProgramsOperations(requester)
+        self.model_lists = SyncModelListsOperations(requester)
+        self.session_mcp_servers = SyncSessionMcpServersOperations(requester)
+        self.agent_mcp_servers = SyncAgentMcpServersOperations(requester)
+        self.mcp_servers = SyncMcpServersOperations(requester)
+        self.me = SyncMeOperations(requester)
+        self.users = SyncUsersOperations(requester)
+        self.notifications = SyncNotificationsOperations(requester)
+        self.inbox = SyncInboxOperations(requester)
+        self.tenant_settings = SyncTenantSettingsOperations(requester)
+        self.projects = SyncProjectsOperations(requester)
+        self.rooms = SyncRoomsOperations(requester)
+        self.api_keys = SyncApiKeysOperations(requester)
+        self.roles = SyncRolesOperations(requester)
+        self.jobs = SyncJobsOperations(requester)
+        self.skills = SyncSkillsOperations(requester)
+        self.search = SyncSearchOperations(requester)
+        self.sign_in_providers = SyncSignInProvidersOperations(requester)
+        self.credentials = SyncCredentialsOperations(requester)
+        self.personal_credentials = SyncPersonalCredentialsOperations(requester)
+        self.personal_sign_ins = SyncPersonalSignInsOperations(requester)
+        self.personal_signed_in_agents = SyncPersonalSignedInAgentsOperations(requester)
+        self.signed_in_agents = SyncSignedInAgentsOperations(requester)
+        self.invitations = SyncInvitationsOperations(requester)
+        self.integrations = SyncIntegrationsOperations(requester)
+        self.webhooks = SyncWebhooksOperations(requester)
+        self.tenants = SyncTenantsOperations(requester)
+        self.flags = SyncFlagsOperations(requester)
+        self.gateways = SyncGatewaysOperations(requester)
+        self.billing = SyncBillingOperations(requester)
+        self.automations = SyncAutomationsOperations(requester)
+        self.automation_runs = SyncAutomationRunsOperations(requester)
+        self.automation_run_steps = SyncAutomationRunStepsOperations(requester)
+        self.exports = SyncExportsOperations(requester)
+        self.imports = SyncImportsOperations(requester)
+        self.github = SyncGithubOperations(requester)
+        self.checkouts = SyncCheckoutsOperations(requester)
+        self.operations = SyncOperationsOperations(requester)
