@@ -80,6 +80,7 @@ import "./rest/personal-credentials.tsp";
 import "./rest/invitations.tsp";
 import "./rest/integrations.tsp";
 import "./rest/webhooks.tsp";
+import "./rest/outgoing-requests.tsp";
 import "./rest/tenants.tsp";
 import "./rest/flags.tsp";
 import "./rest/gateways.tsp";

@@ -18,7 +18,7 @@ function watched(page: Page) {
   return { requested, complaints };
 }
 
-const PAGES = ["", "/reference/gateway/messages", "/reference/gateway/rest-sessions", "/reference/concordance/stream"];
+const PAGES = ["", "/guides/console", "/reference/gateway/messages", "/reference/gateway/rest-sessions", "/reference/concordance/stream"];
 
 /** Returns the contrast of two colours according to WCAG 2. Runs in the page. */
 function contrastOf(element: Element, ground: Element): number {

@@ -1,6 +1,7 @@
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { PACKAGE_PAGES } from "../../packages/docs-page/manual-files.ts";
 import { bundleConcordance } from "./bundle.ts";
 import { compile, copyInto, nameCompiledFiles } from "./compile.ts";
 
@@ -24,6 +25,10 @@ await Promise.all([
   copyInto(DIST, "conformance/traces"),
   copyInto(DIST, "spec/examples", (path) => !path.endsWith(".json") || path.endsWith("/valid-full.json")),
 ]);
+// The gateway serves these as Markdown, too.
+for (const path of ["docs", "generated/reference", ...Object.values(PACKAGE_PAGES)]) {
+  await cp(join(ROOT, path), join(DIST, path), { recursive: true });
+}
 await nameCompiledFiles(DIST);
 const { name, version, type, imports } = JSON.parse(await readFile(join(ROOT, "package.json"), "utf8"));
 const compiled = Object.fromEntries(Object.entries<string>(imports).map(([specifier, path]) => [specifier, path.replace(/\.ts$/, ".js")]));

@@ -1,3 +1,4 @@
+import { readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ProtocolDocument, ProtocolModel, RequirementModel, SocketModel } from "@diminuendo/typespec-protocol/model";
@@ -11,15 +12,17 @@ import { emitConsole } from "./console.ts";
 import { readExamples } from "./examples.ts";
 import { emitGateway } from "./gateway.ts";
 import { manifestOf } from "./manifest.ts";
-import { type OpenApi, withErrorResponses } from "./openapi.ts";
+import { type OpenApi, withErrorResponses, withIntroduction } from "./openapi.ts";
 import { basicOpenApi } from "./openapi-basic.ts";
 import { type ExampleSource, withDetails } from "./openapi-details.ts";
 import { correctOpenApi30 } from "./openapi-previous.ts";
 import { withDiscriminators } from "./openapi-unions.ts";
+import { withoutWebhooks, withWebhooks } from "./openapi-webhooks.ts";
 import { type Content, differences, writeFiles } from "./output.ts";
 import { emitPython } from "./python.ts";
 import { emitReference } from "./reference/emit.ts";
 import { emitSdk } from "./sdk.ts";
+import { withSdkSamples } from "./sdk-samples.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
@@ -62,6 +65,7 @@ async function generate(): Promise<Map<string, Content>> {
   const document: ProtocolDocument = { protocols: [] };
   const generated = new Map<string, string>();
   const examplesOf = new Map<string, ExampleSource>();
+  const introductions = new Map([["gateway", await readFile(join(ROOT, "spec/rest/introduction.md"), "utf8")]]);
   for (const { main, folder, rpcSocket, errorData, messageSocket } of PROGRAMS) {
     const spec = await compileSpec(join(ROOT, main));
     for (const { requirements } of spec.document.protocols) placeBelow(dirname(main), requirements);
@@ -75,8 +79,10 @@ async function generate(): Promise<Map<string, Content>> {
       const complete = (found: OpenApi) =>
         withDiscriminators(withDetails(withErrorResponses(found, protocol), protocol, { full, minimal }), protocol);
       const openapi = complete(spec.openapi.main);
-      generated.set(`generated/openapi/${name}.json`, json(openapi));
-      const previous = correctOpenApi30(complete(spec.openapi.previous));
+      const introduction = introductions.get(name);
+      const published = name === "gateway" ? withSdkSamples(openapi, protocol, { full, minimal }) : openapi;
+      generated.set(`generated/openapi/${name}.json`, json(withIntroduction(withWebhooks(published, protocol, full), introduction)));
+      const previous = withIntroduction(correctOpenApi30(complete(withoutWebhooks(spec.openapi.previous))), introduction);
       generated.set(`generated/openapi/${name}-3.0.json`, json(previous));
       generated.set(`generated/openapi/${name}-basic.json`, json(basicOpenApi(previous)));
       for (const [file, content] of spec.jsonSchemas) {
@@ -105,7 +111,7 @@ async function generate(): Promise<Map<string, Content>> {
   }
   generated.set("generated/protocol.json", json(document));
   const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
-  for (const [path, content] of await emitReference(document, examplesOf, documents)) generated.set(path, content);
+  for (const [path, content] of await emitReference(document, examplesOf, introductions, documents)) generated.set(path, content);
   for (const [path, content] of await emitGateway(document)) generated.set(path, content);
   for (const [path, content] of await emitAcp(document)) generated.set(path, content);
   for (const [path, content] of emitConcordance(document)) generated.set(path, content);

@@ -7,14 +7,18 @@ import type { Content } from "./output.ts";
 export const SHOWN_EXAMPLES = /^spec\/examples\/(concordance\/|JournalData\/)?\w+\/valid-(full|minimal)\.json$/;
 
 /** Files that do not affect the output: tests, documentation and build output. */
-const IRRELEVANT = /[.-]test\.|\/test\/|\.md$|^spec\/protocol\/(dist|node_modules)\//;
+const IRRELEVANT = /[.-]test\.|\/test\/|(?<!introduction)\.md$|^spec\/protocol\/(dist|node_modules)\//;
 
 /** Returns the hashes of the generator's inputs and of its output, which show the cause of a difference. */
 export async function manifestOf(root: string, generated: ReadonlyMap<string, Content>): Promise<Record<string, unknown>> {
   return {
     generatedBy: "npm run generate",
-    spec: await hashOf(root, ["spec"], (path) => /\.tsp$|^spec\/gateway\/.+\.js$/.test(path) || SHOWN_EXAMPLES.test(path)),
-    generator: await hashOf(root, ["scripts/generate", "spec/protocol"], (path) => /\.(js|ts|css)$/.test(path)),
+    spec: await hashOf(
+      root,
+      ["spec"],
+      (path) => /\.tsp$|introduction\.md$|^spec\/gateway\/.+\.js$/.test(path) || SHOWN_EXAMPLES.test(path),
+    ),
+    generator: await hashOf(root, ["scripts/generate", "spec/protocol", "packages/docs-page"], (path) => /\.(js|ts|css)$/.test(path)),
     console: await hashOf(root, ["clients/console"], (path) => !/\/(node_modules|e2e)\//.test(path)),
     files: Object.fromEntries([...generated].map(([path, content]): [string, string] => [path, sha256(content)]).sort()),
   };

@@ -22,10 +22,10 @@ const OPERATIONS = DOCUMENTS.flatMap(({ protocol, document }) =>
 );
 
 test.each(OPERATIONS)(
-  "%s has a summary that is one sentence, and says how it may be refused",
-  (_, operation, { summary = "", responses }) => {
+  "%s has a short title (else add @summary), and says how it may be refused",
+  (_, _operation, { summary = "", responses }) => {
     expect(summary).toMatch(/^[A-Z][^`]*[^.`]$/);
-    expect(operation.doc.replaceAll(/[`\s]+/g, "")).toContain(summary.replaceAll(/\s+/g, ""));
+    expect(summary.length).toBeLessThanOrEqual(40);
     expect(Object.keys(responses).filter((status) => status.startsWith("4"))).not.toEqual([]);
   },
 );

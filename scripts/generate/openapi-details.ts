@@ -21,7 +21,7 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
   for (const operation of protocol.operations) {
     const found = openapi.paths[operation.path]?.[operation.method.toLowerCase()];
     if (found === undefined) throw new Error(`The OpenAPI document lacks ${operation.method} ${operation.path}.`);
-    found.summary = summaryOf(operation);
+    found.summary ??= summaryOf(operation);
     // Without authentication, the official emitter writes a list with one empty option. Tools handle an empty list better.
     if (!operation.authenticated) found.security = [];
     exemplifyParameters(found, operation, protocol, examples.full);
@@ -45,8 +45,8 @@ function errorExamples({ operations, errorCodes }: ProtocolModel, minimal: Examp
   );
 }
 
-/** Returns the first sentence of an operation's description. */
-export function summaryOf({ doc }: OperationModel): string {
+/** Returns the first sentence of an operation's description, which is its title unless it has `@summary`. */
+function summaryOf({ doc }: OperationModel): string {
   return firstSentence(doc).replaceAll("`", "").replace(/\.$/, "");
 }
 

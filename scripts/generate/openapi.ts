@@ -6,10 +6,13 @@ import type { DocumentHead } from "../../spec/protocol/src/emit/document.ts";
 export interface OpenApi extends DocumentHead {
   components: { securitySchemes: Record<string, SecurityScheme>; examples?: Record<string, { value: unknown }> };
   paths: Record<string, Record<string, OpenApiOperation>>;
+  webhooks?: OpenApi["paths"];
+  "x-webhooks"?: OpenApi["paths"];
 }
 
 export interface OpenApiOperation {
   summary?: string;
+  "x-codeSamples"?: readonly { lang: string; label: string; source: string }[];
   security?: Record<string, string[]>[];
   parameters?: { name?: string; example?: unknown }[];
   requestBody?: { content: Record<string, OpenApiContent> };
@@ -44,6 +47,14 @@ export function withErrorResponses(openapi: OpenApi, protocol: ProtocolModel): O
     found.responses = { ...expected, ...errorResponses(operation, protocol, others.content), default: others };
   }
   return openapi;
+}
+
+/** Adds Markdown to the description of the API. */
+export function withIntroduction(openapi: OpenApi, introduction: string | undefined): OpenApi {
+  if (introduction === undefined) return openapi;
+  const { description } = openapi.info as { description?: string };
+  const info = { ...openapi.info, description: `${description}\n\n${introduction.trim()}` };
+  return { ...openapi, info };
 }
 
 /** @param content body of every error response */

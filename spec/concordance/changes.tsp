@@ -8,6 +8,7 @@ namespace Concordance;
 @tag("Changes")
 interface Changes {
   /** Lists the changes after a revision, each exactly once. With `waitMs`, waits for a change if there is none yet. */
+  @summary("Lists the changes after a revision")
   @get
   @access(Access.read)
   @raises(ErrorCode.COMPACTED, ErrorCode.NO_LEADER)

@@ -123,6 +123,7 @@ model ClusterChanged {
 @tag("Cluster")
 interface Cluster {
   /** Returns the status of the node and its cluster. With `consistency=linearizable`, the leader responds. */
+  @summary("Returns the cluster's status")
   @get
   @route("/status")
   @access(Access.read)

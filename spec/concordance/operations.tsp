@@ -60,6 +60,7 @@ interface Operations {
   };
 
   /** Returns metrics in the Prometheus text format. */
+  @summary("Returns metrics")
   @get
   @route("/metrics")
   @access(Access.read)

@@ -68,6 +68,7 @@ model ModelList {
 @tag("Agents")
 interface AgentPrograms {
   /** Lists the agent programs that are tested with the gateway. */
+  @summary("Lists agent programs")
   @get
   @permission(Permission.credentialManage)
   list(...PageRequest): AgentProgramPage | Problem;

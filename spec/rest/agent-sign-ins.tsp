@@ -97,6 +97,7 @@ interface AgentSignIns {
   sendCode(...AgentSignInPath, @body body: AgentSignInCode): AgentSignIn | Problem;
 
   /** Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged. */
+  @summary("Cancels a sign-in")
   @post
   @route("/{signInId}/cancel")
   @forOperators

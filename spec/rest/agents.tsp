@@ -62,6 +62,7 @@ model AgentEntries {
 @tag("Agents")
 interface Agents {
   /** Lists the agents available for new sessions. */
+  @summary("Lists agents")
   @get
   @permission(Permission.sessionRead)
   list(...PageRequest): AgentPage | Problem;
@@ -77,6 +78,7 @@ interface Agents {
    * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
    * caller, else the tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
    */
+  @summary("Returns an agent's modes and options")
   @get
   @route("/{agentType}/settings")
   @expensive
@@ -113,6 +115,7 @@ interface Agents {
    * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
    * `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
    */
+  @summary("Deletes an agent")
   @delete
   @route("/{agentType}")
   @permission(Permission.credentialManage)

@@ -126,6 +126,7 @@ model ApiKeyEntries {
 @tag("API keys")
 interface ApiKeys {
   /** Lists the caller's API keys, newest first. With `member:write`, lists those of all members. */
+  @summary("Lists API keys")
   @get
   @permission(Permission.configRead)
   list(...PageRequest): ApiKeyPage | Problem;
@@ -159,6 +160,7 @@ interface ApiKeys {
   update(@path apiKeyId: ApiKeyId, ...VersionedRequest, @body body: ApiKeyPatch): Versioned<ApiKey> | Problem;
 
   /** Deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`. */
+  @summary("Deletes an API key")
   @delete
   @route("/{apiKeyId}")
   @permission(Permission.configWrite)
@@ -170,6 +172,7 @@ interface ApiKeys {
    * Replaces the secret of an API key of the caller. The previous secret stays valid for `overlapMinutes`, so that programs can change
    * over without a failure. Older ones stop working at once.
    */
+  @summary("Rotates an API key")
   @post
   @route("/{apiKeyId}/rotate")
   @permission(Permission.configWrite)

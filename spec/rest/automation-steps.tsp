@@ -140,6 +140,7 @@ interface AutomationRunSteps {
    * Approves or rejects a step that waits for a decision. Everybody with `automation:write` can decide. Fails with `INVALID_STATE` if the step
    * does not wait.
    */
+  @summary("Approves or rejects a step")
   @post
   @route("/decide")
   @permission(Permission.automationWrite)

@@ -357,6 +357,7 @@ model TriggerPreview {
 @tag("Automations")
 interface Automations {
   /** Lists the automations of the tenant, newest first. */
+  @summary("Lists automations")
   @get
   @permission(Permission.automationRead)
   list(...PageRequest): AutomationPage | Problem;
@@ -374,6 +375,7 @@ interface Automations {
   create(...IdempotentRequest, @body body: NewAutomation): Created<Automation> | Problem;
 
   /** Returns the times at which triggers would start runs if they were set now. Creates nothing. */
+  @summary("Previews the times of triggers")
   @post
   @route("/preview")
   @permission(Permission.automationRead)
@@ -400,6 +402,7 @@ interface Automations {
   update(@path automationId: AutomationId, ...VersionedRequest, @body body: AutomationPatch): Versioned<Automation> | Problem;
 
   /** Deletes an automation with its runs, and stops those that have not ended. For automations of others, requires `automation:manage`. */
+  @summary("Deletes an automation")
   @delete
   @route("/{automationId}")
   @permission(Permission.automationWrite)
@@ -407,6 +410,7 @@ interface Automations {
   delete(@path automationId: AutomationId, ...VersionedRequest): Deleted | Problem;
 
   /** Starts a run of an automation of the caller, even if it is paused. The policy `overlap` applies. */
+  @summary("Runs an automation")
   @post
   @route("/{automationId}/run")
   @permission(Permission.automationWrite)
@@ -414,6 +418,7 @@ interface Automations {
   run(@path automationId: AutomationId, ...IdempotentRequest): Accepted<RecordedRun> | Problem;
 
   /** Pauses an automation: its triggers start no runs. Runs that have started continue. For automations of others, requires `automation:manage`. */
+  @summary("Pauses an automation")
   @post
   @route("/{automationId}/pause")
   @permission(Permission.automationWrite)
@@ -421,6 +426,7 @@ interface Automations {
   pause(@path automationId: AutomationId, ...IdempotentRequest): Automation | Problem;
 
   /** Resumes a paused automation of the caller. Runs that were due in the meantime are not made up for. */
+  @summary("Resumes an automation")
   @post
   @route("/{automationId}/resume")
   @permission(Permission.automationWrite)
@@ -431,6 +437,7 @@ interface Automations {
    * Replaces the secret in `webhookUrl` of an automation of the caller. The previous URL stops working at once. The response is not stored, so a
    * repeated request replaces the secret again.
    */
+  @summary("Rotates an automation's webhook URL")
   @post
   @route("/{automationId}/rotate-url")
   @permission(Permission.automationWrite)
@@ -438,6 +445,7 @@ interface Automations {
   rotateUrl(@path automationId: AutomationId): Automation | Problem;
 
   /** Returns the times at which an automation will run next, as if it were active. Events and webhooks have no planned times. */
+  @summary("Returns the next times of an automation")
   @get
   @route("/{automationId}/next")
   @permission(Permission.automationRead)
@@ -453,6 +461,7 @@ interface Automations {
   ): PlannedRuns | Problem;
 
   /** Lists the runs of an automation, newest first. The gateway keeps the last 1000. */
+  @summary("Lists the runs of an automation")
   @get
   @route("/{automationId}/runs")
   @permission(Permission.automationRead)

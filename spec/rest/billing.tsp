@@ -215,12 +215,14 @@ interface Billing {
   } | Problem;
 
   /** Lists the entries of the ledger, newest first. */
+  @summary("Lists the ledger")
   @get
   @route("/ledger")
   @permission(Permission.billingRead)
   ledger(...PageRequest, ...LedgerFilter): LedgerPage | Problem;
 
   /** Downloads the ledger as CSV with a header line, oldest entry first. An apostrophe precedes what a spreadsheet would take for a formula. */
+  @summary("Downloads the ledger")
   @get
   @route("/ledger/export")
   @expensive
@@ -231,6 +233,7 @@ interface Billing {
    * Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
    * reported. They have no credits, unless they ended because the credits or the budget ran out.
    */
+  @summary("Sums up the usage of turns")
   @get
   @route("/usage")
   @permission(Permission.billingRead)

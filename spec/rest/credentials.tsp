@@ -133,6 +133,7 @@ interface Credentials {
    * Encrypts all stored secrets of the tenant with the current key, also those of integrations and sign-in providers. They stay usable
    * meanwhile. The request can be repeated at any time, and has no effect if all secrets have the current key.
    */
+  @summary("Encrypts secrets with the current key")
   @post
   @route("/rotate")
   @permission(Permission.credentialManage)

@@ -145,6 +145,7 @@ model PartOfFileBytes {
 @tag("Files")
 interface Files {
   /** Lists the tenant's uploaded files, newest first. */
+  @summary("Lists uploaded files")
   @get
   @permission(Permission.fileRead)
   list(
@@ -155,6 +156,7 @@ interface Files {
   ): UploadedFilePage | Problem;
 
   /** Returns the tenant's quota for files, and how much of it is used. */
+  @summary("Returns the quota for files")
   @get
   @route("/usage")
   @permission(Permission.fileRead)
@@ -166,6 +168,7 @@ interface Files {
    * together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
    * file that no prompt has used is deleted `unusedUploadTime` after its upload, unless `keep` is set.
    */
+  @summary("Uploads files")
   @post
   @permission(Permission.fileWrite)
   @raises(ErrorCode.FILE_TOO_LARGE, ErrorCode.QUOTA_EXCEEDED, ErrorCode.OBJECTS_UNAVAILABLE, ErrorCode.CONFLICT)
@@ -184,6 +187,7 @@ interface Files {
   ): Created<Upload> | Problem;
 
   /** Returns the name, type and size of an uploaded file. */
+  @summary("Returns an uploaded file's metadata")
   @get
   @route("/{fileId}")
   @permission(Permission.fileRead)
@@ -230,6 +234,7 @@ interface Files {
    * Creates a link by which anybody can download a file without a token. The link stops working when it expires, when the file is
    * deleted, and when the caller may no longer read the file.
    */
+  @summary("Creates a signed link")
   @post
   @route("/{fileId}/sign")
   @permission(Permission.fileRead)

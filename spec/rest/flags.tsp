@@ -75,6 +75,7 @@ interface Flags {
   write(...VersionedRequest, @body body: FlagSet): Versioned<FlagSet> | Problem;
 
   /** Returns the flags that are on for the caller's tenant. */
+  @summary("Returns the enabled flags")
   @get
   @route("/api/v1/me/flags")
   @permission(Permission.sessionRead)

@@ -163,6 +163,7 @@ interface Gateways {
    * `server_shutdown` and resume at other gateways; without others they stay connected until the end. Turns that still run after
    * `DRAIN_TIME` end as in a shutdown. A drain cannot be cancelled. Fails with `CONFLICT` if the gateway does not answer.
    */
+  @summary("Drains a gateway")
   @post
   @route("/api/v1/gateways/{gatewayId}/drain")
   @forOperators
@@ -189,12 +190,14 @@ interface Gateways {
   ): GatewayClaimPage | Problem;
 
   /** Lists the gateways that have ended recently, with those that took over from them. */
+  @summary("Lists takeovers")
   @get
   @route("/api/v1/takeovers")
   @forOperators
   listTakeovers(...PageRequest): TakeoverPage | Problem;
 
   /** Lists what other gateways have taken over from one that has ended. The list of a running gateway is empty. */
+  @summary("Lists what a takeover has moved")
   @get
   @route("/api/v1/takeovers/{gatewayId}/moves")
   @forOperators

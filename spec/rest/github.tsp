@@ -212,6 +212,7 @@ alias InRepository = {
 @tag("GitHub")
 interface Github {
   /** Lists the repositories that the tenant's token has access to, those with the latest pushes first. */
+  @summary("Lists repositories at GitHub")
   @get
   @permission(Permission.sessionCreate)
   @raises(ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE)
@@ -230,6 +231,7 @@ interface Github {
   branches(...InRepository, ...PageRequest): GithubBranchPage | Problem;
 
   /** Lists the issues of a repository, the newest first. */
+  @summary("Lists issues")
   @get
   @route("/{owner}/{repository}/issues")
   @permission(Permission.sessionCreate)
@@ -260,6 +262,7 @@ interface Github {
   issue(...InRepository, @path number: GithubNumber): GithubIssue | Problem;
 
   /** Lists the comments on an issue or pull request, the oldest first. */
+  @summary("Lists comments")
   @get
   @route("/{owner}/{repository}/issues/{number}/comments")
   @permission(Permission.sessionCreate)
@@ -282,6 +285,7 @@ interface Github {
   ): CreatedAtGithub<GithubComment> | Problem;
 
   /** Lists the pull requests of a repository, the newest first. */
+  @summary("Lists pull requests")
   @get
   @route("/{owner}/{repository}/pull-requests")
   @permission(Permission.sessionCreate)
@@ -295,6 +299,7 @@ interface Github {
   ): GithubPullRequestPage | Problem;
 
   /** Creates a pull request from a branch that is at GitHub. */
+  @summary("Creates a pull request at GitHub")
   @post
   @route("/{owner}/{repository}/pull-requests")
   @permission(Permission.sessionWrite)
@@ -313,6 +318,7 @@ interface Github {
 @tag("GitHub")
 interface Checkouts {
   /** Returns the state of the repository in a session's workspace. Fails with `NOT_FOUND` if it has none. */
+  @summary("Returns a session's checkout")
   @get
   @route("/repository")
   @permission(Permission.sessionRead)
@@ -326,6 +332,7 @@ interface Checkouts {
    * session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
    * base than it has. Fails with `INVALID_STATE` if there is nothing to push.
    */
+  @summary("Creates a checkout's pull request")
   @post
   @route("/pull-request")
   @permission(Permission.sessionWrite)

@@ -22,6 +22,7 @@ model InboxChange {
 @tag("Notifications")
 interface Inbox {
   /** Lists the caller's notifications, newest first. They are kept for 90 days. */
+  @summary("Lists notifications")
   @get
   @permission(Permission.sessionRead)
   list(

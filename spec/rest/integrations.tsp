@@ -131,6 +131,7 @@ model GithubItemData {
 @tag("Integrations")
 interface Integrations {
   /** Lists the services that the tenant can connect, by name, with the state of each connection. */
+  @summary("Lists integrations")
   @get
   @permission(Permission.configRead)
   list(...PageRequest): IntegrationPage | Problem;
@@ -146,6 +147,7 @@ interface Integrations {
    * Connects a service, or changes its connection. The gateway asks the service first, and fails with `INVALID_MESSAGE` if the service
    * rejects the token.
    */
+  @summary("Connects a service")
   @put
   @route("/{integration}")
   @permission(Permission.integrationManage)
@@ -157,6 +159,7 @@ interface Integrations {
   write(@path integration: IntegrationName, ...VersionedRequest, @body body: NewIntegration): Versioned<Integration> | Problem;
 
   /** Disconnects a service and deletes its secrets. Fails with `NOT_FOUND` if it is not connected. */
+  @summary("Disconnects a service")
   @delete
   @route("/{integration}")
   @permission(Permission.integrationManage)

@@ -88,6 +88,7 @@ model AcceptedInvitation {
 @tag("Invitations")
 interface Invitations {
   /** Lists the invitations that can still be accepted, newest first. */
+  @summary("Lists invitations")
   @get
   @permission(Permission.memberWrite)
   list(...PageRequest): InvitationPage | Problem;
@@ -106,6 +107,7 @@ interface Invitations {
   } | Problem;
 
   /** Deletes an invitation, which can no longer be accepted. Fails with `NOT_FOUND` if it does not exist or was accepted. */
+  @summary("Deletes an invitation")
   @delete
   @route("/{invitationId}")
   @permission(Permission.memberWrite)
@@ -116,6 +118,7 @@ interface Invitations {
    * Makes the caller a member of the tenant in their token. An invitation works once. Members keep their role. Fails with `NOT_FOUND` if
    * the invitation has expired, was accepted by somebody else, or is for another email address or tenant.
    */
+  @summary("Accepts an invitation")
   @post
   @route("/{invitationId}/accept")
   @publicAccess

@@ -123,6 +123,7 @@ model JobEntryData {
 @tag("Jobs")
 interface Jobs {
   /** Lists the jobs that run on behalf of the caller, newest first. With `automation:manage`, lists all jobs of the tenant. */
+  @summary("Lists jobs")
   @get
   @permission(Permission.automationRead)
   list(
@@ -156,6 +157,7 @@ interface Jobs {
    * Runs a job now that waits, is dead or was cancelled. Fails with `CONFLICT` if it is running or done, or if another job has taken its
    * place.
    */
+  @summary("Retries a job")
   @post
   @route("/{jobId}/retry")
   @permission(Permission.automationWrite)
@@ -163,6 +165,7 @@ interface Jobs {
   retry(@path jobId: JobId, ...IdempotentRequest): Job | Problem;
 
   /** Runs all dead jobs of a type again: those of the caller, and with `automation:manage` those of the tenant. */
+  @summary("Retries dead jobs")
   @post
   @route("/retry")
   @permission(Permission.automationWrite)

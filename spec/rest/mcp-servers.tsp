@@ -82,6 +82,7 @@ model McpServerEntries {
 @tag("MCP servers")
 interface SessionMcpServers {
   /** Lists the MCP servers of a session, including those of its agent. */
+  @summary("Lists a session's MCP servers")
   @get
   @permission(Permission.sessionRead)
   @sessionScoped
@@ -92,6 +93,7 @@ interface SessionMcpServers {
    * Adds or replaces an MCP server of a session. A running agent is shut down after its turn, and starts with the server for the next one.
    * Fails with `INVALID_MESSAGE` if the agent cannot use the server.
    */
+  @summary("Adds or replaces a session's MCP server")
   @put
   @route("/{name}")
   @permission(Permission.sessionWrite)
@@ -112,6 +114,7 @@ interface SessionMcpServers {
 @tag("MCP servers")
 interface AgentMcpServers {
   /** Lists the MCP servers that all of the tenant's sessions with an agent have. */
+  @summary("Lists an agent's MCP servers")
   @get
   @permission(Permission.sessionRead)
   @raises(ErrorCode.AGENT_NOT_FOUND)
@@ -121,6 +124,7 @@ interface AgentMcpServers {
    * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
    * the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
    */
+  @summary("Adds or replaces an agent's MCP server")
   @put
   @route("/{name}")
   @permission(Permission.configManage)
@@ -154,6 +158,7 @@ interface McpServers {
    * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
    * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
    */
+  @summary("Adds or replaces a tenant's MCP server")
   @put
   @route("/{name}")
   @permission(Permission.credentialManage)

@@ -70,6 +70,7 @@ model NewDevice {
 @tag("Me")
 interface Me {
   /** Returns the caller's identity, role and permissions. */
+  @summary("Returns the caller")
   @get
   @permission(Permission.sessionRead)
   read(): {

@@ -146,12 +146,14 @@ model NotificationTestResult {
 @tag("Notifications")
 interface Notifications {
   /** Returns the caller's notification settings. */
+  @summary("Returns notification settings")
   @get
   @permission(Permission.configRead)
   @raises(ErrorCode.CONFIG_UNAVAILABLE)
   read(): Versioned<NotificationSettings> | NotModified | Problem;
 
   /** Replaces the caller's notification settings. */
+  @summary("Replaces notification settings")
   @put
   @permission(Permission.configWrite)
   @raises(
@@ -160,6 +162,7 @@ interface Notifications {
   replace(...VersionedRequest, @body body: NotificationSettings): Versioned<NotificationSettings> | Problem;
 
   /** Returns the channels by which the caller can be reached. */
+  @summary("Returns notification channels")
   @get
   @route("/channels")
   @permission(Permission.configRead)
@@ -172,6 +175,7 @@ interface Notifications {
    * Sends a notification to the caller at once, even in quiet hours. Fails with `INVALID_STATE` if the channel is not set up, and with
    * `INTEGRATION_UNAVAILABLE` if nobody accepts the notification.
    */
+  @summary("Sends a test notification")
   @post
   @route("/test")
   @permission(Permission.configWrite)

@@ -58,6 +58,7 @@ interface Operations {
   };
 
   /** Returns metrics in the Prometheus text format. */
+  @summary("Returns metrics")
   @get
   @route("/metrics")
   metrics(): Stream<"text/plain">;

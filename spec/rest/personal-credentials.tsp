@@ -57,6 +57,7 @@ interface PersonalCredentials {
   list(...PageRequest): CredentialPage | Problem;
 
   /** Returns a credential of the caller without its value. Fails with `NOT_FOUND` if it does not exist. */
+  @summary("Returns a personal credential")
   @get
   @route("/{name}")
   @permission(Permission.sessionRead)
@@ -67,6 +68,7 @@ interface PersonalCredentials {
    * Creates or replaces a credential of the caller. Agents that list its name in `personalCredentials` use it from their next turn on.
    * Fails with `INVALID_MESSAGE` beyond the limit `personalCredentials`.
    */
+  @summary("Stores a personal credential")
   @put
   @route("/{name}")
   @permission(Permission.sessionCreate)
@@ -99,6 +101,7 @@ interface PersonalSignIns {
    * `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
    * is cancelled.
    */
+  @summary("Starts a personal sign-in")
   @post
   @expensive
   @permission(Permission.sessionCreate)
@@ -117,6 +120,7 @@ interface PersonalSignIns {
   read(...AgentSignInPath): AgentSignIn | Problem;
 
   /** Passes a code to the agent of the caller's sign-in. Fails with `CONFLICT` unless `needsCode` is true. */
+  @summary("Passes a code to a personal sign-in")
   @post
   @route("/{signInId}/code")
   @permission(Permission.sessionCreate)
@@ -135,6 +139,7 @@ interface PersonalSignIns {
 @tag("Agents")
 interface PersonalSignedInAgents {
   /** Lists the agents to which the caller has signed in. */
+  @summary("Lists personally signed-in agents")
   @get
   @permission(Permission.sessionRead)
   list(...PageRequest): SignedInAgentPage | Problem;
@@ -152,6 +157,7 @@ interface PersonalSignedInAgents {
 @tag("Agents")
 interface SignedInAgents {
   /** Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user. */
+  @summary("Lists signed-in agents")
   @get
   @forOperators
   list(...PageRequest): SignedInAgentPage | Problem;

@@ -103,6 +103,7 @@ model ProjectPatch {
 @tag("Projects")
 interface Projects {
   /** Lists the tenant's projects, sorted by ID. */
+  @summary("Lists projects")
   @get
   @permission(Permission.projectRead)
   @raises(ErrorCode.CONFIG_UNAVAILABLE)

@@ -150,6 +150,7 @@ model RepositoryEntries {
 @tag("Repositories")
 interface Repositories {
   /** Lists the tenant's repositories, newest first. */
+  @summary("Lists repositories")
   @get
   @permission(Permission.sessionRead)
   list(...PageRequest): RepositoryPage | Problem;
@@ -159,6 +160,7 @@ interface Repositories {
    * `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
    * registered already, or if the tenant has `repositories` of them.
    */
+  @summary("Registers a repository")
   @post
   @permission(Permission.integrationManage)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE)
@@ -202,6 +204,7 @@ interface Repositories {
    * Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and
    * for a URL with `INVALID_STATE` until it is mirrored.
    */
+  @summary("Finds files in a repository")
   @get
   @route("/{repositoryId}/files/matches")
   @permission(Permission.sessionCreate)
@@ -224,6 +227,7 @@ interface Repositories {
 @tag("Repositories")
 interface Folders {
   /** Lists folders on the gateway's machine, from which the tenant may register repositories. Fails with `FORBIDDEN` for others. */
+  @summary("Lists folders on the gateway's machine")
   @get
   @permission(Permission.integrationManage)
   @raises(ErrorCode.NOT_FOUND)

@@ -314,6 +314,7 @@ model RoomEntries {
 @tag("Rooms")
 interface Rooms {
   /** Lists the rooms that the caller may see, sorted by ID. */
+  @summary("Lists rooms")
   @get
   @permission(Permission.roomRead)
   @raises(ErrorCode.CONFIG_UNAVAILABLE)
@@ -373,6 +374,7 @@ interface Rooms {
    * Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
    * invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
    */
+  @summary("Removes a member from a room")
   @delete
   @route("/{roomId}/members/{userId}")
   @permission(Permission.roomRead)
@@ -380,6 +382,7 @@ interface Rooms {
   uninvite(@path roomId: RoomId, @path userId: UserId): Deleted | Problem;
 
   /** Lists the people and agents who are in a room, sorted by ID. */
+  @summary("Lists the participants of a room")
   @get
   @route("/{roomId}/participants")
   @permission(Permission.roomRead)
@@ -397,6 +400,7 @@ interface Rooms {
    * - then `room_synced`, followed by live events and `room_presence`,
    * - and, before the gateway ends the stream, its reason: `room_deleted`, `server_shutdown`, or `error` if the log cannot be read.
    */
+  @summary("Lists or streams a room's events")
   @get
   @route("/{roomId}/events")
   @permission(Permission.roomRead)
@@ -429,6 +433,7 @@ interface Rooms {
   ): RoomEventPage | Stream<"text/event-stream"> | Problem;
 
   /** Sends an event to a room that the caller may see, or to an inbox, without joining it. Responds once the event is committed. */
+  @summary("Sends an event to a room")
   @post
   @route("/{roomId}/events")
   @permission(Permission.roomWrite)

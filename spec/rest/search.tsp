@@ -174,6 +174,7 @@ interface Search {
    * results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
    * searched. Results can move between pages if the data changes meanwhile.
    */
+  @summary("Searches the tenant")
   @get
   @expensive
   @permission(Permission.sessionRead)
@@ -187,6 +188,7 @@ interface Search {
   ): SearchPage | Problem;
 
   /** Completes the last word of a query, from two characters on, by the words of the newest results. */
+  @summary("Completes a query")
   @get
   @route("/suggest")
   @permission(Permission.sessionRead)

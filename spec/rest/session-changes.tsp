@@ -218,6 +218,7 @@ interface SessionChanges {
   ): FileDiff | Problem;
 
   /** Downloads the difference as a patch for `git apply`, with binary files. */
+  @summary("Downloads a patch")
   @get
   @route("/patch")
   @permission(Permission.sessionRead)
@@ -242,6 +243,7 @@ interface SessionCommits {
    * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
    * the last lines of the hook's output.
    */
+  @summary("Commits files")
   @post
   @route("/commits")
   @permission(Permission.sessionWrite)
@@ -260,6 +262,7 @@ interface SessionCommits {
    * `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
    * is replaced. Fails with `INVALID_STATE` if the repository is no folder.
    */
+  @summary("Delivers a commit to the folder")
   @post
   @route("/deliveries")
   @permission(Permission.sessionWrite)

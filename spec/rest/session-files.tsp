@@ -55,6 +55,7 @@ model PathMatches {
 @tag("Session files")
 interface SessionFiles {
   /** Lists the files and folders in a folder of a session's workspace. */
+  @summary("Lists a workspace folder")
   @get
   @permission(Permission.sessionRead)
   @sessionScoped
@@ -77,6 +78,7 @@ interface SessionFiles {
    * Finds files and folders of a session's workspace by their paths. Omits folders that `.gitignore` names, and those of tools, such as
    * `node_modules`. In a large workspace, the result may be some seconds old.
    */
+  @summary("Finds workspace files")
   @get
   @route("/matches")
   @permission(Permission.sessionRead)
@@ -90,6 +92,7 @@ interface SessionFiles {
   ): PathMatches | Problem;
 
   /** Returns the current content of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`. */
+  @summary("Returns a workspace file")
   @get
   @route("/content")
   @permission(Permission.sessionRead)
@@ -108,6 +111,7 @@ interface SessionFiles {
    * Downloads the current content of a workspace file of any size. Browsers save it, and never run anything in it. Fails with
    * `FILE_TOO_LARGE` for a sparse file with more than 1 GiB of holes.
    */
+  @summary("Downloads a workspace file")
   @get
   @route("/raw")
   @permission(Permission.sessionRead)
@@ -130,6 +134,7 @@ interface SessionFiles {
    * Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
    * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
    */
+  @summary("Saves a workspace file")
   @put
   @route("/raw")
   @permission(Permission.sessionWrite)
@@ -151,6 +156,7 @@ interface SessionFiles {
   ): Versioned<SavedFile> | Problem;
 
   /** Lists the stored versions of a workspace file. Files whose changes no event has reported have none. */
+  @summary("Lists the versions of a file")
   @get
   @route("/history")
   @permission(Permission.sessionRead)
@@ -165,6 +171,7 @@ interface SessionFiles {
   ): FileIterationPage | Problem;
 
   /** Returns a stored version of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`. */
+  @summary("Returns a version of a file")
   @get
   @route("/at/{iteration}")
   @permission(Permission.sessionRead)

@@ -44,6 +44,7 @@ interface SessionPreviews {
    * `previewLink`. The browser then has access for `previewAccess`, as long as the caller keeps the permission. Fails with `INVALID_STATE` in
    * a cluster, and outside of development mode if the gateway has no `PREVIEW_DOMAIN`.
    */
+  @summary("Creates a preview")
   @post
   @permission(Permission.sessionWrite)
   @sessionScoped

@@ -50,6 +50,7 @@ enum SessionProcessRules {
 @tag("Sessions")
 interface SessionProcesses {
   /** Lists the processes of a session, including those that have exited. */
+  @summary("Lists processes")
   @get
   @permission(Permission.sessionWrite)
   @sessionScoped
@@ -62,6 +63,7 @@ interface SessionProcesses {
    * permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
    * agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
    */
+  @summary("Starts a process")
   @post
   @permission(Permission.sessionWrite)
   @sessionScoped
@@ -81,6 +83,7 @@ interface SessionProcesses {
   } | Problem;
 
   /** Ends a process as if its terminal were closed, and removes it from the list. */
+  @summary("Ends a process")
   @delete
   @route("/{processId}")
   @permission(Permission.sessionWrite)

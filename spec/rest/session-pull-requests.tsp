@@ -44,6 +44,7 @@ interface SessionPullRequests {
    * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
    * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
    */
+  @summary("Pushes a commit")
   @post
   @route("/push")
   @permission(Permission.sessionWrite)
@@ -58,6 +59,7 @@ interface SessionPullRequests {
   } | Problem;
 
   /** Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none. */
+  @summary("Returns the pull request")
   @get
   @route("/pull-request")
   @permission(Permission.sessionRead)
@@ -72,6 +74,7 @@ interface SessionPullRequests {
    * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
    * `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit.
    */
+  @summary("Creates or updates the pull request")
   @put
   @route("/pull-request")
   @permission(Permission.sessionWrite)

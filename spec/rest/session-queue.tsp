@@ -24,6 +24,7 @@ model QueuedTurnPatch {
 @tag("Sessions")
 interface SessionQueue {
   /** Lists the queued turns of a session in the order in which they will run. The running turn is not included. */
+  @summary("Lists queued turns")
   @get
   @permission(Permission.sessionRead)
   @sessionScoped
@@ -31,6 +32,7 @@ interface SessionQueue {
   list(@path sessionId: SessionId): TurnQueue | Problem;
 
   /** Changes the text of a queued turn, or moves it. Fails with `TURN_NOT_QUEUED` if it has started in the meantime. */
+  @summary("Changes a queued turn")
   @patch(#{ implicitOptionality: false })
   @route("/{turnId}")
   @permission(Permission.sessionWrite)
@@ -39,6 +41,7 @@ interface SessionQueue {
   update(@path sessionId: SessionId, @path turnId: TurnId, @body body: QueuedTurnPatch): TurnReceipt | Problem;
 
   /** Withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime. */
+  @summary("Withdraws a queued turn")
   @delete
   @route("/{turnId}")
   @permission(Permission.sessionWrite)

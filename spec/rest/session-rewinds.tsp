@@ -38,6 +38,7 @@ model RewindPreview {
 @tag("Sessions")
 interface SessionRewinds {
   /** Returns what a rewind would delete and restore. Changes no file. Fails like the rewind itself. */
+  @summary("Previews a rewind")
   @get
   @permission(Permission.sessionWrite)
   @sessionScoped

@@ -28,6 +28,7 @@ model AgentSettingsPatch {
 @tag("Sessions")
 interface SessionSettings {
   /** Returns the modes, options and commands of a session's agent, as it last reported them. Does not start the agent. */
+  @summary("Returns a session's modes and options")
   @get
   @permission(Permission.sessionRead)
   @sessionScoped
@@ -38,6 +39,7 @@ interface SessionSettings {
    * Changes the mode or options of a session's agent, and returns its settings after the change. Starts the agent if necessary. If the
    * agent does not have one of the settings, none is changed.
    */
+  @summary("Changes a session's mode or options")
   @patch(#{ implicitOptionality: false })
   @permission(Permission.sessionWrite)
   @sessionScoped

@@ -182,6 +182,7 @@ model Rewind {
 @tag("Sessions")
 interface Sessions {
   /** Lists the tenant's sessions, most recently updated first. Archived sessions are omitted by default. */
+  @summary("Lists sessions")
   @get
   @permission(Permission.sessionRead)
   list(
@@ -219,6 +220,7 @@ interface Sessions {
   read(@path sessionId: SessionId): Versioned<Session> | NotModified | Problem;
 
   /** Updates the name, project or metadata of a session. Omitted fields stay unchanged. */
+  @summary("Updates a session")
   @patch(#{ implicitOptionality: false })
   @route("/{sessionId}")
   @permission(Permission.sessionWrite)
@@ -230,6 +232,7 @@ interface Sessions {
   update(@path sessionId: SessionId, ...VersionedRequest, @body body: SessionPatch): Versioned<Session> | Problem;
 
   /** Deletes a session with its log, workspace and configuration. A running turn is stopped. */
+  @summary("Deletes a session")
   @delete
   @route("/{sessionId}")
   @permission(Permission.sessionDelete)
@@ -260,6 +263,7 @@ interface Sessions {
    * Lists the messages of a session's conversation. Pages go from newest to oldest; messages within a page are in chronological
    * order.
    */
+  @summary("Lists a session's messages")
   @get
   @route("/{sessionId}/messages")
   @permission(Permission.sessionRead)
@@ -305,6 +309,7 @@ interface Sessions {
    * Answers a question or permission request of the agent. Only the first answer counts; later ones fail with
    * `QUESTION_NOT_FOUND`.
    */
+  @summary("Answers a request of the agent")
   @post
   @route("/{sessionId}/answers")
   @permission(Permission.sessionWrite)
@@ -335,6 +340,7 @@ interface Sessions {
    * Restores a stored version of a workspace file. It becomes the newest version, which is returned. Fails with `TURN_IN_PROGRESS` while a
    * turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.
    */
+  @summary("Restores a version of a file")
   @post
   @route("/{sessionId}/files/restore")
   @permission(Permission.sessionWrite)
@@ -357,6 +363,7 @@ interface Sessions {
    * - and, before the gateway ends the stream, its reason: `session_deleted`, `server_shutdown`, or `error` if the log cannot
    *   be read.
    */
+  @summary("Lists or streams a session's events")
   @get
   @route("/{sessionId}/events")
   @permission(Permission.sessionRead)

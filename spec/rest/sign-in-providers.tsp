@@ -97,6 +97,7 @@ model SignInProviderEntries {
 @tag("Sign-in providers")
 interface SignInProviders {
   /** Lists the tenant's single sign-on (SSO) providers by name. */
+  @summary("Lists single sign-on providers")
   @get
   @permission(Permission.tenantAdmin)
   list(...PageRequest): SignInProviderPage | Problem;
@@ -113,6 +114,7 @@ interface SignInProviders {
    * an OpenID Connect provider or rejects client ID or secret. With another issuer, all sessions that began there end. Fails with
    * `CONFLICT` if people have no accounts at the gateway.
    */
+  @summary("Stores a single sign-on provider")
   @put
   @route("/{name}")
   @permission(Permission.tenantAdmin)
@@ -128,6 +130,7 @@ interface SignInProviders {
   ): Versioned<SignInProvider> | Created<SignInProvider> | Problem;
 
   /** Deletes a single sign-on provider, and ends all sessions that began there. */
+  @summary("Deletes a single sign-on provider")
   @delete
   @route("/{name}")
   @permission(Permission.tenantAdmin)

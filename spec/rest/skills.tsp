@@ -85,6 +85,7 @@ model SkillScope {
 @tag("Skills")
 interface Skills {
   /** Lists the tenant's skills, sorted by name. At most one of `projectId` and `sessionId` can be given. */
+  @summary("Lists skills")
   @get
   @permission(Permission.skillRead)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.SESSION_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
@@ -153,6 +154,7 @@ interface Skills {
   delete(@path skillId: SkillId, ...VersionedRequest): Deleted | Problem;
 
   /** Downloads a skill as a ZIP archive with its folder. */
+  @summary("Downloads a skill")
   @get
   @route("/{skillId}/content")
   @permission(Permission.skillRead)
@@ -163,6 +165,7 @@ interface Skills {
    * Enables a skill for a session, a project or the whole tenant. Agents get it when they start the next time. Requires `session:write`
    * for a session, `project:write` for a project, and `skill:manage` for the tenant.
    */
+  @summary("Enables a skill")
   @post
   @route("/{skillId}/enable")
   @permission(Permission.skillWrite)
@@ -173,6 +176,7 @@ interface Skills {
   enable(@path skillId: SkillId, ...IdempotentRequest, @body body: SkillScope): Skill | Problem;
 
   /** Disables a skill for a session, a project or the whole tenant. Otherwise like `enable`. */
+  @summary("Disables a skill")
   @post
   @route("/{skillId}/disable")
   @permission(Permission.skillWrite)
@@ -186,6 +190,7 @@ interface Skills {
    * Removes the setting of a session or project, so that the one of its project or tenant applies again. Disables the skill if neither
    * is given. Otherwise like `enable`.
    */
+  @summary("Resets the setting of a skill")
   @post
   @route("/{skillId}/reset")
   @permission(Permission.skillWrite)

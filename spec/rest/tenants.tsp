@@ -133,6 +133,7 @@ model OperatorStatus {
 @tag("Tenants")
 interface Tenants {
   /** Lists the tenants, including those that a token has created. */
+  @summary("Lists tenants")
   @get
   @route("/api/v1/tenants")
   @forOperators
@@ -171,6 +172,7 @@ interface Tenants {
    * Creates the link for the first owner of a tenant, in place of earlier ones. Fails with `CONFLICT` if the tenant has members, who decide
    * themselves who joins, or if it is not active.
    */
+  @summary("Invites a tenant's first owner")
   @post
   @route("/api/v1/tenants/{tenantId}/invitation")
   @forOperators
@@ -220,6 +222,7 @@ interface Tenants {
   } | Problem;
 
   /** Returns whether the caller is an operator. */
+  @summary("Returns the operator status")
   @get
   @route("/api/v1/me/operator")
   @permission(Permission.sessionRead)

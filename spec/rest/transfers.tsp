@@ -264,6 +264,7 @@ model TransferEntryData {
 @tag("Export and import")
 interface Exports {
   /** Lists the exports of the caller, newest first. */
+  @summary("Lists exports")
   @get
   @permission(Permission.sessionRead)
   list(...PageRequest): ExportPage | Problem;
@@ -286,6 +287,7 @@ interface Exports {
   read(@path exportId: JobId): Versioned<Export> | NotModified | Problem;
 
   /** Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done. */
+  @summary("Lists the problems of an export")
   @get
   @route("/{exportId}/problems")
   @permission(Permission.sessionRead)
@@ -298,6 +300,7 @@ interface Exports {
 @tag("Export and import")
 interface Imports {
   /** Lists the imports of the caller, newest first. */
+  @summary("Lists imports")
   @get
   @permission(Permission.sessionRead)
   list(...PageRequest): ImportPage | Problem;
@@ -322,6 +325,7 @@ interface Imports {
   read(@path importId: JobId): Versioned<Import> | NotModified | Problem;
 
   /** Lists the bad entries and the warnings of an import, at most `transferProblems`. The list is empty until the import is done. */
+  @summary("Lists the problems of an import")
   @get
   @route("/{importId}/problems")
   @permission(Permission.sessionRead)

@@ -56,6 +56,7 @@ model UploadProgress {
 @tag("Files")
 interface Uploads {
   /** Lists the caller's unfinished uploads, newest first. */
+  @summary("Lists unfinished uploads")
   @get
   @permission(Permission.fileWrite)
   list(
@@ -69,6 +70,7 @@ interface Uploads {
    * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can continue
    * it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
    */
+  @summary("Begins a resumable upload")
   @post
   @permission(Permission.fileWrite)
   @raises(ErrorCode.FILE_TOO_LARGE, ErrorCode.QUOTA_EXCEEDED, ErrorCode.OBJECTS_UNAVAILABLE, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
@@ -96,6 +98,7 @@ interface Uploads {
   } | Problem;
 
   /** Returns the progress of an upload, and its `Upload-Metadata` if it has any. Clients of the tus protocol send `HEAD`. */
+  @summary("Returns the progress of an upload")
   @get
   @route("/{uploadId}")
   @permission(Permission.fileWrite)

@@ -21,6 +21,7 @@ model UserName {
 @tag("Users")
 interface Users {
   /** Returns the name of a current or former member of the tenant. An API key acts under the ID of the member who created it. */
+  @summary("Returns a member's name")
   @get
   @route("/name")
   @permission(Permission.sessionRead)

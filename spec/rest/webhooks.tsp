@@ -194,6 +194,7 @@ model WebhookEntries {
 @tag("Webhooks")
 interface Webhooks {
   /** Lists the tenant's webhooks, newest first. */
+  @summary("Lists webhooks")
   @get
   @permission(Permission.integrationManage)
   list(...PageRequest): WebhookPage | Problem;
@@ -233,6 +234,7 @@ interface Webhooks {
   /**
    * Sends an entry of the type `webhook.tested` to the endpoint, once, and returns the result. Works for disabled webhooks, too.
    */
+  @summary("Sends a test delivery")
   @post
   @route("/{webhookId}/test")
   @permission(Permission.integrationManage)
@@ -254,6 +256,7 @@ interface Webhooks {
   } | Problem;
 
   /** Lists the deliveries of the last 30 days, newest first. */
+  @summary("Lists deliveries")
   @get
   @route("/{webhookId}/deliveries")
   @permission(Permission.integrationManage)
@@ -270,6 +273,7 @@ interface Webhooks {
    * Sends a delivery again at once, whatever its state is, and returns the result. If a pending delivery fails, the gateway tries again as
    * planned.
    */
+  @summary("Sends a delivery again")
   @post
   @route("/{webhookId}/deliveries/{deliveryId}/redeliver")
   @permission(Permission.integrationManage)

@@ -5,7 +5,17 @@ import { text } from "node:stream/consumers";
 import { expect } from "vitest";
 import type { InstalledPackage } from "./installed-package.ts";
 
-const PAGES = ["/health", "/docs", "/docs/rest/", "/docs/protocol.json", "/api/v1/openapi.json"];
+const PAGES = [
+  "/health",
+  "/docs",
+  "/docs/guides/console",
+  "/docs/packages/python.md",
+  "/docs/reference/index.md",
+  "/llms.txt",
+  "/docs/rest/",
+  "/docs/protocol.json",
+  "/api/v1/openapi.json",
+];
 const INITIALIZE = '{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":1}}\n';
 
 /** Runs every command of the root package on a version of Node.js, against a gateway started from the package. */

@@ -31,14 +31,16 @@ const SURFACES: Readonly<Record<string, Surfaces>> = {
  * Generates the API reference as Markdown and as HTML. Returns the files by path.
  *
  * @param examples examples by the name of the protocol
+ * @param introductions Markdown that introduces the REST API, by the name of the protocol
  * @param documents paths of the machine-readable documents
  */
 export async function emitReference(
   { protocols }: ProtocolDocument,
   examples: ReadonlyMap<string, ExampleSource>,
+  introductions: ReadonlyMap<string, string>,
   documents: readonly string[],
 ): Promise<Map<string, string>> {
-  const groups = protocols.map((protocol) => groupOf(protocol, examples));
+  const groups = protocols.map((protocol) => groupOf(protocol, examples, introductions.get(protocol.name)));
   const pages = [indexPage(groups, documents, FOLDER), ...groups.flatMap((group) => group.pages)];
   const files = new Map<string, string>();
   for (const page of pages) {
@@ -54,9 +56,9 @@ export async function emitReference(
   return files;
 }
 
-function groupOf(protocol: ProtocolModel, examples: ReadonlyMap<string, ExampleSource>): PageGroup {
+function groupOf(protocol: ProtocolModel, examples: ReadonlyMap<string, ExampleSource>, introduction: string | undefined): PageGroup {
   const surfaces = SURFACES[protocol.name];
   const source = examples.get(protocol.name);
   if (surfaces === undefined || source === undefined) throw new Error(`The protocol "${protocol.name}" has no entry in SURFACES.`);
-  return { protocol, pages: pagesOf(protocol, surfaces, source) };
+  return { protocol, pages: pagesOf(protocol, surfaces, source, introduction) };
 }

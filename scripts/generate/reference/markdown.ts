@@ -1,3 +1,5 @@
+export { anchor } from "../../../packages/docs-page/anchor.ts";
+
 /** Joins the parts of a page. Empty parts are omitted. */
 export function page(...parts: string[]): string {
   return parts.filter((part) => part !== "").join("\n\n");
@@ -13,14 +15,6 @@ export function code(text: string): string {
 
 export function link(text: string, target: string): string {
   return `[${text}](${target})`;
-}
-
-/** Returns the anchor of a heading in the format of GitHub. */
-export function anchor(text: string): string {
-  return text
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N} _-]/gu, "")
-    .replaceAll(" ", "-");
 }
 
 /** Renders a table. Empty if there are no rows. */

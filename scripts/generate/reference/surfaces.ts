@@ -1,9 +1,10 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { ExampleSource } from "../openapi-details.ts";
+import { heading, page } from "./markdown.ts";
 import { eventsPage, messagesPage } from "./message-pages.ts";
 import { framesPage, methodsPage } from "./method-pages.ts";
 import { operationsPage } from "./operation-pages.ts";
-import type { Page } from "./places.ts";
+import { type Page, pathOf } from "./places.ts";
 import { tablePages } from "./table-pages.ts";
 import { typesPage } from "./types-page.ts";
 
@@ -24,7 +25,12 @@ export interface Surfaces {
 }
 
 /** Returns the pages of a protocol in display order. */
-export function pagesOf(protocol: ProtocolModel, surfaces: Surfaces, { full, minimal }: ExampleSource): Page[] {
+export function pagesOf(
+  protocol: ProtocolModel,
+  surfaces: Surfaces,
+  { full, minimal }: ExampleSource,
+  introduction: string | undefined,
+): Page[] {
   const socket = (name: string) => {
     const found = protocol.sockets.find((candidate) => candidate.name === name);
     if (found === undefined) throw new Error(`The protocol "${protocol.name}" has no socket "${name}".`);
@@ -35,12 +41,18 @@ export function pagesOf(protocol: ProtocolModel, surfaces: Surfaces, { full, min
     ...(messageSocket === undefined
       ? []
       : [messagesPage(protocol, socket(messageSocket), full), eventsPage(protocol, socket(messageSocket), full)]),
+    ...(introduction === undefined ? [] : [introductionPage(protocol, introduction)]),
     ...operationPages(protocol, surfaces, full),
     methodsPage(protocol, socket(rpcSocket), protocol.accessTables, protocol.published.filter(rpcTypes), full),
     ...frames.map(({ socket: name, types }) => framesPage(protocol, socket(name), types, full)),
     ...tablePages(protocol, minimal),
     typesPage(protocol, schemas, full),
   ];
+}
+
+function introductionPage(protocol: ProtocolModel, introduction: string): Page {
+  const title = "REST: introduction";
+  return { path: pathOf(protocol, "rest"), title, markdown: page(heading(1, title), introduction.trim()) };
 }
 
 function operationPages(protocol: ProtocolModel, { pagePerResource }: Surfaces, full: ExampleSource["full"]): Page[] {

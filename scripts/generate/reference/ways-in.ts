@@ -41,6 +41,7 @@ client.close();`,
     title: "REST",
     about: "For scripts and backends. Server-sent events report what happens in a session.",
     links: [
+      ["Introduction", "gateway/rest.md"],
       ["Sessions", "gateway/rest-sessions.md"],
       ["Session files", "gateway/rest-session-files.md"],
       ["OpenAPI", "../openapi/gateway.json"],

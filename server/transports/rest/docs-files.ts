@@ -1,39 +1,68 @@
 import { readFile } from "node:fs/promises";
+import { CONTENTS_FILE, fileOfPage, withServedLinks } from "./manual-links.ts";
 
 /** A file of the documentation. */
 export interface DocsFile {
   readonly contentType: string;
-  readonly content: Buffer;
+  readonly content: Buffer | string;
 }
 
-/** Maps paths below `/docs` to generated files. */
+/** The checkout, or `dist` of a package. */
+const ROOT = new URL("../../../", import.meta.url);
+const HTML = "text/html; charset=utf-8";
+const MARKDOWN = "text/markdown; charset=utf-8";
+const JSON_TYPE = "application/json; charset=utf-8";
+
+/** Maps paths below `/docs` to files that are sent as they are. */
 const PLACES = [
-  { address: /^$/, file: () => "reference/html/index.html", contentType: "text/html; charset=utf-8" },
-  { address: /^reference\/style\.css$/, file: () => "reference/html/style.css", contentType: "text/css; charset=utf-8" },
-  { address: /^reference\/search\.js$/, file: () => "reference/html/search.js", contentType: "text/javascript; charset=utf-8" },
-  { address: /^reference\/search\.json$/, file: () => "reference/html/search.json", contentType: "application/json; charset=utf-8" },
+  { path: /^$/, file: "generated/reference/html/index.html", contentType: HTML },
+  { path: /^reference\/style\.css$/, file: "generated/reference/html/style.css", contentType: "text/css; charset=utf-8" },
+  { path: /^reference\/search\.js$/, file: "generated/reference/html/search.js", contentType: "text/javascript; charset=utf-8" },
+  { path: /^reference\/search\.json$/, file: "generated/reference/html/search.json", contentType: JSON_TYPE },
+  { path: /^reference\/([a-z]+\/[a-z-]+)\/?$/, file: "generated/reference/html/$1.html", contentType: HTML },
+  { path: /^reference\/(?:[a-z]+\/[a-z-]+|index)\.md$/, file: "generated/$&", contentType: MARKDOWN },
+  { path: /^images\/[a-z-]+\.png$/, file: "docs/$&", contentType: "image/png" },
   {
-    address: /^reference\/([a-z]+\/[a-z-]+)\/?$/,
-    file: (name: string) => `reference/html/${name}.html`,
-    contentType: "text/html; charset=utf-8",
-  },
-  {
-    address: /^((?:openapi|asyncapi|openrpc|json-schema|json-schema\/[a-z]+)\/[A-Za-z0-9-]+(?:\.\d+)?\.json|protocol\.json)$/,
-    file: (name: string) => name,
-    contentType: "application/json; charset=utf-8",
+    path: /^(?:(?:openapi|asyncapi|openrpc|json-schema|json-schema\/[a-z]+)\/[A-Za-z0-9-]+(?:\.\d+)?|protocol)\.json$/,
+    file: "generated/$&",
+    contentType: JSON_TYPE,
   },
 ] as const;
 
+/** The HTML of the manual's pages by path. Anybody can request them, so each is rendered only once. */
+const rendered = new Map<string, string>();
+
 /** Reads the page or document at a path below `/docs`; null if there is none. */
-export async function readDocsFile(generated: URL, address: string): Promise<DocsFile | null> {
-  for (const { address: pattern, file, contentType } of PLACES) {
-    const match = pattern.exec(address);
-    if (match === null) continue;
-    const content = await readFile(new URL(file(match[1] ?? ""), generated)).catch((error: NodeJS.ErrnoException) => {
-      if (error.code === "ENOENT") return null;
-      throw error;
-    });
-    return content === null ? null : { contentType, content };
-  }
-  return null;
+export async function readDocsFile(path: string): Promise<DocsFile | null> {
+  const place = PLACES.find((candidate) => candidate.path.test(path));
+  if (place === undefined) return path === "llms.txt" ? readIndex() : readManualPage(path);
+  const content = await read(path.replace(place.path, place.file));
+  return content === null ? null : { contentType: place.contentType, content };
+}
+
+async function readIndex(): Promise<DocsFile> {
+  const { llmsText } = await import("./manual-pages.ts");
+  return { contentType: "text/plain; charset=utf-8", content: llmsText(await readContents()) };
+}
+
+async function readManualPage(path: string): Promise<DocsFile | null> {
+  const file = fileOfPage(path.replace(/\.md$/, ""));
+  const markdown = file === null ? undefined : (await read(file))?.toString();
+  if (file === null || markdown === undefined) return null;
+  if (path.endsWith(".md")) return { contentType: MARKDOWN, content: withServedLinks(markdown, file) };
+  const [{ manualHtml }, contents] = await Promise.all([import("./manual-pages.ts"), readContents()]);
+  const content = rendered.get(path) ?? manualHtml(path, file, markdown, contents);
+  rendered.set(path, content);
+  return { contentType: HTML, content };
+}
+
+function readContents(): Promise<string> {
+  return readFile(new URL(CONTENTS_FILE, ROOT), "utf8");
+}
+
+function read(file: string): Promise<Buffer | null> {
+  return readFile(new URL(file, ROOT)).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === "ENOENT" || error.code === "ENAMETOOLONG") return null;
+    throw error;
+  });
 }

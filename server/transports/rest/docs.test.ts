@@ -1,9 +1,15 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
+import { PACKAGE_PAGES } from "../../../packages/docs-page/manual-files.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const GENERATED = new URL("../../../generated/", import.meta.url);
 const PAGES = filesIn("reference/html/").flatMap((file) => (file.endsWith(".html") ? [addressOf(file)] : []));
+const MANUAL = [
+  "/docs/manual",
+  ...filesIn("../docs/").flatMap((file) => (/\/.+\.md$/.test(file) ? [`/docs/${file.replace(/\.md$/, "")}`] : [])),
+  ...Object.keys(PACKAGE_PAGES).map((name) => `/docs/packages/${name}`),
+];
 const DOCUMENTS = ["openapi/", "asyncapi/", "openrpc/", "json-schema/"].flatMap((folder) =>
   filesIn(folder).map((file) => `/docs/${folder}${file}`),
 );
@@ -28,7 +34,7 @@ test("pages and documents come without a token, each as what it is, and pages ma
     const response = await gateway.request("GET", path);
     expect([path, response.status, response.headers.get("content-type")]).toEqual([path, 200, "text/html; charset=utf-8"]);
     expect(response.headers.get("content-security-policy")).toBe(
-      "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
     );
     expect(response.headers.get("x-content-type-options")).toBe("nosniff");
     expect(await response.text()).not.toMatch(
@@ -82,11 +88,11 @@ test("every link of every page leads somewhere, down to the heading", async () =
     return found;
   };
   const broken: string[] = [];
-  for (const page of PAGES) {
+  for (const page of [...PAGES, ...MANUAL]) {
     const text = await read(page);
     const ids = await idsOf(page);
     expect([page, ids.filter((id, at) => ids.indexOf(id) !== at)]).toEqual([page, []]);
-    for (const [, href = ""] of text.matchAll(/(?:href|src)="(?!data:)([^"]+)"/g)) {
+    for (const [, href = ""] of text.matchAll(/(?:href|src)="(?!data:|https?:)([^"]+)"/g)) {
       const { pathname: target, hash } = new URL(href, `${gateway.url}${page}`);
       const fragment = hash === "" ? undefined : hash.slice(1);
       if (!target.startsWith("/docs")) broken.push(`${page}: ${href}`);
@@ -97,11 +103,44 @@ test("every link of every page leads somewhere, down to the heading", async () =
   expect(broken).toEqual([]);
 });
 
+test("the manual is served with its images, and its examples keep their addresses", async () => {
+  const gateway = await useGateway({ withTokens: true });
+  const text = async (path: string) => (await gateway.request("GET", path)).text();
+  const page = await text("/docs/operate/cluster");
+  expect(page).toMatch(/<a href="[./]*docs\/operate\/cluster" aria-current="page">Cluster<\/a>/);
+  expect(page).toMatch(/<img src="[./]*docs\/images\/console-gateways\.png" alt="The page/);
+  expect((await gateway.request("GET", "/docs/images/console-gateways.png")).headers.get("content-type")).toBe("image/png");
+  expect(await text("/docs/operate/reverse-proxy")).toContain("proxy_pass http://127.0.0.1:8080");
+});
+
+test("llms.txt leads to the Markdown of every page of the manual and the reference, and no link of them is broken", async () => {
+  const gateway = await useGateway({ withTokens: true });
+  const found = new Set([`${gateway.url}/llms.txt`]);
+  for (const url of found) {
+    const response = await gateway.request("GET", new URL(url).pathname);
+    const text = await response.text();
+    expect([url, response.status]).toEqual([url, 200]);
+    if (!/\.(md|txt)$/.test(url)) continue;
+    for (const [, target = ""] of text.replaceAll(/^```[\s\S]*?^```$|`[^`\n]*`/gm, "").matchAll(/\]\(([^)#]+)/g)) {
+      const { href } = new URL(target, url);
+      if (href.startsWith(gateway.url)) found.add(href);
+    }
+  }
+  const pages = [...MANUAL, ...PAGES].filter((page) => page !== "/docs").map((page) => `${gateway.url}${page}.md`);
+  expect(pages.filter((page) => !found.has(page) && !page.endsWith("/manual.md"))).toEqual([]);
+  const index = await (await gateway.request("GET", "/docs/llms.txt")).text();
+  expect(index).toMatch(/^# Diminuendo\n\n> /);
+  expect(index).toContain(`- [Rewind](${gateway.url}/docs/guides/rewind.md): undo turns`);
+});
+
 test.each([
   "/docs/manifest.json",
   "/docs/gateway/limits.ts",
   "/docs/reference/index.html",
-  "/docs/reference/gateway/messages.md",
+  "/docs/guides/nothing",
+  "/docs/guides/..%2f..%2fREADME.md",
+  "/docs/packages/constructor",
+  `/docs/guides/${"a".repeat(300)}`,
   "/docs/reference/gateway/nothing",
   "/docs/openapi/nothing.json",
   "/docs/openapi/..%2f..%2fpackage.json",

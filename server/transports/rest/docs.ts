@@ -1,4 +1,5 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { ICON } from "../../../packages/docs-page/icon.ts";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
 import { requestIdOf } from "../http/request-id.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
@@ -10,16 +11,15 @@ const PREFIX = "/docs";
 const REST_PREFIX = `${PREFIX}/rest`;
 /** Path of the OpenAPI document, relative to the interactive reference. */
 const OPENAPI = "../../api/v1/openapi.json";
-/** Start of links and script addresses within the reference. */
-const LINK = /(?<=(?:href|src)=")\/(?=docs)/g;
+/** Start of links and other addresses within the documentation, in HTML or Markdown. */
+const LINK = /(?<=(?:href|src)="|\]\()\/(?=docs)/g;
 /** Address of the gateway in the examples of the start page. */
 const EXAMPLE_ADDRESS = "http://127.0.0.1:8080";
-const GENERATED = new URL("../../../generated/", import.meta.url);
 /** Content security policy of the reference: text, styles, and a script that searches it. */
 const REFERENCE_POLICY = policy({
   "script-src": "'self'",
   "style-src": "'self'",
-  "img-src": "data:",
+  "img-src": "'self' data:",
   "connect-src": "'self'",
   "base-uri": "'none'",
   "form-action": "'none'",
@@ -50,11 +50,8 @@ export interface DocsOptions {
   readonly proxies: ReverseProxies;
 }
 
-/** The musical sign for "growing softer". */
-const ICON = `data:image/svg+xml,${encodeURIComponent('<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><path d="M2 4L14 8L2 12" fill="none" stroke="#888" stroke-width="1.5"/></svg>')}`;
-
 /**
- * Serves the reference, the machine-readable documents, and the interactive REST reference. The latter is several megabytes large,
+ * Serves the manual, the reference, the machine-readable documents, and the interactive REST reference. The latter is several megabytes large,
  * so it is loaded on the first request.
  */
 export function addDocs(app: FastifyInstance, { reject, proxies }: DocsOptions): void {
@@ -74,6 +71,7 @@ export function addDocs(app: FastifyInstance, { reject, proxies }: DocsOptions):
   // Relative, so that it also works under a path prefix.
   app.get(REST_PREFIX, (_request, reply) => reply.redirect("rest/", 301));
   app.get(`${REST_PREFIX}/*`, tryRest);
+  app.get("/llms.txt", (request, reply) => sendFile("llms.txt", request, reply, proxies));
   app.get(PREFIX, (request, reply) => sendFile("", request, reply, proxies));
   app.get(`${PREFIX}/*`, (request, reply) => sendFile((request.params as { "*": string })["*"], request, reply, proxies));
 }
@@ -85,13 +83,16 @@ interface RestReply {
 
 /** @throws GatewayError NOT_FOUND */
 async function sendFile(address: string, { raw }: FastifyRequest, reply: FastifyReply, proxies: ReverseProxies): Promise<FastifyReply> {
-  const file = await readDocsFile(GENERATED, address);
+  const file = await readDocsFile(address);
   if (file === null) throw nothingHere();
   const { contentType, content } = file;
   reply.headers({ "content-type": contentType, "content-security-policy": REFERENCE_POLICY, "x-content-type-options": "nosniff" });
-  if (!contentType.startsWith("text/html")) return reply.send(content);
-  const page = content.toString().replaceAll(LINK, proxies.rootFor(raw));
-  return reply.send(page.replaceAll(EXAMPLE_ADDRESS, proxies.urlFor(raw) ?? EXAMPLE_ADDRESS));
+  if (!/^text\/(?:html|markdown|plain)/.test(contentType)) return reply.send(content);
+  const url = proxies.urlFor(raw);
+  // A language model may get a text without its address.
+  const root = url === null || contentType.startsWith("text/html") ? proxies.rootFor(raw) : `${url}/`;
+  const page = content.toString().replaceAll(LINK, () => root);
+  return reply.send(address === "" ? page.replaceAll(EXAMPLE_ADDRESS, url ?? EXAMPLE_ADDRESS) : page);
 }
 
 async function createRestPage(reject: Reject): Promise<FastifyInstance> {

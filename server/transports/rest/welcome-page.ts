@@ -29,6 +29,7 @@ code { font: 0.875rem/1.5 ui-monospace, monospace; }
 export const WELCOME_POLICY = policyOf(STYLE, ["img-src 'self'", "form-action 'none'"]);
 
 const PLACES = [
+  { path: "docs/manual", name: "Manual", about: "Guides for users, developers and operators" },
   { path: "docs", name: "Reference", about: "Every message, event and endpoint, with examples" },
   { path: "docs/rest", name: "Try REST", about: "Send requests from this browser" },
   { path: "api/v1/openapi.json", name: "OpenAPI", about: "Machine-readable description of the REST API" },

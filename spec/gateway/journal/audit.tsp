@@ -61,6 +61,7 @@ interface Audit {
    *
    * With `Accept: text/event-stream`, new entries follow as server-sent events, as at `/api/v1/journal`.
    */
+  @summary("Lists or streams the audit log")
   @get
   @permission(Permission.auditRead)
   @raises(ErrorCode.COMPACTED)
@@ -82,6 +83,7 @@ interface Audit {
    * Downloads the changes and rejected requests, oldest first: as JSON Lines with one `AuditEntry` each, or as CSV with a header line. In
    * CSV, an apostrophe precedes what a spreadsheet would take for a formula.
    */
+  @summary("Downloads the audit log")
   @get
   @route("/export")
   @expensive

@@ -102,6 +102,7 @@ interface Journal {
    * disconnect, `Last-Event-ID` continues the stream without a gap; 0 starts with the oldest entry. Fails with `COMPACTED` if entries in
    * between were removed, or if the journal was restored from a backup and has other entries from this position on.
    */
+  @summary("Lists or streams the journal")
   @get
   @permission(Permission.sessionRead)
   @raises(ErrorCode.COMPACTED)

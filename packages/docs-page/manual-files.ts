@@ -1,0 +1,10 @@
+/** The pages of the manual outside of `docs/`, by their names below `/docs/packages/`. */
+export const PACKAGE_PAGES: Readonly<Record<string, string>> = {
+  typescript: "clients/typescript/README.md",
+  python: "clients/python/README.md",
+  rooms: "packages/rooms/README.md",
+  concordance: "concordance/README.md",
+  "concordance-client": "clients/concordance/README.md",
+  conformance: "conformance/README.md",
+  typespec: "spec/protocol/README.md",
+};
