@@ -1,0 +1,3 @@
+export type { ChatData, ChatMessage, ChatMetadata, ChatPart } from "../chat/chat-message.ts";
+export { messagesOf } from "../chat/view-messages.ts";
+export { type SessionChatOptions, SessionTransport, type SyncedChat } from "./session-transport.ts";

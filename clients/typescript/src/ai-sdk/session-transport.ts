@@ -1,0 +1,187 @@
+import type { ChatRequestOptions, ChatTransport, UIMessageChunk } from "ai";
+import type { ChatMessage } from "../chat/chat-message.ts";
+import { type Approval, SessionChat } from "../chat/session-chat.ts";
+import type { DiminuendoClient } from "../gateway/client.ts";
+import type { Answer } from "../gateway/session.ts";
+import { SessionEndedError } from "../shared/errors.ts";
+import type { SessionView } from "../view/session-view.ts";
+import { awaitsApproval, streamTurn } from "./turn-stream.ts";
+
+/** Options for `useChat` or a `Chat`. */
+export interface SessionChatOptions {
+  readonly id: string;
+  readonly transport: SessionTransport;
+  readonly messages: ChatMessage[];
+  readonly sendAutomaticallyWhen: (chat: { messages: ChatMessage[] }) => boolean;
+}
+
+/** The functions of `useChat` that `sync` calls. */
+export interface SyncedChat {
+  setMessages(messages: ChatMessage[]): void;
+  resumeStream(): Promise<void>;
+}
+
+type SendOptions = Parameters<ChatTransport<ChatMessage>["sendMessages"]>[0];
+
+/** Connects one chat of the AI SDK to a session. */
+export class SessionTransport implements ChatTransport<ChatMessage> {
+  readonly resumeStreamIsReplay = true;
+  readonly #sessionId: string;
+  readonly #chat: SessionChat;
+  readonly #onIdle = new Set<() => void>();
+  /** Number of requests and responses in progress. */
+  #busy = 0;
+  /** The chat has changed its messages for a request that has failed. */
+  #isStale = false;
+  /** `seq` of the latest end of a turn that the chat knows. */
+  #endedSeq = 0;
+
+  private constructor(client: DiminuendoClient, sessionId: string) {
+    this.#sessionId = sessionId;
+    // A queued prompt would block the chat, which could then not answer the running turn.
+    this.#chat = new SessionChat(client, sessionId, "reject");
+    this.#chat.subscribe(() => this.#notify());
+  }
+
+  /**
+   * Connects the client, joins a session and reads its history.
+   *
+   * @throws GatewayError SESSION_NOT_FOUND, FORBIDDEN
+   */
+  static async open(client: DiminuendoClient, sessionId: string): Promise<SessionTransport> {
+    const transport = new SessionTransport(client, sessionId);
+    await transport.#chat.until(({ isLoading }) => !isLoading);
+    transport.#endedSeq = transport.view.lastSeq;
+    return transport;
+  }
+
+  /** The options that a chat needs, with the messages so far. */
+  get options(): SessionChatOptions {
+    const sendAutomaticallyWhen = ({ messages }: { messages: ChatMessage[] }) => this.#decisionsIn(messages).length > 0;
+    return { id: this.#sessionId, transport: this, messages: this.#messages(), sendAutomaticallyWhen };
+  }
+
+  /** Everything that is known about the session, for example its plan and changed files. */
+  get view(): SessionView {
+    return this.#chat.state.view;
+  }
+
+  /** Keeps a chat up to date: resumes the running turn, and shows what others do. Returns a function that ends this. */
+  sync(chat: SyncedChat): () => void {
+    let shown: readonly ChatMessage[] | null = null;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let hasFailed = false;
+    const update = () => {
+      timer = undefined;
+      if (this.#busy > 0 || hasFailed) return;
+      const { messages, view, failure } = this.#chat.state;
+      hasFailed = failure !== null;
+      if (messages !== shown || this.#isStale) chat.setMessages(this.#messages());
+      shown = messages;
+      this.#isStale = false;
+      // Resuming reports the failure.
+      if (hasFailed || (this.#unfinishedTurnId() !== undefined && !awaitsApproval(view))) void chat.resumeStream();
+    };
+    // The chat first processes the rest of a response.
+    const schedule = () => {
+      timer ??= setTimeout(update);
+    };
+    this.#onIdle.add(schedule);
+    schedule();
+    return () => {
+      this.#onIdle.delete(schedule);
+      clearTimeout(timer);
+    };
+  }
+
+  /** Stops the running turn. `stop` of the chat only ends the response, because React also calls it when a component is removed. */
+  readonly stop = (): Promise<void> => this.#chat.stop();
+
+  /** Answers a question, or a permission request with any of its options. */
+  readonly answer = (requestId: string, answer: Answer): Promise<void> => this.#chat.answer(requestId, answer);
+
+  /** Leaves the session. The client stays connected. */
+  close(): void {
+    this.#onIdle.clear();
+    this.#chat.close(new SessionEndedError("The transport is closed."));
+  }
+
+  /** For the chat: sends its last message or its decisions. */
+  async sendMessages(options: SendOptions): Promise<ReadableStream<UIMessageChunk>> {
+    this.#busy++;
+    try {
+      return this.#stream(await this.#send(options));
+    } catch (error) {
+      this.#isStale = true;
+      throw error;
+    } finally {
+      this.#release();
+    }
+  }
+
+  /** For the chat: repeats the last turn if it is running, or has ended since the chat last saw it. */
+  async reconnectToStream(options: ChatRequestOptions): Promise<ReadableStream<UIMessageChunk> | null> {
+    this.#check(options);
+    const turnId = this.#unfinishedTurnId();
+    return turnId === undefined ? null : this.#stream(turnId);
+  }
+
+  async #send(options: SendOptions): Promise<string> {
+    const { trigger, messageId, messages } = options;
+    const last = messages.at(-1);
+    const isNew = trigger === "submit-message" && messageId === undefined;
+    const decisions = isNew ? [] : this.#decisionsIn(messages);
+    const turnId = this.view.activeTurn?.id;
+    if (turnId !== undefined && decisions.length > 0) {
+      this.#check(options);
+      for (const decision of decisions) await this.#chat.approve(decision);
+      return turnId;
+    }
+    if (last?.role === "assistant" && trigger === "submit-message" && !isNew) return last.id;
+    if (last === undefined) throw new TypeError("There is no message to send.");
+    return this.#chat.send(last, !isNew, () => this.#check(options));
+  }
+
+  #check({ body = {}, headers = {} }: ChatRequestOptions): void {
+    const { failure } = this.#chat.state;
+    if (failure !== null) throw failure;
+    if (Object.keys(body).length > 0 || [...new Headers(headers)].length > 0) {
+      throw new TypeError("A session takes no `body` or `headers` with a message. Give the token to the client.");
+    }
+  }
+
+  #stream(turnId: string): ReadableStream<UIMessageChunk> {
+    this.#busy++;
+    return streamTurn(this.#chat, turnId, (ended) => {
+      this.#endedSeq = ended?.end?.seq ?? this.#endedSeq;
+      this.#release();
+    });
+  }
+
+  #release(): void {
+    this.#busy--;
+    this.#notify();
+  }
+
+  #notify(): void {
+    for (const listener of this.#onIdle) listener();
+  }
+
+  #unfinishedTurnId(): string | undefined {
+    const last = this.view.turns.at(-1);
+    return last?.end !== undefined && last.end.seq <= this.#endedSeq ? undefined : last?.id;
+  }
+
+  /** Returns the decisions in a chat that the session still waits for. */
+  #decisionsIn(messages: readonly ChatMessage[]): Approval[] {
+    const { activeTurn, requests } = this.view;
+    const parts = messages.findLast(({ id }) => id === activeTurn?.id)?.parts ?? [];
+    const decisions = parts.flatMap((part) => (part.type === "dynamic-tool" && part.state === "approval-responded" ? part.approval : []));
+    return decisions.filter(({ id }) => requests.some(({ requestId }) => requestId === id));
+  }
+
+  /** Returns copies, because chats change their messages. */
+  #messages(): ChatMessage[] {
+    return this.#chat.state.messages.map((message) => ({ ...message, parts: message.parts.map((part) => ({ ...part })) }));
+  }
+}
