@@ -1,5 +1,9 @@
+import { realpathSync, statSync } from "node:fs";
+import { join, relative } from "node:path";
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
-import { type CompilerHost, compile, formatDiagnostic, NodeHost } from "@typespec/compiler";
+import type { CompilerHost } from "@typespec/compiler";
+import type { StepRunner } from "./cache.ts";
+import { filesBelow, hashOfSources, ROOT } from "./files.ts";
 import type { OpenApi } from "./openapi.ts";
 
 const OUTPUT = "/output";
@@ -22,11 +26,26 @@ export interface CompiledSpec {
 /**
  * Compiles a spec in memory.
  *
+ * @param main path in the repository
  * @throws Error with the diagnostics of the compiler if the spec has errors or warnings
  */
-export async function compileSpec(main: string): Promise<CompiledSpec> {
+export async function compileSpec(main: string, runStep: StepRunner): Promise<CompiledSpec> {
+  const files = await runStep({
+    name: main.replaceAll("/", "-"),
+    inputs: hashOfSources(ROOT, ["scripts/generate/compile-spec.ts", ...filesBelow(ROOT, "spec/protocol")]),
+    run: (dependOn) => emittedFiles(main, dependOn),
+  });
+  return {
+    document: JSON.parse(read(files, "@diminuendo/typespec-protocol/protocol.json")) as ProtocolDocument,
+    openapi: { main: openapi(files, "3.1.0"), previous: openapi(files, "3.0.0") },
+    jsonSchemas: below(files, "@typespec/json-schema/"),
+  };
+}
+
+async function emittedFiles(main: string, dependOn: (path: string) => void): Promise<Map<string, string>> {
+  const { compile, formatDiagnostic, NodeHost } = await import("@typespec/compiler");
   const files = new Map<string, string>();
-  const program = await compile(capturingHost(files), main, {
+  const program = await compile(capturingHost(NodeHost, files, dependOn), join(ROOT, main), {
     emit: ["@diminuendo/typespec-protocol", "@typespec/openapi3", "@typespec/json-schema"],
     outputDir: OUTPUT,
     warningAsError: true,
@@ -38,16 +57,22 @@ export async function compileSpec(main: string): Promise<CompiledSpec> {
   if (program.diagnostics.length > 0) {
     throw new Error(program.diagnostics.map((diagnostic) => formatDiagnostic(diagnostic)).join("\n"));
   }
-  return {
-    document: JSON.parse(read(files, "@diminuendo/typespec-protocol/protocol.json")) as ProtocolDocument,
-    openapi: { main: openapi(files, "3.1.0"), previous: openapi(files, "3.0.0") },
-    jsonSchemas: below(files, "@typespec/json-schema/"),
-  };
+  return files;
 }
 
-function capturingHost(files: Map<string, string>): CompilerHost {
+/** Returns a host that writes to memory, and reports which files of the spec it reads. */
+function capturingHost(host: CompilerHost, files: Map<string, string>, dependOn: (path: string) => void): CompilerHost {
+  const noted = (path: string) => {
+    const inRepository = relative(ROOT, path).replaceAll("\\", "/");
+    if (inRepository.startsWith("spec/")) dependOn(inRepository);
+    return path;
+  };
   return {
-    ...NodeHost,
+    ...host,
+    readFile: (path) => host.readFile(noted(path)),
+    getJsImport: (path) => host.getJsImport(noted(path)),
+    stat: async (path) => statSync(path),
+    realpath: async (path) => realpathSync.native(path),
     writeFile: async (path, content) => void files.set(path, content),
     mkdirp: async () => undefined,
     rm: async () => undefined,

@@ -1,16 +1,26 @@
 import { readFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
-import { build, type InlineConfig, type Plugin } from "vite";
+import type { build, InlineConfig, Plugin } from "vite";
 import * as declaredPages from "../../clients/console/src/pages.ts";
+import type { StepRunner } from "./cache.ts";
+import { RESOURCES, withoutResources, withResources } from "./console-resources.ts";
+import { filesBelow, hashOfSources, ROOT } from "./files.ts";
 import type { Content } from "./output.ts";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const SOURCE = join(ROOT, "clients/console");
 const BANNER = "Generated from clients/console/index.html by `npm run generate`. Do not edit.";
 /** Licences of the code that bundled libraries contain. */
 const NOTICES = ["mermaid", "@mermaid-js/core"].map((name) => `node_modules/${name}/THIRD_PARTY_NOTICES`);
+
+/** Files outside of the console that affect how it is built. */
+const BUILD_FILES = [
+  "scripts/generate/console.ts",
+  "scripts/generate/console-resources.ts",
+  "tsconfig.json",
+  "package.json",
+  "clients/typescript/package.json",
+];
 
 /** Pages with everything that they load. */
 const PAGES: InlineConfig = { configFile: join(SOURCE, "vite.config.ts") };
@@ -36,11 +46,22 @@ type Output = Extract<Awaited<ReturnType<typeof build>>, { output: unknown }>["o
  *
  * @param generated files of this run, such as those of the SDK. They take precedence over those on disk, which may be older.
  */
-export async function emitConsole(generated: ReadonlyMap<string, string>): Promise<[path: string, content: Content][]> {
+export async function emitConsole(
+  generated: ReadonlyMap<string, string>,
+  runStep: StepRunner,
+): Promise<[path: string, content: Content][]> {
   // Vite takes the kind of build from this variable, and people set it for other purposes.
   process.env["NODE_ENV"] = "production";
-  const built = [...(await bundled(PAGES, generated)), ...(await bundled(SERVICE_WORKER, generated))];
-  const files = [...built, ...(await publicFiles())].sort(([one], [other]) => (one < other ? -1 : 1));
+  const built = await runStep({
+    name: "console",
+    inputs: hashOfSources(ROOT, [...BUILD_FILES, ...filesBelow(ROOT, "clients/console")]),
+    overlay: generated,
+    async run(dependOn) {
+      const plugins = [fromMemory(generated), withoutResources, reportingModules(dependOn)];
+      return [...(await bundled(PAGES, plugins)), ...(await bundled(SERVICE_WORKER, plugins))];
+    },
+  });
+  const files = [...withResources(built, generated), ...(await publicFiles())].sort(([one], [other]) => (one < other ? -1 : 1));
   return [
     ...files.map(([path, content]): [string, Content] => [
       `generated/console/${path}`,
@@ -61,12 +82,13 @@ export const CONSOLE_PATHS: readonly string[] = ${JSON.stringify([...new Set(pat
 }
 
 /** Returns the files of a bundle. */
-async function bundled(config: InlineConfig, generated: ReadonlyMap<string, string>): Promise<[path: string, content: Content][]> {
-  const result = await build({
+async function bundled(config: InlineConfig, plugins: Plugin[]): Promise<[path: string, content: Content][]> {
+  const vite = await import("vite");
+  const result = await vite.build({
     ...config,
     logLevel: "warn",
     build: { ...config.build, write: false },
-    plugins: [...(config.plugins ?? []), fromMemory(generated)],
+    plugins: [...(config.plugins ?? []), ...plugins],
   });
   const { output } = (Array.isArray(result) ? result[0] : result) as { output: Output };
   return output.map((file) => {
@@ -75,19 +97,35 @@ async function bundled(config: InlineConfig, generated: ReadonlyMap<string, stri
   });
 }
 
-/** Replaces files of the repository by newer contents. */
+/** Replaces generated files of the repository by newer contents. */
 function fromMemory(files: ReadonlyMap<string, string>): Plugin {
-  const pathOf = (id: string) => relative(ROOT, id).replaceAll("\\", "/");
   return {
     name: "generated-files",
     enforce: "pre",
-    resolveId(source, importer) {
-      if (importer === undefined || !source.startsWith(".")) return null;
-      const id = resolve(dirname(importer), source);
-      return files.has(pathOf(id)) ? id : null;
+    resolveId: {
+      filter: { id: /^\..*\.ts$/ },
+      handler(source, importer = "") {
+        const id = resolve(dirname(importer), source);
+        return files.has(pathOf(id)) ? id : null;
+      },
     },
-    load: (id) => files.get(pathOf(id)) ?? null,
+    load: { filter: { id: /generated/ }, handler: (id) => files.get(pathOf(id)) ?? null },
   };
+}
+
+/** Reports the modules of the repository that a build has read. */
+function reportingModules(report: (path: string) => void): Plugin {
+  return {
+    name: "report-modules",
+    buildEnd() {
+      const paths = [...this.getModuleIds()].filter((id) => !id.includes("\0")).map((id) => pathOf(id.replace(/\?.*/, "")));
+      for (const path of paths) if (path !== RESOURCES && !/node_modules\/(?!@diminuendo\/)/.test(path)) report(path);
+    },
+  };
+}
+
+function pathOf(id: string): string {
+  return relative(ROOT, id).replaceAll("\\", "/");
 }
 
 async function publicFiles(): Promise<[string, string][]> {

@@ -1,6 +1,5 @@
-import { globSync } from "node:fs";
-import { readFile } from "node:fs/promises";
-import { join, sep } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 
 /** Example values by type name. */
 export type Examples = ReadonlyMap<string, unknown>;
@@ -11,11 +10,13 @@ export type Examples = ReadonlyMap<string, unknown>;
  * @param folder contains a folder per type
  * @param name file name of the example
  */
-export async function readExamples(folder: string, name: string): Promise<Examples> {
+export function readExamples(folder: string, name: string): Examples {
   const examples = new Map<string, unknown>();
-  for (const path of globSync([`*/${name}.json`, `JournalData/*/${name}.json`], { cwd: folder }).sort()) {
-    const [type = ""] = path.split(sep);
-    const value = JSON.parse(await readFile(join(folder, path), "utf8"));
+  const parts = existsSync(join(folder, "JournalData")) ? readdirSync(join(folder, "JournalData")) : [];
+  const paths = [...readdirSync(folder), ...parts.map((part) => `JournalData/${part}`)].map((path) => `${path}/${name}.json`);
+  for (const path of paths.filter((one) => existsSync(join(folder, one))).sort()) {
+    const [type = ""] = path.split("/");
+    const value = JSON.parse(readFileSync(join(folder, path), "utf8"));
     examples.set(type, examples.has(type) ? Object.assign({}, examples.get(type), value) : value);
   }
   return examples;

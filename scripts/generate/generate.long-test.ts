@@ -68,9 +68,9 @@ test.each([
   ["generator", "scripts/generate/emit/routes.ts"],
 ] as const)("the manifest says when only the %s has changed", async (part, path) => {
   const manifest = () => manifestOf(copy.root, new Map());
-  const { [part]: hashBefore, ...othersBefore } = await manifest();
+  const { [part]: hashBefore, ...othersBefore } = manifest();
   await change(path, (text) => `${text}\n// A remark.\n`);
-  const { [part]: hash, ...others } = await manifest();
+  const { [part]: hash, ...others } = manifest();
   expect(hash).not.toBe(hashBefore);
   expect(others).toEqual(othersBefore);
 });

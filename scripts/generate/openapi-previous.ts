@@ -21,8 +21,8 @@ export function correctOpenApi30(openapi: OpenApi): OpenApi {
     withNullOrDefault(schema, schemas);
   });
   // Some types have been copied to every place that they were used in.
-  const text = JSON.stringify(openapi);
-  for (const name of Object.keys(schemas)) if (!text.includes(`"${COMPONENTS}${name}"`)) delete schemas[name];
+  const used = new Set(JSON.stringify(openapi).match(/(?<=")#\/components\/schemas\/[^"]+/g));
+  for (const name of Object.keys(schemas)) if (!used.has(COMPONENTS + name)) delete schemas[name];
   const { license } = openapi.info as { license?: { url?: string; "x-oai-license-identifier"?: string } };
   const identifier = license?.["x-oai-license-identifier"];
   if (license !== undefined && identifier !== undefined) license.url = `${SPDX_LICENSES}${identifier}.html`;

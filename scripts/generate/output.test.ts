@@ -2,7 +2,7 @@ import { appendFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
-import { differences, writeFiles } from "./output.ts";
+import { differences, removeStrays, strayDifferences, writeFiles } from "./output.ts";
 import { GENERATED_FOLDERS, generatedFiles } from "./test/repository-copy.ts";
 
 const inEachFolder = (name: string) => GENERATED_FOLDERS.map((folder) => `${folder}/${name}`);
@@ -12,7 +12,7 @@ const FILES = new Map([...EDITED, ...MISSING, ...inEachFolder("unchanged.ts")].m
 
 test("generated files that differ, are missing or are left over are reported, and writing repairs them and no other", async () => {
   const root = await temporaryFolder();
-  expect(await writeFiles(root, FILES)).toBe(FILES.size);
+  expect(writeFiles(root, FILES)).toBe(FILES.size);
   for (const path of EDITED) await appendFile(join(root, path), " ");
   for (const path of MISSING) await rm(join(root, path));
   for (const path of STRAYS) {
@@ -24,9 +24,9 @@ test("generated files that differ, are missing or are left over are reported, an
     ...MISSING.map((path) => `missing: ${path}`),
     ...STRAYS.map((path) => `no longer generated: ${path}`),
   ];
-  expect((await differences(root, FILES)).sort()).toEqual(expected.sort());
+  expect([...differences(root, FILES), ...strayDifferences(root, FILES)].sort()).toEqual(expected.sort());
 
-  expect(await writeFiles(root, FILES)).toBe(expected.length);
+  expect(writeFiles(root, FILES) + removeStrays(root, FILES)).toBe(expected.length);
   expect(await generatedFiles(root)).toEqual([...FILES.keys()].sort());
   for (const [path, content] of FILES) expect(await readFile(join(root, path), "utf8")).toBe(content);
 });

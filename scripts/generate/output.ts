@@ -1,8 +1,6 @@
-import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
-import { dirname, join, relative } from "node:path";
-
-/** Folder in which Python caches bytecode. */
-const BYTECODE = "__pycache__";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { filesBelow, readOrNull } from "./files.ts";
 
 /** Folders that contain only generated files. Other files in them are removed. */
 const OWNED = [
@@ -15,51 +13,39 @@ const OWNED = [
 /** Content of a generated file. Only fonts are binary. */
 export type Content = string | Uint8Array;
 
-/** Writes changed files and removes obsolete ones. Returns their number. */
-export async function writeFiles(root: string, files: ReadonlyMap<string, Content>): Promise<number> {
+/** Writes changed files. Returns their number. */
+export function writeFiles(root: string, files: ReadonlyMap<string, Content>): number {
   let changed = 0;
   for (const [path, content] of files) {
-    if ((await readOrNull(join(root, path)))?.equals(Buffer.from(content))) continue;
-    await mkdir(dirname(join(root, path)), { recursive: true });
-    await writeFile(join(root, path), content);
-    changed++;
-  }
-  for (const path of await strays(root, files)) {
-    await rm(join(root, path));
+    if (readOrNull(join(root, path))?.equals(Buffer.from(content))) continue;
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), content);
     changed++;
   }
   return changed;
 }
 
 /** Lists the changes that `writeFiles` would make, one line each. */
-export async function differences(root: string, files: ReadonlyMap<string, Content>): Promise<string[]> {
-  const found: string[] = [];
-  for (const [path, content] of files) {
-    const present = await readOrNull(join(root, path));
-    if (present === null) found.push(`missing: ${path}`);
-    else if (!present.equals(Buffer.from(content))) found.push(`differs: ${path}`);
-  }
-  return [...found, ...(await strays(root, files)).map((path) => `no longer generated: ${path}`)];
-}
-
-async function strays(root: string, files: ReadonlyMap<string, Content>): Promise<string[]> {
-  const present = await Promise.all(OWNED.map((folder) => filesBelow(root, folder)));
-  return present.flat().filter((path) => !files.has(path));
-}
-
-async function filesBelow(root: string, folder: string): Promise<string[]> {
-  const entries = await readdir(join(root, folder), { recursive: true, withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return [];
-    throw error;
+export function differences(root: string, files: ReadonlyMap<string, Content>): string[] {
+  return [...files].flatMap(([path, content]) => {
+    const present = readOrNull(join(root, path));
+    if (present === null) return [`missing: ${path}`];
+    return present.equals(Buffer.from(content)) ? [] : [`differs: ${path}`];
   });
-  return entries
-    .filter((entry) => entry.isFile() && !entry.parentPath.endsWith(BYTECODE))
-    .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll("\\", "/"));
 }
 
-async function readOrNull(path: string): Promise<Buffer | null> {
-  return readFile(path).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return null;
-    throw error;
-  });
+/** Removes the files that are no longer generated. Returns their number. */
+export function removeStrays(root: string, files: ReadonlyMap<string, Content>): number {
+  const paths = strays(root, files);
+  for (const path of paths) rmSync(join(root, path));
+  return paths.length;
+}
+
+/** Lists the changes that `removeStrays` would make, one line each. */
+export function strayDifferences(root: string, files: ReadonlyMap<string, Content>): string[] {
+  return strays(root, files).map((path) => `no longer generated: ${path}`);
+}
+
+function strays(root: string, files: ReadonlyMap<string, Content>): string[] {
+  return OWNED.flatMap((folder) => filesBelow(root, folder)).filter((path) => !files.has(path));
 }

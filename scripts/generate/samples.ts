@@ -1,22 +1,38 @@
 import type { JsonSchema, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Examples } from "./examples.ts";
 
+/** Fields of examples, as name and value, by the reference to their type. */
+type Fields = ReadonlyMap<string | undefined, (readonly [name: string, value: unknown, $ref: string | undefined])[]>;
+
+const indexes = new WeakMap<Examples, Fields>();
+
 /**
  * Returns a value for a parameter: from an example that has a property of its type with its name, or else with the name `id` or any other,
  * otherwise the smallest valid value.
  */
 export function sampleOf({ name, schema }: ParameterModel, { $defs }: ProtocolModel, full: Examples): unknown {
-  const found = Object.entries($defs).flatMap(([type, { properties = {} }]) => {
-    const example = full.get(type);
-    const ofType = Object.keys(properties).filter((key) => properties[key]?.$ref === schema.$ref);
-    return isObject(example) ? ofType.map((key) => [key, example[key]] as const).filter(([, value]) => value !== undefined) : [];
-  });
+  const found = fieldsByType($defs, full).get(schema.$ref) ?? [];
   const named = (wanted: string) => found.find(([key]) => key === wanted);
   const best = named(name) ?? (schema.$ref === undefined ? undefined : (named("id") ?? found[0]));
   if (best !== undefined) return best[1];
   const { $ref } = schema;
   const inner = $ref && [...full].flatMap(([type, example]) => valuesWithin($defs[type] ?? {}, example, $ref, $defs))[0];
   return inner || (schema.default ?? schema.minimum ?? 1);
+}
+
+function fieldsByType($defs: ProtocolModel["$defs"], full: Examples): Fields {
+  const known = indexes.get(full);
+  if (known !== undefined) return known;
+  const fields = Object.entries($defs).flatMap(([type, { properties = {} }]) => {
+    const example = full.get(type);
+    return isObject(example) ? Object.entries(properties).map(([key, { $ref }]) => [key, example[key], $ref] as const) : [];
+  });
+  const index = Map.groupBy(
+    fields.filter(([, value]) => value !== undefined),
+    ([, , $ref]) => $ref,
+  );
+  indexes.set(full, index);
+  return index;
 }
 
 /** Lists the values of a type in the objects and arrays of an example. */

@@ -1,5 +1,4 @@
 import type { JsonSchema, OperationModel, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { schemaReferences } from "../../../spec/protocol/src/emit/schema-references.ts";
 import { docComment, literal, lowerFirst, pascalCase, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { storedName, storedTypes } from "../../../spec/protocol/src/emit/stored.ts";
 import { asStored } from "../../../spec/protocol/src/emit/stored-types.ts";
@@ -61,9 +60,7 @@ ${operationsOf(protocol, resource)
   );
   const stored = storedTypes(protocol);
   const server = protocol.name === "gateway" ? "gateway" : "server";
-  const used = schemaReferences(protocol, referencedTypes(protocol.operations)).filter((name) =>
-    referencedTypes(protocol.operations).includes(name),
-  );
+  const used = referencedTypes(protocol.operations).sort();
   return sourceFile(
     sourceOf(protocol, "spec/rest/*.tsp"),
     `import type { ${runtimeTypes(protocol).join(", ")} } from "../runtime/operation-types.ts";\nimport type { WithDefaults } from "../runtime/handler-types.ts";`,

@@ -15,6 +15,7 @@ const COPIED = [
   "spec",
   "scripts",
   "clients",
+  "packages/docs-page",
   "generated",
   "docs/reference",
   "server/core/config/variable-definitions.ts",

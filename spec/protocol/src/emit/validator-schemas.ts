@@ -1,5 +1,5 @@
 import type { JsonSchema, ProtocolModel } from "../model.ts";
-import { mapParts, mapValues, partsOf, referencedName } from "../schema-parts.ts";
+import { mapParts, partsOf, referencedName } from "../schema-parts.ts";
 import { discriminated, resolved } from "./discriminator.ts";
 import { isLong } from "./types.ts";
 
@@ -27,9 +27,9 @@ export class ValidatorSchemas {
     this.#options = options;
   }
 
-  /** Returns all definitions. */
-  definitions(): AjvSchema {
-    return mapValues(this.#protocol.$defs, (schema) => this.converted(schema));
+  /** Returns the definitions of some types. */
+  definitions(names: readonly string[]): AjvSchema {
+    return Object.fromEntries(names.map((name) => [name, this.converted(this.#protocol.$defs[name] ?? {})]));
   }
 
   /** Converts a schema. References point to the schema that contains all definitions. */
@@ -37,9 +37,9 @@ export class ValidatorSchemas {
     return this.#converted(schema, DEFINITIONS);
   }
 
-  /** Returns all definitions without defaults. Values are compared with them to select the member of a union. */
-  plainDefinitions(): AjvSchema {
-    return mapValues(this.#protocol.$defs, (schema) => this.#plain(schema));
+  /** Returns the definitions of some types without defaults. Values are compared with them to select the member of a union. */
+  plainDefinitions(names: readonly string[]): AjvSchema {
+    return Object.fromEntries(names.map((name) => [name, this.#plain(this.#protocol.$defs[name] ?? {})]));
   }
 
   #plain(schema: JsonSchema): AjvSchema {
@@ -47,7 +47,7 @@ export class ValidatorSchemas {
     return rest;
   }
 
-  #converted(schema: JsonSchema, definitions: string): AjvSchema {
+  #converted({ description: _, ...schema }: JsonSchema, definitions: string): AjvSchema {
     const union = this.#tagged(schema);
     if (union !== undefined) return this.#converted(union, definitions);
     if (definitions === DEFINITIONS && this.#isDefaulting(schema)) return this.#selecting(schema);

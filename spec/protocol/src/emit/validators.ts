@@ -1,9 +1,10 @@
-import { Ajv } from "ajv";
-import standaloneCode from "ajv/dist/standalone/index.js";
+import { Ajv, type ValidateFunction } from "ajv";
 import type { JsonSchema, ProtocolModel } from "../model.ts";
 import { referencedName, referenceTo, someWithin } from "../schema-parts.ts";
+import { directReferences, schemaReferences } from "./schema-references.ts";
 import { sourceCode } from "./source-code.ts";
 import { addKeywords, addStoreKeywords, HELPERS } from "./validator-keywords.ts";
+import { validatorModule } from "./validator-module.ts";
 import { DEFINITIONS, PLAIN_DEFINITIONS, ValidatorSchemas } from "./validator-schemas.ts";
 
 /** Module with the functions that generated validators call. */
@@ -35,6 +36,8 @@ export function emitValidators(
 ): string {
   const ajv = new Ajv({
     code: { source: true, esm: true, lines: true },
+    meta: false,
+    validateSchema: false,
     strict: true,
     strictTypes: false,
     useDefaults: true,
@@ -47,15 +50,29 @@ export function emitValidators(
   addKeywords(ajv);
   if (discriminate) addStoreKeywords(ajv, unicode);
   const converter = new ValidatorSchemas(protocol, { discriminate, long: !coerce });
-  ajv.addSchema({ $id: DEFINITIONS, $defs: converter.definitions() });
-  ajv.addSchema({ $id: PLAIN_DEFINITIONS, $defs: converter.plainDefinitions() });
-  const exports: Record<string, string> = {};
-  for (const [name, schema] of Object.entries(schemas)) {
-    const own = schema.$ref === undefined ? schema : (protocol.$defs[referencedName(schema.$ref)] ?? {});
-    ajv.addSchema({ ...(coerce ? fromText(protocol, own, converter) : converter.converted(own)), $id: `spec://export/${name}` });
-    exports[name] = `spec://export/${name}`;
+  const used = schemaReferences(protocol, Object.values(schemas).flatMap(directReferences));
+  const labels = new Map<unknown, string>();
+  for (const [$id, kind, $defs] of [
+    [DEFINITIONS, "type", converter.definitions(used)],
+    [PLAIN_DEFINITIONS, "plain", converter.plainDefinitions(used)],
+  ] as const) {
+    ajv.addSchema({ $id, $defs });
+    for (const [name, definition] of Object.entries($defs)) labels.set(definition, `${kind}_${name}`);
   }
-  const code = withImports(standaloneCode.default(ajv, exports)).trimEnd();
+  // Many operations have the same parameters, and share a validator.
+  const compiled = new Map<string, ValidateFunction>();
+  const exported = new Map<string, ValidateFunction>();
+  for (const [name, schema] of Object.entries(schemas)) {
+    const type = schema.$ref === undefined ? undefined : referencedName(schema.$ref);
+    const own = type === undefined ? schema : (protocol.$defs[type] ?? {});
+    const converted = coerce ? fromText(protocol, own, converter) : converter.converted(own);
+    const label = type === undefined ? JSON.stringify(converted) : `whole_${type}`;
+    const validator = compiled.get(label) ?? ajv.compile(converted);
+    labels.set(converted, label);
+    compiled.set(label, validator);
+    exported.set(name, validator);
+  }
+  const code = withImports(validatorModule(exported, labels)).trimEnd();
   const helpers = HELPERS.filter((name) => ALWAYS.includes(name) || code.includes(name));
   return `/* eslint-disable */\nimport { ${helpers.join(", ")} } from "${RUNTIME}";\n${code}\n`;
 }
@@ -104,5 +121,5 @@ function inheritsNames({ $defs }: ProtocolModel): boolean {
 
 /** Replaces `require` calls of the standalone code by the module's own imports. */
 function withImports(code: string): string {
-  return code.replace(/^"use strict";\n?/, "").replaceAll('require("runtime").', "");
+  return code.replaceAll('require("runtime").', "");
 }

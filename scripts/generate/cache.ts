@@ -1,0 +1,73 @@
+import { hash, randomUUID } from "node:crypto";
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { deserialize, serialize } from "node:v8";
+import { readOrNull } from "./files.ts";
+
+/** A costly part of the generator. */
+export interface Step<Result> {
+  /** Names the file in which the last result is kept. */
+  name: string;
+  /** All that the result depends on, including the step's code, except installed packages and the files passed to `dependOn`. */
+  inputs: unknown;
+  /** Files by path in the repository that take precedence over those on disk. */
+  overlay?: ReadonlyMap<string, string>;
+  /** @param dependOn takes the path in the repository of a file that the step has read */
+  run(dependOn: (path: string) => void): Result | Promise<Result>;
+}
+
+/** Returns the result of a step. */
+export type StepRunner = <Result>(step: Step<Result>) => Promise<Result>;
+
+interface Entry<Result> {
+  key: string;
+  /** Hashes of the files that the step has read. */
+  files: Map<string, string | null>;
+  result: Result;
+}
+
+/** Runs every step. */
+export const uncached: StepRunner = async (step) => step.run(() => undefined);
+
+/** Runs a step only if its inputs differ in content from those of its last run. */
+export function cached(root: string): StepRunner {
+  const installed = readOrNull(join(root, "node_modules/.package-lock.json"));
+  if (installed === null) return uncached;
+  const tools = [process.version, hash("sha256", installed), hash("sha256", readFileSync(import.meta.filename))];
+  const folder = join(root, "node_modules/.cache/generate");
+  return async <Result>({ name, inputs, overlay, run }: Step<Result>) => {
+    const hashOf = (path: string) => {
+      const content = overlay?.get(path) ?? readOrNull(join(root, path));
+      return content === null ? null : hash("sha256", content);
+    };
+    const key = hash("sha256", JSON.stringify([tools, inputs]));
+    const last = load<Result>(join(folder, name));
+    if (last?.key === key && [...last.files].every(([path, before]) => hashOf(path) === before)) return last.result;
+    const files: Entry<Result>["files"] = new Map();
+    const result = await run((path) => void files.set(path, hashOf(path)));
+    store(folder, name, { key, files, result });
+    return result;
+  };
+}
+
+function load<Result>(path: string): Entry<Result> | undefined {
+  try {
+    return deserialize(readFileSync(path)) as Entry<Result>;
+  } catch {
+    // Missing or damaged: the step runs.
+    return undefined;
+  }
+}
+
+/** Replaces an entry at once, as another run may be reading it. */
+function store(folder: string, name: string, entry: Entry<unknown>): void {
+  const content = serialize(entry);
+  const temporary = join(folder, randomUUID());
+  try {
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(temporary, content);
+    renameSync(temporary, join(folder, name));
+  } catch {
+    // `node_modules` may be read-only. The next run is slower, and no less correct.
+  }
+}

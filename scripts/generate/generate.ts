@@ -1,0 +1,115 @@
+import { readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import type { ProtocolDocument, ProtocolModel, RequirementModel, SocketModel } from "@diminuendo/typespec-protocol/model";
+import { asyncApi } from "../../spec/protocol/src/emit/asyncapi.ts";
+import { openRpc } from "../../spec/protocol/src/emit/openrpc.ts";
+import { emitAcp } from "./acp.ts";
+import type { StepRunner } from "./cache.ts";
+import { compileSpec } from "./compile-spec.ts";
+import { emitConcordance } from "./concordance.ts";
+import { emitConcordanceClient } from "./concordance-client.ts";
+import { emitConsole } from "./console.ts";
+import { readExamples } from "./examples.ts";
+import { ROOT } from "./files.ts";
+import { emitGateway } from "./gateway.ts";
+import { manifestOf } from "./manifest.ts";
+import { type OpenApi, withErrorResponses, withIntroduction } from "./openapi.ts";
+import { basicOpenApi } from "./openapi-basic.ts";
+import { type ExampleSource, withDetails } from "./openapi-details.ts";
+import { correctOpenApi30 } from "./openapi-previous.ts";
+import { withDiscriminators } from "./openapi-unions.ts";
+import { withoutWebhooks, withWebhooks } from "./openapi-webhooks.ts";
+import type { Content } from "./output.ts";
+import { emitPython } from "./python.ts";
+import { emitReference } from "./reference/emit.ts";
+import { emitSdk } from "./sdk.ts";
+import { withSdkSamples } from "./sdk-samples.ts";
+
+/**
+ * Programs of the spec, with the folders for their schemas and examples. They are separate because both use some of the same type
+ * names.
+ */
+const PROGRAMS = [
+  { main: "spec/main.tsp", folder: "", rpcSocket: "acp", errorData: ["AcpErrorData"], messageSocket: "ws" },
+  { main: "spec/concordance/main.tsp", folder: "concordance/", rpcSocket: "stream", errorData: ["ErrorData"], messageSocket: null },
+];
+
+/** API descriptions that the reference links to. */
+const DOCUMENTS = /^generated\/(openapi|asyncapi|openrpc)\//;
+
+/** Generates all files. Returns their contents by path relative to the repository. */
+export async function generate(runStep: StepRunner): Promise<Map<string, Content>> {
+  const document: ProtocolDocument = { protocols: [] };
+  const generated = new Map<string, string>();
+  const examplesOf = new Map<string, ExampleSource>();
+  const introductions = new Map([["gateway", await readFile(join(ROOT, "spec/rest/introduction.md"), "utf8")]]);
+  for (const { main, folder, rpcSocket, errorData, messageSocket } of PROGRAMS) {
+    const spec = await compileSpec(main, runStep);
+    for (const { requirements } of spec.document.protocols) placeBelow(dirname(main), requirements);
+    document.protocols.push(...spec.document.protocols);
+    for (const protocol of spec.document.protocols) {
+      const { name, $defs } = protocol;
+      const folderOfExamples = join(ROOT, "spec/examples", folder);
+      const full = readExamples(folderOfExamples, "valid-full");
+      const minimal = readExamples(folderOfExamples, "valid-minimal");
+      examplesOf.set(name, { full, minimal });
+      const complete = (found: OpenApi) =>
+        withDiscriminators(withDetails(withErrorResponses(found, protocol), protocol, { full, minimal }), protocol);
+      const openapi = complete(spec.openapi.main);
+      const introduction = introductions.get(name);
+      const published = name === "gateway" ? withSdkSamples(openapi, protocol, { full, minimal }) : openapi;
+      generated.set(`generated/openapi/${name}.json`, json(withIntroduction(withWebhooks(published, protocol, full), introduction)));
+      const previous = withIntroduction(correctOpenApi30(complete(withoutWebhooks(spec.openapi.previous))), introduction);
+      generated.set(`generated/openapi/${name}-3.0.json`, json(previous));
+      generated.set(`generated/openapi/${name}-basic.json`, json(basicOpenApi(previous)));
+      for (const [file, content] of spec.jsonSchemas) {
+        if (file.replace(/\.json$/, "") in $defs) generated.set(`generated/json-schema/${folder}${file}`, json(JSON.parse(content)));
+      }
+      generated.set(
+        `generated/openrpc/${name}-${rpcSocket}.json`,
+        json(openRpc(protocol, socketOf(protocol, rpcSocket), openapi, full, errorData)),
+      );
+      if (messageSocket !== null) {
+        generated.set(
+          `generated/asyncapi/${name}-${messageSocket}.json`,
+          json(
+            asyncApi(protocol, {
+              socket: socketOf(protocol, messageSocket),
+              head: openapi,
+              examples: full,
+              errorEvent: "error",
+              correlation: "ref",
+              securitySchemes: openapi.components.securitySchemes,
+            }),
+          ),
+        );
+      }
+    }
+  }
+  generated.set("generated/protocol.json", json(document));
+  const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
+  for (const [path, content] of await emitReference(document, examplesOf, introductions, documents)) generated.set(path, content);
+  for (const [path, content] of await emitGateway(document)) generated.set(path, content);
+  for (const [path, content] of await emitAcp(document)) generated.set(path, content);
+  for (const [path, content] of emitConcordance(document)) generated.set(path, content);
+  for (const [path, content] of emitSdk(document)) generated.set(path, content);
+  for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);
+  for (const [path, content] of emitPython(document)) generated.set(path, content);
+  const all = new Map<string, Content>([...generated, ...(await emitConsole(generated, runStep))]);
+  return all.set("generated/manifest.json", json(manifestOf(ROOT, all)));
+}
+
+function socketOf(protocol: ProtocolModel, name: string): SocketModel {
+  const socket = protocol.sockets.find((candidate) => candidate.name === name);
+  if (socket === undefined) throw new Error(`The spec declares no socket "${name}" in the protocol "${protocol.name}".`);
+  return socket;
+}
+
+/** Converts the positions reported by the compiler, which are relative to the program's folder, to paths in the repository. */
+function placeBelow(folder: string, requirements: RequirementModel[]): void {
+  for (const requirement of requirements) requirement.source = `${folder}/${requirement.source}`;
+}
+
+function json(value: unknown): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}

@@ -1,0 +1,32 @@
+import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
+import { cached, uncached } from "./cache.ts";
+import { ROOT } from "./files.ts";
+import { generate } from "./generate.ts";
+import { type Content, differences, removeStrays, strayDifferences, writeFiles } from "./output.ts";
+
+type Files = ReadonlyMap<string, Content>;
+
+/** Runs `npm run generate`. Returns the exit code. */
+export async function run(args: readonly string[]): Promise<number> {
+  return args.includes("--check") ? check(await generate(uncached)) : write(await generate(cached(ROOT)));
+}
+
+async function write(files: Files): Promise<number> {
+  const changed = writeFiles(ROOT, files) + removeStrays(ROOT, files) + writeFiles(ROOT, await manualOf(files));
+  console.log(`${files.size} files generated, ${changed} changed.`);
+  return 0;
+}
+
+async function check(files: Files): Promise<number> {
+  let found = [...differences(ROOT, files), ...strayDifferences(ROOT, files)];
+  if (found.length === 0) found = differences(ROOT, await manualOf(files));
+  if (found.length === 0) console.log(`${files.size} generated files match the spec.`);
+  else console.error(`${found.join("\n")}\n\nThe generated files do not match the spec. Run: npm run generate`);
+  return found.length === 0 ? 0 : 1;
+}
+
+/** Returns the generated pages of the manual. They come from code that may import generated files, so those have to be current first. */
+async function manualOf(generated: Files): Promise<Files> {
+  const { emitManual } = await import("./manual.ts");
+  return emitManual(JSON.parse(String(generated.get("generated/protocol.json"))) as ProtocolDocument);
+}
