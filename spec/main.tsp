@@ -46,6 +46,7 @@ import "./gateway/journal/journal.tsp";
 import "./gateway/journal/notification-entries.tsp";
 import "./rest/conventions.tsp";
 import "./rest/sessions.tsp";
+import "./rest/turns.tsp";
 import "./rest/activity.tsp";
 import "./rest/session-queue.tsp";
 import "./rest/session-settings.tsp";

@@ -93,6 +93,12 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   QUEUE_FULL: { status: 409, rpcCode: -32025, retryable: true },
   /** The turn is not queued. It may have started, ended or been withdrawn already. */
   TURN_NOT_QUEUED: { status: 409, rpcCode: -32026, retryable: false },
+  /** The turn was stopped or withdrawn before it had a result. Only over REST. */
+  TURN_STOPPED: { status: 409, rpcCode: -32027, retryable: false },
+  /** The turn was stopped because it exceeded its `timeLimitMs`. Only over REST. */
+  TURN_TIMED_OUT: { status: 504, rpcCode: -32028, retryable: false },
+  /** The agent's answer does not match `outputSchema`, even after its corrections. Only over REST. */
+  OUTPUT_INVALID: { status: 422, rpcCode: -32029, retryable: false },
   /** The agent catalogue does not contain this agent type. */
   AGENT_NOT_FOUND: { status: 404, rpcCode: -32002, retryable: false },
   /** The agent could not be started. */

@@ -28,6 +28,8 @@ export const LIMITS = {
   errorMessageLength: 500,
   /** Maximum number of queued turns in a session. The running turn is not counted. In turns. */
   queuedTurns: 20,
+  /** Maximum time for compiling an `outputSchema` and checking one answer against it. In ms. */
+  schemaCheckTime: 2000,
   /** Interval between heartbeats. In ms. */
   heartbeatInterval: 30000,
   /** Time without any frame or pong from the client after which a connection is closed. In ms. */

@@ -234,6 +234,8 @@ import type {
   TurnQueue,
   TurnReceipt,
   TurnReference,
+  TurnRequest,
+  TurnResult,
   Upload,
   UploadedFile,
   UploadedFilePage,
@@ -529,6 +531,23 @@ export interface SessionsForkInput {
 }
 
 export type SessionsForkResult = { status: 201; body: Session; headers: { location: string; etag: string } };
+
+export interface TurnsRunInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with status 202 if the work has not ended. Repeat the request
+   * with the same `Idempotency-Key` to wait again; the SDKs do so unless you set this header. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: WithDefaults<TurnRequest, "whenBusy" | "maxCorrections" | "permissions" | "questions" | "timeLimitMs">;
+}
+
+export type TurnsRunResult = { status: 200; body: TurnResult } | { status: 202; body: TurnResult };
 
 export interface ActivityListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -2861,6 +2880,20 @@ export interface SessionsOperations<Call> {
   readonly fork: (input: SessionsForkInput, call: Call) => Promise<SessionsForkResult>;
 }
 
+export interface TurnsOperations<Call> {
+  /**
+   * Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`. The
+   * caller always needs `session:read`.
+   *
+   * The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
+   * same turn, also while the first request is waiting and after a restart of the gateway.
+   *
+   * If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
+   * `turn` of the error then has the result so far.
+   */
+  readonly run: (input: TurnsRunInput, call: Call) => Promise<TurnsRunResult>;
+}
+
 export interface ActivityOperations<Call> {
   /**
    * Lists the sessions at work, with the questions and permission requests that wait for an answer, or streams the activity of all
@@ -3947,6 +3980,7 @@ export interface Operations<Call> {
   readonly audit: AuditOperations<Call>;
   readonly journal: JournalOperations<Call>;
   readonly sessions: SessionsOperations<Call>;
+  readonly turns: TurnsOperations<Call>;
   readonly activity: ActivityOperations<Call>;
   readonly sessionQueue: SessionQueueOperations<Call>;
   readonly sessionSettings: SessionSettingsOperations<Call>;

@@ -39,6 +39,7 @@ export declare const SessionsExport_path: Validator;
 export declare const SessionsExport_query: Validator;
 export declare const SessionsFork_path: Validator;
 export declare const SessionsFork_header: Validator;
+export declare const TurnsRun_header: Validator;
 export declare const ActivityList_query: Validator;
 export declare const SessionQueueList_path: Validator;
 export declare const SessionQueueUpdate_path: Validator;

@@ -22,6 +22,7 @@ export const PATHS = {
   "Sessions.events": "/api/v1/sessions/{sessionId}/events",
   "Sessions.export": "/api/v1/sessions/{sessionId}/export",
   "Sessions.fork": "/api/v1/sessions/{sessionId}/fork",
+  "Turns.run": "/api/v1/turns",
   "Activity.list": "/api/v1/activity",
   "SessionQueue.list": "/api/v1/sessions/{sessionId}/queue",
   "SessionQueue.update": "/api/v1/sessions/{sessionId}/queue/{turnId}",

@@ -170,6 +170,8 @@ export const SCALARS = {
   SearchQuery: { minLength: 1, maxLength: 256 },
   /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
   SessionId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** Instructions that the agent of a session receives. */
+  SessionInstructions: { minLength: 1, maxLength: 20000 },
   /** Display name of a session. */
   SessionName: { minLength: 1, maxLength: 200 },
   /** Command for the shell. */

@@ -329,10 +329,12 @@ import type {
   Triggered,
   TurnComplete,
   TurnError,
+  TurnFile,
   TurnQueue,
   TurnQueued,
   TurnReceipt,
   TurnReference,
+  TurnResult,
   TurnStarted,
   TurnStopped,
   TurnUsage,
@@ -589,6 +591,7 @@ export function serializeProblemDetails(value: ProblemDetails): string {
   let json = "{\"type\":" + JSON.stringify(value.type) + ",\"title\":" + JSON.stringify(value.title) + ",\"status\":" + jsonNumber(value.status) + ",\"code\":\"" + value.code + "\",\"detail\":" + JSON.stringify(value.detail) + ",\"instance\":" + JSON.stringify(value.instance);
   if (value.details !== undefined) json += ",\"details\":" + `[${value.details.map(serializeErrorDetail).join(",")}]`;
   if (value.retryAfterMs !== undefined) json += ",\"retryAfterMs\":" + jsonNumber(value.retryAfterMs);
+  if (value.turn !== undefined) json += ",\"turn\":" + serializeTurnResult(value.turn);
   return json + "}";
 }
 
@@ -606,6 +609,7 @@ export function serializeSessionPage(value: SessionPage): string {
 
 export function serializeSession(value: Session): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"status\":\"" + value.status + "\",\"projectId\":" + (value.projectId === null ? "null" : `"${value.projectId}"`) + ",\"metadata\":" + (JSON.stringify(value.metadata) ?? "null") + ",\"archived\":" + value.archived + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"usage\":" + serializeSessionUsage(value.usage);
+  if (value.instructions !== undefined) json += ",\"instructions\":" + JSON.stringify(value.instructions);
   if (value.cwd !== undefined) json += ",\"cwd\":" + JSON.stringify(value.cwd);
   if (value.inPlace !== undefined) json += ",\"inPlace\":" + value.inPlace;
   if (value.repository !== undefined) json += ",\"repository\":" + serializeSessionRepository(value.repository);
@@ -642,6 +646,13 @@ export function serializeFileVersion(value: FileVersion): string {
 
 export function serializeEventPage(value: EventPage): string {
   return "{\"items\":" + `[${value.items.map(serializeDurableEvent).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"epoch\":" + JSON.stringify(value.epoch) + "}";
+}
+
+export function serializeTurnResult(value: TurnResult): string {
+  let json = "{\"sessionId\":\"" + value.sessionId + "\",\"turnId\":\"" + value.turnId + "\",\"status\":\"" + value.status + "\",\"acceptedAt\":\"" + value.acceptedAt + "\",\"text\":" + JSON.stringify(value.text) + ",\"corrections\":" + jsonNumber(value.corrections) + ",\"usage\":" + serializeTurnUsage(value.usage) + ",\"changedFiles\":" + `[${value.changedFiles.map(serializeTurnFile).join(",")}]` + ",\"rejectedPermissions\":" + (JSON.stringify(value.rejectedPermissions) ?? "null");
+  if (value.output !== undefined) json += ",\"output\":" + (JSON.stringify(value.output) ?? "null");
+  if (value.stopReason !== undefined) json += ",\"stopReason\":\"" + value.stopReason + "\"";
+  return json + "}";
 }
 
 export function serializeActivityPage(value: ActivityPage): string {
@@ -1605,6 +1616,10 @@ export function serializeSessionSource(value: SessionSource): string {
 
 export function serializeChangeTotals(value: ChangeTotals): string {
   return "{\"files\":" + jsonNumber(value.files) + ",\"additions\":" + jsonNumber(value.additions) + ",\"deletions\":" + jsonNumber(value.deletions) + "}";
+}
+
+export function serializeTurnFile(value: TurnFile): string {
+  return "{\"path\":" + JSON.stringify(value.path) + ",\"change\":\"" + value.change + "\",\"iteration\":" + jsonNumber(value.iteration) + "}";
 }
 
 export function serializeAffectedFiles(value: AffectedFiles): string {

@@ -1878,25 +1878,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.mcpServers !== undefined){
-let data10 = data.mcpServers;
+if(data.instructions !== undefined){
+let data10 = data.instructions;
 const _errs28 = errors;
-if(errors === _errs28){
-if(data10 && typeof data10 == "object" && !Array.isArray(data10)){
-for(const key0 in data10){
-const _errs31 = errors;
-if(!(validate_type_McpServerConfig(data10[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data10,parentDataProperty:key0,rootData}))){
-vErrors = vErrors === null ? validate_type_McpServerConfig.errors : vErrors.concat(validate_type_McpServerConfig.errors);
-errors = vErrors.length;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data10 === "string"){
+if(data10.length > 20000 && func_0044e423799d(data10) > 20000){
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/instructions",schemaPath:"spec://protocol/#/$defs/SessionInstructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
+return false;
 }
-var valid7 = _errs31 === errors;
-if(!valid7){
-break;
+else {
+if(data10.length < 1){
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/instructions",schemaPath:"spec://protocol/#/$defs/SessionInstructions/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
 }
 }
 }
 else {
-validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/instructions",schemaPath:"spec://protocol/#/$defs/SessionInstructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1906,35 +1906,63 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.mcpServers !== undefined){
+let data11 = data.mcpServers;
+const _errs31 = errors;
+if(errors === _errs31){
+if(data11 && typeof data11 == "object" && !Array.isArray(data11)){
+for(const key0 in data11){
+const _errs34 = errors;
+if(!(validate_type_McpServerConfig(data11[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data11,parentDataProperty:key0,rootData}))){
+vErrors = vErrors === null ? validate_type_McpServerConfig.errors : vErrors.concat(validate_type_McpServerConfig.errors);
+errors = vErrors.length;
+}
+var valid8 = _errs34 === errors;
+if(!valid8){
+break;
+}
+}
+}
+else {
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.mcpServerNames !== undefined){
-let data12 = data.mcpServerNames;
-const _errs32 = errors;
-if(errors === _errs32){
-if(Array.isArray(data12)){
-if(data12.length > 20){
+let data13 = data.mcpServerNames;
+const _errs35 = errors;
+if(errors === _errs35){
+if(Array.isArray(data13)){
+if(data13.length > 20){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
-var valid8 = true;
-const len0 = data12.length;
+var valid9 = true;
+const len0 = data13.length;
 for(let i0=0; i0<len0; i0++){
-let data13 = data12[i0];
-const _errs34 = errors;
-const _errs35 = errors;
-if(errors === _errs35){
-if(typeof data13 === "string"){
-if(!pattern_668b8b9d00da.test(data13)){
+let data14 = data13[i0];
+const _errs37 = errors;
+const _errs38 = errors;
+if(errors === _errs38){
+if(typeof data14 === "string"){
+if(!pattern_668b8b9d00da.test(data14)){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
-if(data13.length > 64 && func_0044e423799d(data13) > 64){
+if(data14.length > 64 && func_0044e423799d(data14) > 64){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data13.length < 1){
+if(data14.length < 1){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -1946,8 +1974,8 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNam
 return false;
 }
 }
-var valid8 = _errs34 === errors;
-if(!valid8){
+var valid9 = _errs37 === errors;
+if(!valid9){
 break;
 }
 }
@@ -1958,10 +1986,11 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNam
 return false;
 }
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs35 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -20,6 +20,7 @@ import { transcriptFiles } from "./agent/transcript-files.ts";
 import type { AttachmentStore } from "./attached-media.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
 import { EarlierConversation } from "./history/earlier-conversation.ts";
+import { readTurnId } from "./history/history.ts";
 import { upToDateQuery } from "./history/session-query.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { SessionLog } from "./log/session-log.ts";
@@ -87,7 +88,7 @@ export class SessionBuilder {
       logger,
       openTurns,
       readLastEvent: isNew ? undefined : (type) => this.#lastEvent(record.id, type),
-      findTurn: isNew ? undefined : (clientTurnId) => this.#findTurn(record.id, clientTurnId),
+      findTurn: isNew ? undefined : async (clientTurnId) => readTurnId(await upToDateQuery(this.#options.storage, record.id), clientTurnId),
       endProcesses: () => hosts.endProcesses(record.id),
       credits: creditsFor(record, tenantId),
       onTurn: (turnId) => {
@@ -155,12 +156,6 @@ export class SessionBuilder {
       readUpload: (file) => buffer(uploads.read(tenantId, file)),
       keepUpload: (file) => uploads.withLocalFile(tenantId, file, (path) => copyKeptFile(storage.layout, sessionId, file.hash, path)),
     };
-  }
-
-  async #findTurn(sessionId: string, clientTurnId: string): Promise<string | undefined> {
-    const query = await upToDateQuery(this.#options.storage, sessionId);
-    const [row] = await query<{ turn_id: string }>("SELECT turn_id FROM turns WHERE client_turn_id = ?", [clientTurnId]);
-    return row?.turn_id;
   }
 
   async #prepareWorkspace(

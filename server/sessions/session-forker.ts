@@ -74,7 +74,7 @@ export class SessionForker {
     const untilSeq = seq ?? source.log.committedSeq;
     if (untilSeq > source.log.committedSeq)
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
-    const { agentType, name: original, projectId, metadata, cwd } = source.record;
+    const { agentType, name: original, projectId, metadata, instructions, cwd } = source.record;
     const repository = source.record.repository === null ? null : unclonedOf(source.record.repository);
     const origin = source.record.source;
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
@@ -82,7 +82,17 @@ export class SessionForker {
     const credentialScope = await this.#options.scopeOf(call, agentType);
     const fork = await this.#options.directory.createFrom(
       tenantId,
-      { agentType, name: name ?? original, projectId, metadata, cwd, repository, createdBy: call.membership.userId, credentialScope },
+      {
+        agentType,
+        name: name ?? original,
+        projectId,
+        metadata,
+        instructions,
+        cwd,
+        repository,
+        createdBy: call.membership.userId,
+        credentialScope,
+      },
       (record) => [
         setSessionFields(record.id, { copiedSeq: untilSeq, source: sourceOf(record) }),
         creationEntry(call.origin, record, source.record.id),

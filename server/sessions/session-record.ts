@@ -22,6 +22,8 @@ export interface SessionRecord {
   readonly agentType: string;
   projectId: string | null;
   metadata: Record<string, unknown>;
+  /** Instructions for the agent; null if there are none. */
+  readonly instructions: string | null;
   archived: boolean;
   /** Folder on the client's machine that the session was opened for; null if there is none. */
   readonly cwd: string | null;
@@ -54,7 +56,7 @@ export interface SessionRecord {
 
 /** Properties given when a session is created. */
 export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" | "metadata" | "cwd" | "createdBy"> &
-  Partial<Pick<SessionRecord, "id" | "repository" | "source" | "credentialScope" | "inPlaceFolder">>;
+  Partial<Pick<SessionRecord, "id" | "repository" | "source" | "credentialScope" | "inPlaceFolder" | "instructions">>;
 
 /** Properties of a session that follow from the state of its repository. */
 export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "changes" | "pullRequest">>;
@@ -63,6 +65,7 @@ export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "c
 export function newRecord(id: string, session: NewSession, now: number): SessionRecord {
   return {
     id,
+    instructions: null,
     inPlaceFolder: null,
     repository: null,
     source: null,
@@ -99,6 +102,7 @@ export function toSession(record: SessionRecord): Session {
     lastSeq: record.lastSeq,
     createdBy: record.createdBy,
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
+    ...(record.instructions === null ? {} : { instructions: record.instructions }),
     ...(record.cwd === null ? {} : { cwd: record.cwd }),
     ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
     ...(record.repository === null ? {} : { repository: record.repository }),

@@ -29,6 +29,7 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied">> = {
   ...CHANGEABLE,
   id: "id",
   agentType: "agent_type",
+  instructions: "instructions",
   cwd: "cwd",
   inPlaceFolder: "in_place_folder",
   repository: json("repository"),

@@ -99,6 +99,7 @@ export function sessionsModule(
   provisions.add(mcpServers.provide);
   provisions.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
   provisions.add(homes.provide);
+  provisions.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
   const scopeOf = initialScope(personal, catalogue);
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>
     caller.key === null ? personal.summary(caller, agentType) : null;

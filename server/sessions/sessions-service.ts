@@ -101,13 +101,13 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /**
-   * @param editor the folder on the client's machine that the session is opened for
+   * @param preset the ID of the session, or the folder on the client's machine that it is opened for
    * @param also returns further statements of the same transaction
    */
   async createSession(
-    { name, branchHint, projectId, metadata, settings, ...given }: CreateSessionReceived,
+    { name, branchHint, projectId, metadata, settings, instructions, ...given }: CreateSessionReceived,
     call: SessionCall,
-    editor?: Pick<SessionRecord, "cwd" | "inPlaceFolder">,
+    preset?: Partial<Pick<SessionRecord, "id" | "cwd" | "inPlaceFolder">>,
     also: AlsoStore = () => [],
   ) {
     checkSettingFields(settings);
@@ -117,17 +117,33 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const agentType = given.agentType ?? defaults.agentType;
     if (agentType === undefined) throw invalidField("/agentType", "is required");
     (await catalogue.of(tenantId, agentType)).check(agentType);
-    const id = randomUUID();
+    const id = preset?.id ?? randomUUID();
     const wanted = chosenRepository(given, defaults);
     const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
     const branch = sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), id);
     const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branch);
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given);
-    const about = { id, source, name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: null, ...editor };
+    const about = {
+      id,
+      source,
+      name,
+      projectId: projectId ?? null,
+      metadata: metadata ?? {},
+      instructions: instructions ?? null,
+      cwd: null,
+      ...preset,
+    };
     const session = { agentType, repository, ...about, createdBy: userId, credentialScope: await this.#options.scopeOf(call, agentType) };
     const withServers: AlsoStore = (record) => [...storeServers(record.id), ...also(record)];
     const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), withServers);
     return { session: await this.announceCreation(call, runtime) };
+  }
+
+  /** Returns the agent of a session that the gateway creates for somebody who has named none: that of the project, or the default one. */
+  async defaultAgent(tenantId: string, projectId: string | undefined): Promise<string> {
+    const { catalogue, defaultsOf } = this.#options;
+    const defaults = projectId === undefined ? {} : await defaultsOf(tenantId, projectId);
+    return defaults.agentType ?? (await catalogue.of(tenantId)).defaultType();
   }
 
   /** Creates a session together with the first events of its log and its uncommitted files, so that a crash cannot leave it without them. */

@@ -118,6 +118,15 @@ enum ErrorCode {
   /** The turn is not queued. It may have started, ended or been withdrawn already. */
   @httpStatus(409) @rpcCode(-32026) TURN_NOT_QUEUED,
 
+  /** The turn was stopped or withdrawn before it had a result. Only over REST. */
+  @httpStatus(409) @rpcCode(-32027) TURN_STOPPED,
+
+  /** The turn was stopped because it exceeded its `timeLimitMs`. Only over REST. */
+  @httpStatus(504) @rpcCode(-32028) TURN_TIMED_OUT,
+
+  /** The agent's answer does not match `outputSchema`, even after its corrections. Only over REST. */
+  @httpStatus(422) @rpcCode(-32029) OUTPUT_INVALID,
+
   /** The agent catalogue does not contain this agent type. */
   @httpStatus(404) @rpcCode(-32002) AGENT_NOT_FOUND,
 

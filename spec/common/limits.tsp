@@ -44,6 +44,9 @@ enum Limit {
   /** Maximum number of queued turns in a session. The running turn is not counted. */
   @unit("turns") queuedTurns: 20,
 
+  /** Maximum time for compiling an `outputSchema` and checking one answer against it. */
+  @unit("ms") schemaCheckTime: 2000,
+
   /** Interval between heartbeats. */
   @unit("ms") heartbeatInterval: 30000,
 

@@ -94,6 +94,9 @@ model ArchivedSession {
   @maxJsonBytes(16384)
   metadata: Record<unknown>;
 
+  /** Instructions that the session was created with. Absent if it has none. */
+  instructions?: SessionInstructions;
+
   /** True if the session accepts no turns. */
   archived: boolean;
 

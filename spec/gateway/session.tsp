@@ -174,6 +174,11 @@ model SessionRepository {
   message?: ErrorMessage;
 }
 
+/** Instructions that the agent of a session receives. */
+@minLength(1)
+@maxLength(20000)
+scalar SessionInstructions extends string;
+
 /** A conversation with one agent in one workspace. */
 model Session {
   id: SessionId;
@@ -189,6 +194,9 @@ model Session {
 
   /** Custom data of the client. The gateway only stores it. */
   metadata: Record<unknown>;
+
+  /** Instructions that the session was created with. Absent if it has none. */
+  instructions?: SessionInstructions;
 
   /** True if the session is archived. It then accepts no turns. */
   archived: boolean;

@@ -27,6 +27,9 @@ model ProblemDetails {
 
   /** Time to wait before retrying, in milliseconds. */
   retryAfterMs?: Count;
+
+  /** Result so far, if `POST /api/v1/turns` fails after its turn was accepted. */
+  turn?: TurnResult;
 }
 
 /** Error response (RFC 9457). */

@@ -59,6 +59,9 @@ model NewSession {
   @Protocol.maxJsonBytes(16384)
   metadata?: Record<unknown>;
 
+  /** Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. */
+  instructions?: SessionInstructions;
+
   ...NewSessionMcpServers;
 }
 

@@ -55,6 +55,12 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
       of: ({ parameters }) => String(parameters.some(({ wireName }) => wireName === "idempotency-key")),
     },
     {
+      name: "waits",
+      type: "boolean",
+      doc: "Accepts `Prefer: wait`. Only the start of its work is stored with an `Idempotency-Key`, so that a repeated request can wait again.",
+      of: ({ parameters }) => String(parameters.some(({ wireName }) => wireName === "prefer")),
+    },
+    {
       name: "takesFiles",
       type: "boolean",
       doc: "The body is a form with files.",

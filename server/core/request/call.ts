@@ -43,6 +43,8 @@ export interface IdempotentCall {
   keep: (answer: OperationResult, sent?: OperationResult) => KeptAnswer;
   /** Returns the ID of the resource that the request creates, which a repeated request gets again. */
   resourceId: () => Promise<string>;
+  /** Runs a function unless an earlier request with the key has, and returns the body of its result as JSON. */
+  once: (start: () => Promise<OperationResult>) => Promise<string>;
 }
 
 /** Results of the pipeline steps before the handler. */
@@ -135,6 +137,20 @@ export class Call<Session = SessionRef, Connection = unknown> {
    */
   resourceId(): Promise<string> {
     return this.#context.idempotent?.resourceId() ?? Promise.resolve(randomUUID());
+  }
+
+  /**
+   * Starts the work of an endpoint that takes `Prefer: wait`, and returns the body that describes it. A request that is repeated with its
+   * `Idempotency-Key` starts nothing, and gets the same body.
+   */
+  async startOnce<Body>(start: () => Promise<OperationResult & { body: Body }>): Promise<Body> {
+    const { idempotent } = this.#context;
+    return idempotent === undefined ? (await start()).body : (JSON.parse(await idempotent.once(start)) as Body);
+  }
+
+  /** Returns a call of the same request that refers to a session. Its `afterReply` callbacks wait for its own `replied`. */
+  forSession(session: Session): Call<Session, Connection> {
+    return new Call({ ...this.#context, session });
   }
 
   /** Whether the `Accept` header asks for a media type rather than for JSON. */

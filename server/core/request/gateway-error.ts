@@ -1,4 +1,4 @@
-import type { ErrorCode, ErrorDetail } from "../../../generated/gateway/types.ts";
+import type { ErrorCode, ErrorDetail, TurnResult } from "../../../generated/gateway/types.ts";
 
 /** Additional fields of a `GatewayError`. */
 export interface GatewayErrorData {
@@ -9,6 +9,8 @@ export interface GatewayErrorData {
   details?: ErrorDetail[];
   /** With `RANGE_NOT_SATISFIABLE`: size of the file in bytes. */
   size?: number;
+  /** Over REST: the result so far of a turn that has failed. */
+  turn?: TurnResult;
   /** On `/acp`: the unknown method. */
   method?: string;
   /** With `VERSION_CONFLICT` on `/acp`: the current version; 0 if the entry does not exist. */

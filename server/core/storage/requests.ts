@@ -119,6 +119,8 @@ export type ThreadMessage =
 
 /** Start parameters of a thread. */
 export interface ThreadOptions {
+  /** Size of the heap at which the thread ends with `ERR_WORKER_OUT_OF_MEMORY`, in MiB. By default that of the process. */
+  heapMib?: number;
   /** URL of the module that the thread runs. */
   module: string;
   root: Folders;

@@ -9,6 +9,7 @@ import { ROOM_AGENT_TABLES } from "../../features/rooms/agents/room-agents-migra
 import { TENANT_TABLES } from "../../features/tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "../../features/webhooks/webhooks-migration.ts";
 import { UPLOAD_TABLES } from "../../files/uploads/uploads-migration.ts";
+import { INSTRUCTIONS_COLUMN } from "../../sessions/instructions-migration.ts";
 import { MCP_SERVER_TABLES } from "../../sessions/mcp/mcp-servers-migration.ts";
 import { JOB_TABLES } from "../jobs/jobs-migration.ts";
 import { LOOKUP_TABLES } from "./lookups-migration.ts";
@@ -404,6 +405,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   PERSONAL_CREDENTIAL_TABLES,
   REPOSITORY_TABLES,
   AGENT_TABLES,
+  INSTRUCTIONS_COLUMN,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -1,5 +1,4 @@
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
 import type { Member } from "../../core/request/membership.ts";
@@ -14,12 +13,9 @@ import { runLocalTurn } from "./local-turn.ts";
 import { RemoteTurns, type RemoteTurnsOptions } from "./remote-turns.ts";
 
 export interface AgentTurnsOptions extends RemoteTurnsOptions {
-  readonly sessions: Pick<SessionsService, "createSession">;
+  readonly sessions: Pick<SessionsService, "createSession" | "defaultAgent">;
   readonly background: Pick<BackgroundSessions, "summary">;
   readonly owners: Pick<OwnerCalls, "serve" | "reach">;
-  readonly catalogue: Pick<AgentCatalogue, "of">;
-  /** Returns the agent of a project's new sessions; undefined if it has none. */
-  readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
 }
 
 /** A turn that the gateway runs for a member. */
@@ -113,11 +109,10 @@ export class AgentTurns {
   }
 
   async #create({ owner, newSession, onCreated, correlationId }: AgentTurn): Promise<string> {
-    const { sessions, catalogue, defaultAgent, log } = this.#options;
+    const { sessions, log } = this.#options;
     requirePermission(owner, "session:create");
     const { name, projectId, metadata } = newSession;
-    const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(owner.tenantId, projectId));
-    const agentType = newSession.agentType ?? (await ofProject()) ?? (await catalogue.of(owner.tenantId)).defaultType();
+    const agentType = newSession.agentType ?? (await sessions.defaultAgent(owner.tenantId, projectId));
     const message = {
       type: "create_session",
       agentType,

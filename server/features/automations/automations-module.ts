@@ -34,8 +34,6 @@ export function automationsModule(
     background,
     gateways,
     storage,
-    catalogue,
-    defaultAgent,
   });
   const decisions = new Decisions();
   if (gateways.isCluster) decisions.follow(storage);

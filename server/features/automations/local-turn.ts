@@ -4,15 +4,15 @@ import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { toScaled } from "../../core/util/decimal.ts";
-import { readTextParts } from "../../sessions/history/history.ts";
+import { readTextParts, type TurnEnd } from "../../sessions/history/history.ts";
 import { upToDateQuery } from "../../sessions/history/session-query.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
 import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { separate } from "../../sessions/state/turn-text.ts";
+import { TurnFollower } from "../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
 import type { AgentTurn, AgentTurnResult } from "./agent-turns.ts";
-import { type TurnEnd, TurnFollower } from "./turn-follower.ts";
 
 export interface LocalTurnOptions {
   readonly turns: Pick<TurnsService, "runTurn">;

@@ -1,11 +1,11 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { EmbeddingConfig } from "../../core/config/embedding.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import { LazyThread } from "../../core/storage/lazy-thread.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { FaultListener } from "../../core/storage/thread-client.ts";
 import { EmbeddingModel } from "./embedding-model.ts";
 import type { FindRequest, IndexCalls, QueryCalls, QueryRequest, ResultPage } from "./index/calls.ts";
-import { LazyThread } from "./lazy-thread.ts";
 import { Sources, type SourcesOptions } from "./sources.ts";
 import { TenantIndexer, type TenantIndexerOptions } from "./tenant-indexer.ts";
 

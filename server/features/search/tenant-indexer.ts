@@ -3,12 +3,12 @@ import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { setReaderPosition } from "../../core/jobs/journal-readers.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { LazyThread } from "../../core/storage/lazy-thread.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { EmbeddingModel } from "./embedding-model.ts";
 import type { IndexCalls, StepRequest, StepResult } from "./index/calls.ts";
 import type { Document } from "./index/document.ts";
-import type { LazyThread } from "./lazy-thread.ts";
 import type { Sources } from "./sources.ts";
 
 export interface TenantIndexerOptions {

@@ -35,7 +35,7 @@ export const HAS_TEXT = `NOT (type = 'turn_started' AND json ->> '$.startedBy' I
   AND NOT (type IN ('turn_started', 'turn_stopped') AND json ->> '$.withdrawn' IS NOT NULL)`;
 
 /** Start of the turn that ends at an event. */
-const TURN_START = `coalesce((SELECT max(seq) FROM ${CONVERSATION} WHERE type = 'turn_started' AND seq < ?), 0)`;
+export const TURN_START = `coalesce((SELECT max(seq) FROM ${CONVERSATION} WHERE type = 'turn_started' AND seq < ?), 0)`;
 
 /** Newest messages before an event, limited by count and by bytes. `found` is the number without the limit of bytes. */
 const NEWEST = `
@@ -107,6 +107,12 @@ export async function countMessagesBefore(query: Query, beforeSeq: number): Prom
 /** Returns the parts of the log that belong to turns that were rewound. Reads the whole log. */
 export function readRewound(query: Query): Promise<LogRange[]> {
   return query<LogRange>("SELECT json ->> '$.afterSeq' AS afterSeq, seq AS untilSeq FROM events WHERE type = 'session_rewound'", []);
+}
+
+/** Returns the ID of the turn that was accepted with a `clientTurnId`; undefined if there is none. */
+export async function readTurnId(query: Query, clientTurnId: string): Promise<string | undefined> {
+  const [row] = await query<{ turn_id: string }>("SELECT turn_id FROM turns WHERE client_turn_id = ?", [clientTurnId]);
+  return row?.turn_id;
 }
 
 /** Returns the final event of a turn; null if the turn has not ended. */

@@ -24,7 +24,7 @@ const NEVER = new AbortController().signal;
 export class OwnerCalls {
   readonly #directory: Pick<SessionDirectory, "find">;
   readonly #gateways: Gateways;
-  /** Interrupts the operations that run for other gateways, each with its session. */
+  /** Interrupts the operations of `whileOwned`, each with its session. */
   readonly #served = new Map<AbortController, string>();
   #isClosing = false;
 
@@ -59,17 +59,22 @@ export class OwnerCalls {
     this.#gateways.serve<SessionKey & Request>(name, async (request, closed) => {
       if (this.#isClosing) throw shuttingDown();
       const session = await this.#directory.find(request.tenantId, request.sessionId);
-      const moved = new AbortController();
-      this.#served.set(moved, request.sessionId);
-      try {
-        return await run(session, request, AbortSignal.any([closed, moved.signal]));
-      } catch (error) {
-        throw moved.signal.aborted ? shuttingDown() : error;
-      } finally {
-        this.#served.delete(moved);
-      }
+      return this.whileOwned(request.sessionId, closed, async (signal) => run(session, request, signal));
     });
     return (owner, request, signal) => this.#gateways.call<Result>(owner, name, request, signal);
+  }
+
+  /** Runs an operation with a signal that is also aborted when its session moves. It then fails with `SHUTTING_DOWN`. */
+  async whileOwned<Result>(sessionId: string, signal: AbortSignal, run: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+    const moved = new AbortController();
+    this.#served.set(moved, sessionId);
+    try {
+      return await run(AbortSignal.any([signal, moved.signal]));
+    } catch (error) {
+      throw moved.signal.aborted ? shuttingDown() : error;
+    } finally {
+      this.#served.delete(moved);
+    }
   }
 
   /** Interrupts the calls that wait for a session which has moved. Their gateways ask the next owner. */

@@ -19,6 +19,7 @@ export function toProblem({ code, message, data }: GatewayError, requestId: stri
     instance: requestId,
     ...(data.details === undefined ? {} : { details: data.details }),
     ...(data.retryAfterMs === undefined ? {} : { retryAfterMs: data.retryAfterMs }),
+    ...(data.turn === undefined ? {} : { turn: data.turn }),
   };
 }
 

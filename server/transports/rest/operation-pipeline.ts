@@ -139,6 +139,13 @@ export class OperationPipeline {
     const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
     const { idempotency } = this.#options;
     const idempotent = membership === null || key === undefined ? null : idempotency.request(membership, key);
+    const replay: Record<string, string> = {};
+    const once = async (keyed: IdempotentRequest, run: () => Promise<OperationResult>) => {
+      const content = contentOf(row, request, input);
+      const { answer, replayed } = await idempotency.once(keyed, content, async () => completeReply(row, await run()));
+      if (replayed) replay["idempotency-replayed"] = "true";
+      return answer;
+    };
     const call = new Call<SessionRuntime, Subscriber>({
       membership,
       connection: null,
@@ -152,6 +159,7 @@ export class OperationPipeline {
             idempotent: {
               keep: (answer, sent = answer) => idempotency.keep(idempotent, completeReply(row, answer), completeReply(row, sent)),
               resourceId: () => idempotency.resourceId(idempotent),
+              once: async (start) => (await once(idempotent, start)).body,
             },
           }),
       log,
@@ -162,7 +170,9 @@ export class OperationPipeline {
       if (row.takesFiles) form = await this.#options.receiveFiles(request.form, request.headers["content-type"], row.operation);
       if (form !== null) input["body"] = form.files;
       if (row.takesBytes) input["body"] = { contentType: request.headers["content-type"], bytes: request.form };
-      const reply = conditionalRead(request.method, request.headers, await this.#answer(row, request, input, call, idempotent));
+      const handle = () => this.#handle(row, input, call);
+      const answer = idempotent === null || row.waits ? toReply(row, await handle()) : await once(idempotent, handle);
+      const reply = conditionalRead(request.method, request.headers, { ...answer, headers: { ...answer.headers, ...replay } });
       return { reply, replied: () => call.replied() };
     } catch (error) {
       // Run the after-reply callbacks even if the request fails.
@@ -174,22 +184,6 @@ export class OperationPipeline {
     }
   }
 
-  async #answer(
-    row: RouteRow,
-    request: HttpRequest,
-    input: Record<string, unknown>,
-    call: SessionCall,
-    idempotent: IdempotentRequest | null,
-  ): Promise<HttpReply> {
-    if (idempotent === null) return toReply(row, await this.#handle(row, input, call));
-    const files = row.takesFiles ? (input["body"] as readonly ReceivedFile[]).map(({ path: _, ...file }) => file) : undefined;
-    const same = `${request.method} ${request.url}\n${JSON.stringify(files ?? request.body ?? requestHeaders(row, input))}`;
-    const { answer, replayed } = await this.#options.idempotency.once(idempotent, same, async () =>
-      completeReply(row, await this.#handle(row, input, call)),
-    );
-    return { ...answer, headers: { ...answer.headers, ...(replayed ? { "idempotency-replayed": "true" } : {}) } };
-  }
-
   async #handle(row: RouteRow, input: object, call: SessionCall): Promise<OperationResult> {
     try {
       const handle = () => row.handle(this.#options.operations, input, call);
@@ -199,6 +193,12 @@ export class OperationPipeline {
       throw placed(row, error);
     }
   }
+}
+
+/** Returns what must be the same in each request with an `Idempotency-Key`. */
+function contentOf(row: RouteRow, request: HttpRequest, input: Record<string, unknown>): string {
+  const files = row.takesFiles ? (input["body"] as readonly ReceivedFile[]).map(({ path: _, ...file }) => file) : undefined;
+  return `${request.method} ${request.url}\n${JSON.stringify(files ?? request.body ?? requestHeaders(row, input))}`;
 }
 
 /** Returns the headers that describe what a request without a body creates, as those of a resumable upload do; null if it has none. */

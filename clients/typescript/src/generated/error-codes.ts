@@ -91,6 +91,12 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   QUEUE_FULL: { status: 409, retryable: true },
   /** The turn is not queued. It may have started, ended or been withdrawn already. */
   TURN_NOT_QUEUED: { status: 409, retryable: false },
+  /** The turn was stopped or withdrawn before it had a result. Only over REST. */
+  TURN_STOPPED: { status: 409, retryable: false },
+  /** The turn was stopped because it exceeded its `timeLimitMs`. Only over REST. */
+  TURN_TIMED_OUT: { status: 504, retryable: false },
+  /** The agent's answer does not match `outputSchema`, even after its corrections. Only over REST. */
+  OUTPUT_INVALID: { status: 422, retryable: false },
   /** The agent catalogue does not contain this agent type. */
   AGENT_NOT_FOUND: { status: 404, retryable: false },
   /** The agent could not be started. */

@@ -257,6 +257,8 @@ import type {
   TurnQueue,
   TurnReceipt,
   TurnReference,
+  TurnRequest,
+  TurnResult,
   Upload,
   UploadedFile,
   UploadedFilePage,
@@ -512,6 +514,21 @@ export interface SessionsForkParams {
    */
   readonly idempotencyKey?: string;
   readonly body: Fork;
+}
+
+export interface TurnsRunParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  /**
+   * `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with status 202 if the work has not ended. Repeat the request
+   * with the same `Idempotency-Key` to wait again; the SDKs do so unless you set this header. Other preferences have no effect.
+   */
+  readonly prefer?: string;
+  readonly body: TurnRequest;
 }
 
 export interface ActivityListParams {
@@ -2494,6 +2511,30 @@ export class SessionsRest {
    */
   fork(input: SessionsForkParams, options?: RequestOptions): Promise<Answer<Session>> {
     return this.#rest.request<Session>({"method":"POST","path":"/api/v1/sessions/{sessionId}/fork","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+  }
+}
+
+export class TurnsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`. The
+   * caller always needs `session:read`.
+   *
+   * The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
+   * same turn, also while the first request is waiting and after a restart of the gateway.
+   *
+   * If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
+   * `turn` of the error then has the result so far.
+   *
+   * Requires `session:write`. `POST /api/v1/turns`.
+   */
+  run(input: TurnsRunParams, options?: RequestOptions): Promise<Answer<TurnResult>> {
+    return this.#rest.request<TurnResult>({"method":"POST","path":"/api/v1/turns","body":"json","headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[200,202]}, input, options);
   }
 }
 
@@ -5158,6 +5199,7 @@ export class RestResources {
   readonly audit: AuditRest;
   readonly journal: JournalRest;
   readonly sessions: SessionsRest;
+  readonly turns: TurnsRest;
   readonly activity: ActivityRest;
   readonly sessionQueue: SessionQueueRest;
   readonly sessionSettings: SessionSettingsRest;
@@ -5218,6 +5260,7 @@ export class RestResources {
     this.audit = new AuditRest(rest);
     this.journal = new JournalRest(rest);
     this.sessions = new SessionsRest(rest);
+    this.turns = new TurnsRest(rest);
     this.activity = new ActivityRest(rest);
     this.sessionQueue = new SessionQueueRest(rest);
     this.sessionSettings = new SessionSettingsRest(rest);

@@ -1442,6 +1442,8 @@ export interface CreateSession {
   settings?: SettingValues;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
+  /** Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. */
+  instructions?: SessionInstructions;
   /**
    * MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
    * `INVALID_MESSAGE` if the agent cannot use one of them.
@@ -1679,7 +1681,7 @@ export interface Error {
  * Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number
  * and `error.data.code` the name. Several names may share a number.
  */
-export type ErrorCode = "INVALID_JSON" | "INVALID_MESSAGE" | "INVALID_REQUEST" | "METHOD_NOT_FOUND" | "REQUEST_CANCELLED" | "MESSAGE_TOO_LARGE" | "UNAUTHENTICATED" | "AUTH_FAILED" | "AUTH_TIMEOUT" | "AUTH_RATE_LIMITED" | "FORBIDDEN" | "STEP_UP_REQUIRED" | "RATE_LIMITED" | "PROTOCOL_VERSION_MISMATCH" | "SESSION_NOT_FOUND" | "SESSION_ARCHIVED" | "INVALID_STATE" | "TURN_IN_PROGRESS" | "NO_ACTIVE_TURN" | "QUESTION_NOT_FOUND" | "FILE_NOT_FOUND" | "ITERATION_NOT_FOUND" | "PATH_OUTSIDE_WORKSPACE" | "FILE_TOO_LARGE" | "RANGE_NOT_SATISFIABLE" | "QUOTA_EXCEEDED" | "UNSUPPORTED_MEDIA_TYPE" | "OBJECTS_UNAVAILABLE" | "QUEUE_FULL" | "TURN_NOT_QUEUED" | "AGENT_NOT_FOUND" | "AGENT_UNAVAILABLE" | "AGENT_FAILED" | "UPSTREAM_TIMEOUT" | "GATEWAY_RESTARTED" | "INSUFFICIENT_CREDITS" | "BUDGET_EXCEEDED" | "ROOM_NOT_FOUND" | "ROOM_EXISTS" | "ROOM_FULL" | "JOIN_DENIED" | "EVENT_NOT_ALLOWED" | "VALIDATION_FAILED" | "MEMBER_NOT_FOUND" | "LAST_OWNER" | "TENANT_SUSPENDED" | "TENANT_ARCHIVED" | "NOT_FOUND" | "CONFLICT" | "VERSION_CONFLICT" | "PRECONDITION_FAILED" | "INTEGRATION_NOT_CONNECTED" | "INTEGRATION_REFUSED" | "INTEGRATION_UNAVAILABLE" | "CONFIG_UNAVAILABLE" | "COMPACTED" | "SLOW_CONSUMER" | "SHUTTING_DOWN" | "OWNER_UNAVAILABLE" | "OUTCOME_UNKNOWN" | "INTERNAL";
+export type ErrorCode = "INVALID_JSON" | "INVALID_MESSAGE" | "INVALID_REQUEST" | "METHOD_NOT_FOUND" | "REQUEST_CANCELLED" | "MESSAGE_TOO_LARGE" | "UNAUTHENTICATED" | "AUTH_FAILED" | "AUTH_TIMEOUT" | "AUTH_RATE_LIMITED" | "FORBIDDEN" | "STEP_UP_REQUIRED" | "RATE_LIMITED" | "PROTOCOL_VERSION_MISMATCH" | "SESSION_NOT_FOUND" | "SESSION_ARCHIVED" | "INVALID_STATE" | "TURN_IN_PROGRESS" | "NO_ACTIVE_TURN" | "QUESTION_NOT_FOUND" | "FILE_NOT_FOUND" | "ITERATION_NOT_FOUND" | "PATH_OUTSIDE_WORKSPACE" | "FILE_TOO_LARGE" | "RANGE_NOT_SATISFIABLE" | "QUOTA_EXCEEDED" | "UNSUPPORTED_MEDIA_TYPE" | "OBJECTS_UNAVAILABLE" | "QUEUE_FULL" | "TURN_NOT_QUEUED" | "TURN_STOPPED" | "TURN_TIMED_OUT" | "OUTPUT_INVALID" | "AGENT_NOT_FOUND" | "AGENT_UNAVAILABLE" | "AGENT_FAILED" | "UPSTREAM_TIMEOUT" | "GATEWAY_RESTARTED" | "INSUFFICIENT_CREDITS" | "BUDGET_EXCEEDED" | "ROOM_NOT_FOUND" | "ROOM_EXISTS" | "ROOM_FULL" | "JOIN_DENIED" | "EVENT_NOT_ALLOWED" | "VALIDATION_FAILED" | "MEMBER_NOT_FOUND" | "LAST_OWNER" | "TENANT_SUSPENDED" | "TENANT_ARCHIVED" | "NOT_FOUND" | "CONFLICT" | "VERSION_CONFLICT" | "PRECONDITION_FAILED" | "INTEGRATION_NOT_CONNECTED" | "INTEGRATION_REFUSED" | "INTEGRATION_UNAVAILABLE" | "CONFIG_UNAVAILABLE" | "COMPACTED" | "SLOW_CONSUMER" | "SHUTTING_DOWN" | "OWNER_UNAVAILABLE" | "OUTCOME_UNKNOWN" | "INTERNAL";
 
 /** An invalid field of a message or request. */
 export interface ErrorDetail {
@@ -4050,6 +4052,8 @@ export interface NewSession {
   settings?: SettingValues;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
+  /** Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. */
+  instructions?: SessionInstructions;
   /**
    * MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
    * `INVALID_MESSAGE` if the agent cannot use one of them.
@@ -4381,6 +4385,8 @@ export interface ProblemDetails {
   details?: ErrorDetail[];
   /** Time to wait before retrying, in milliseconds. */
   retryAfterMs?: Count;
+  /** Result so far, if `POST /api/v1/turns` fails after its turn was accepted. */
+  turn?: TurnResult;
 }
 
 /** A command of `process.started` has ended. */
@@ -5634,6 +5640,8 @@ export interface Session {
   projectId: ProjectId | null;
   /** Custom data of the client. The gateway only stores it. */
   metadata: Record<string, unknown>;
+  /** Instructions that the session was created with. Absent if it has none. */
+  instructions?: SessionInstructions;
   /** True if the session is archived. It then accepts no turns. */
   archived: boolean;
   /** Creation time. */
@@ -5730,6 +5738,9 @@ export interface SessionDeleted {
 
 /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */
 export type SessionId = string;
+
+/** Instructions that the agent of a session receives. */
+export type SessionInstructions = string;
 
 /** Reply to `list_sessions`. */
 export interface SessionList {
@@ -6954,6 +6965,15 @@ export interface TurnError {
   usage?: TurnUsage;
 }
 
+/** A file that a turn has changed. */
+export interface TurnFile {
+  path: WorkspacePath;
+  /** Change over the turn and its corrections. */
+  change: "created" | "modified" | "deleted";
+  /** Version of the file afterwards. For a deleted file, its last version. */
+  iteration: Iteration;
+}
+
 /** Turn ID, assigned by the gateway. */
 export type TurnId = string;
 
@@ -6992,6 +7012,111 @@ export interface TurnReceipt {
 export interface TurnReference {
   /** The turn that was stopped, guided or rewound. */
   turnId: TurnId;
+}
+
+/** Request body for running a turn to its end. Without `sessionId`, the fields of `NewSession` describe a new session. */
+export interface TurnRequest {
+  /** Text of the prompt. */
+  text: Prompt;
+  /** Session to continue. Excludes the fields of a new session. */
+  sessionId?: SessionId;
+  /** Agent type of the new session. By default that of the project, or else the gateway's default agent. */
+  agentType?: AgentType;
+  /** Display name of the new session. By default the first line of the prompt. */
+  name?: SessionName;
+  /** Project that the session belongs to. */
+  projectId?: ProjectId;
+  /**
+   * Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
+   * not connected, and with `NOT_FOUND` if the repository does not exist.
+   */
+  repository?: RepositoryReference | null;
+  /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
+  source?: SourceReference;
+  /**
+   * Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+   * repository has its own branch.
+   */
+  branchHint?: SessionName;
+  /**
+   * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+   * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
+   */
+  settings?: SettingValues;
+  /** Custom data of the client. The gateway only stores it. */
+  metadata?: Record<string, unknown>;
+  /** Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later. */
+  instructions?: SessionInstructions;
+  /**
+   * MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+   * `INVALID_MESSAGE` if the agent cannot use one of them.
+   */
+  mcpServers?: Record<string, McpServerConfig>;
+  /**
+   * Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+   * with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+   */
+  mcpServerNames?: McpServerName[];
+  /**
+   * Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
+   * run this one next.
+   */
+  whenBusy?: "reject" | "queue" | "interrupt";
+  /** Files sent with the text. */
+  attachments?: Attachment[];
+  /**
+   * JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.
+   * `$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with
+   * `INVALID_MESSAGE`.
+   */
+  outputSchema?: Record<string, unknown>;
+  /** Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`. */
+  maxCorrections?: number;
+  /**
+   * Policy for the agent's permission requests.
+   * - `reject`: rejects each request.
+   * - `allow`: allows each request once. A request that can only be allowed permanently is rejected.
+   * - `ask`: leaves the request open, so that a person or another client can answer it.
+   */
+  permissions?: "reject" | "allow" | "ask";
+  /** Policy for the agent's questions: dismiss each one, or leave it open for a person or another client. */
+  questions?: "dismiss" | "ask";
+  /** Time after which the turn is stopped, in milliseconds. It includes the time in the queue and all corrections. */
+  timeLimitMs?: number;
+}
+
+/** Result of a turn, including its corrections. */
+export interface TurnResult {
+  sessionId: SessionId;
+  /** The turn with the prompt. Corrections are further turns of the session. */
+  turnId: TurnId;
+  /** `running` only with status 202; text, usage and the lists are then empty. `failed` only in the field `turn` of an error. */
+  status: "completed" | "running" | "failed";
+  /** Time at which the gateway accepted the turn. `timeLimitMs` counts from it. */
+  acceptedAt: Instant;
+  /**
+   * Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
+   * exceeds `eventBytes`.
+   */
+  text: string;
+  /** The JSON value in the last message, which matches `outputSchema`. Present if the request has a schema and `status` is `completed`. */
+  output?: unknown;
+  /**
+   * Reason why the agent ended the turn.
+   * - `end_turn`: the agent finished.
+   * - `max_tokens`: the token limit was reached.
+   * - `max_turn_requests`: the limit of model requests in one turn was reached.
+   * - `refusal`: the agent declined to continue.
+   */
+  stopReason?: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal";
+  /** Number of corrections that the agent was asked for. */
+  corrections: Count;
+  /** Sum of the usage of the turn and its corrections. A cost in another currency than the first one is not included. */
+  usage: TurnUsage;
+  /** Changed files as reported by `file_changed`, ordered by path. Omits a file that was created and deleted again. */
+  changedFiles: TurnFile[];
+  /** Titles of the permission requests that were rejected or left unanswered. */
+  rejectedPermissions: string[];
 }
 
 /** The first event of a turn. */

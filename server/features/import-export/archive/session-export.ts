@@ -111,6 +111,7 @@ function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" 
   return {
     ...{ id, name, agentType, metadata, archived },
     ...omitUndefined({ projectId: projectId ?? undefined, cwd: cwd ?? undefined, repository: repository ? atRest(repository) : undefined }),
+    ...(record.instructions === null ? {} : { instructions: record.instructions }),
     ...(record.source === null ? {} : { source: sourceAtRest(record.source) }),
     ...{ createdBy, createdAt: new Date(createdAt).toISOString(), updatedAt: new Date(updatedAt).toISOString() },
   };

@@ -100,6 +100,7 @@ class SessionImport {
     if (!(createdAt <= LAST_TIME && updatedAt <= LAST_TIME)) throw new TransferError("A time is not a valid date.");
     const session = {
       ...{ name, agentType, metadata, cwd, projectId: projectId?.toLowerCase() ?? null },
+      instructions: described.instructions ?? null,
       repository: repository === undefined ? null : atRest(repository),
       source: described.source === undefined ? null : sourceAtRest(described.source),
       createdBy: this.#context.keepsAuthors ? createdBy : this.#context.userId,

@@ -40,6 +40,9 @@
 - `OBJECTS_UNAVAILABLE`: The store with the content of uploaded files is unavailable.
 - `QUEUE_FULL`: The turn queue of the session is full. It holds at most `queuedTurns` turns.
 - `TURN_NOT_QUEUED`: The turn is not queued. It may have started, ended or been withdrawn already.
+- `TURN_STOPPED`: The turn was stopped or withdrawn before it had a result. Only over REST.
+- `TURN_TIMED_OUT`: The turn was stopped because it exceeded its `timeLimitMs`. Only over REST.
+- `OUTPUT_INVALID`: The agent's answer does not match `outputSchema`, even after its corrections. Only over REST.
 - `AGENT_NOT_FOUND`: The agent catalogue does not contain this agent type.
 - `AGENT_UNAVAILABLE`: The agent could not be started.
 - `AGENT_FAILED`: The agent crashed, violated its protocol or produced too much output.
@@ -126,6 +129,9 @@ ERROR_CODES: Mapping[str, ErrorCodeFacts] = {
     "OBJECTS_UNAVAILABLE": ErrorCodeFacts(503, -32016, True, False),
     "QUEUE_FULL": ErrorCodeFacts(409, -32025, True, False),
     "TURN_NOT_QUEUED": ErrorCodeFacts(409, -32026, False, False),
+    "TURN_STOPPED": ErrorCodeFacts(409, -32027, False, False),
+    "TURN_TIMED_OUT": ErrorCodeFacts(504, -32028, False, False),
+    "OUTPUT_INVALID": ErrorCodeFacts(422, -32029, False, False),
     "AGENT_NOT_FOUND": ErrorCodeFacts(404, -32002, False, False),
     "AGENT_UNAVAILABLE": ErrorCodeFacts(503, -32030, True, False),
     "AGENT_FAILED": ErrorCodeFacts(502, -32031, True, False),
@@ -181,6 +187,9 @@ BY_RPC_CODE: Mapping[int, str] = {
     -32016: "OBJECTS_UNAVAILABLE",
     -32025: "QUEUE_FULL",
     -32026: "TURN_NOT_QUEUED",
+    -32027: "TURN_STOPPED",
+    -32028: "TURN_TIMED_OUT",
+    -32029: "OUTPUT_INVALID",
     -32030: "AGENT_UNAVAILABLE",
     -32031: "AGENT_FAILED",
     -32032: "UPSTREAM_TIMEOUT",

@@ -56,6 +56,7 @@ from .types import (
     SessionCreated,
     SessionDeleted,
     SessionId,
+    SessionInstructions,
     SessionList,
     SessionName,
     SessionUnarchived,
@@ -151,6 +152,7 @@ class GatewayMethods(ABC):
         branch_hint: Optional[SessionName] = None,
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
+        instructions: Optional[SessionInstructions] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
     ) -> SessionCreated:
@@ -172,6 +174,7 @@ class GatewayMethods(ABC):
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
+        - instructions: Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
         - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
@@ -189,6 +192,7 @@ class GatewayMethods(ABC):
                     "branchHint": branch_hint,
                     "settings": settings,
                     "metadata": metadata,
+                    "instructions": instructions,
                     "mcpServers": mcp_servers,
                     "mcpServerNames": mcp_server_names,
                 },

@@ -244,6 +244,7 @@ from .types import (
     Session,
     SessionActivity,
     SessionId,
+    SessionInstructions,
     SessionName,
     SessionPage,
     SessionPreview,
@@ -288,6 +289,7 @@ from .types import (
     TurnQueue,
     TurnReceipt,
     TurnReference,
+    TurnResult,
     Upload,
     UploadedFile,
     UploadedFilePage,
@@ -699,6 +701,7 @@ class SyncSessionsOperations:
         branch_hint: Optional[SessionName] = None,
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
+        instructions: Optional[SessionInstructions] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
     ) -> Versioned[Session]:
@@ -722,6 +725,7 @@ class SyncSessionsOperations:
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
+        - instructions: Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
         - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
           `INVALID_MESSAGE` if the agent cannot use one of them.
         - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
@@ -748,6 +752,7 @@ class SyncSessionsOperations:
                     "branchHint": branch_hint,
                     "settings": settings,
                     "metadata": metadata,
+                    "instructions": instructions,
                     "mcpServers": mcp_servers,
                     "mcpServerNames": mcp_server_names,
                 },
@@ -1446,6 +1451,132 @@ class SyncSessionsOperations:
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+
+class SyncTurnsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def run(
+        self,
+        *,
+        text: Prompt,
+        idempotency_key: Optional[str] = None,
+        prefer: Optional[str] = None,
+        session_id: Optional[SessionId] = None,
+        agent_type: Optional[AgentType] = None,
+        name: Optional[SessionName] = None,
+        project_id: Optional[ProjectId] = None,
+        repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        source: Optional[SourceReference] = None,
+        branch_hint: Optional[SessionName] = None,
+        settings: Optional[SettingValues] = None,
+        metadata: Optional[Mapping[str, Any]] = None,
+        instructions: Optional[SessionInstructions] = None,
+        mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
+        mcp_server_names: Optional[Sequence[McpServerName]] = None,
+        when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
+        attachments: Optional[Sequence[Attachment]] = None,
+        output_schema: Optional[Mapping[str, Any]] = None,
+        max_corrections: Optional[int] = None,
+        permissions: Optional[Literal["reject", "allow", "ask"]] = None,
+        questions: Optional[Literal["dismiss", "ask"]] = None,
+        time_limit_ms: Optional[int] = None,
+    ) -> TurnResult:
+        """Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`. The
+        caller always needs `session:read`.
+
+        The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
+        same turn, also while the first request is waiting and after a restart of the gateway.
+
+        If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
+        `turn` of the error then has the result so far.
+
+        `POST /api/v1/turns`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - prefer: `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with status 202 if the work has not ended. Repeat the request
+          with the same `Idempotency-Key` to wait again; the SDKs do so unless you set this header. Other preferences have no effect.
+        - text: Text of the prompt.
+        - session_id: Session to continue. Excludes the fields of a new session.
+        - agent_type: Agent type of the new session. By default that of the project, or else the gateway's default agent.
+        - name: Display name of the new session. By default the first line of the prompt.
+        - project_id: Project that the session belongs to.
+        - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
+          not connected, and with `NOT_FOUND` if the repository does not exist.
+        - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
+        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+          repository has its own branch.
+        - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+          agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
+        - metadata: Custom data of the client. The gateway only stores it.
+        - instructions: Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+        - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+          `INVALID_MESSAGE` if the agent cannot use one of them.
+        - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+          with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+        - when_busy: Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
+          run this one next.
+        - attachments: Files sent with the text.
+        - output_schema: JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.
+          `$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with
+          `INVALID_MESSAGE`.
+        - max_corrections: Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`.
+        - permissions: Policy for the agent's permission requests.
+          - `reject`: rejects each request.
+          - `allow`: allows each request once. A request that can only be allowed permanently is rejected.
+          - `ask`: leaves the request open, so that a person or another client can answer it.
+        - questions: Policy for the agent's questions: dismiss each one, or leave it open for a person or another client.
+        - time_limit_ms: Time after which the turn is stopped, in milliseconds. It includes the time in the queue and all corrections.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/turns",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                    "prefer": prefer,
+                },
+            ),
+            statuses=[200, 202],
+            takes_key=True,
+            body=gathered(
+                {
+                    "text": text,
+                },
+                {
+                    "sessionId": session_id,
+                    "agentType": agent_type,
+                    "name": name,
+                    "projectId": project_id,
+                    "source": source,
+                    "branchHint": branch_hint,
+                    "settings": settings,
+                    "metadata": metadata,
+                    "instructions": instructions,
+                    "mcpServers": mcp_servers,
+                    "mcpServerNames": mcp_server_names,
+                    "whenBusy": when_busy,
+                    "attachments": attachments,
+                    "outputSchema": output_schema,
+                    "maxCorrections": max_corrections,
+                    "permissions": permissions,
+                    "questions": questions,
+                    "timeLimitMs": time_limit_ms,
+                },
+                {
+                    "repository": repository,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: TurnResult = answer.body
+        return body
 
 
 class SyncActivityOperations:
@@ -10633,6 +10764,7 @@ class SyncGatewayOperations:
         self.audit = SyncAuditOperations(requester)
         self.journal = SyncJournalOperations(requester)
         self.sessions = SyncSessionsOperations(requester)
+        self.turns = SyncTurnsOperations(requester)
         self.activity = SyncActivityOperations(requester)
         self.session_queue = SyncSessionQueueOperations(requester)
         self.session_settings = SyncSessionSettingsOperations(requester)

@@ -90,6 +90,9 @@ ErrorCode: TypeAlias = Literal[
     "OBJECTS_UNAVAILABLE",
     "QUEUE_FULL",
     "TURN_NOT_QUEUED",
+    "TURN_STOPPED",
+    "TURN_TIMED_OUT",
+    "OUTPUT_INVALID",
     "AGENT_NOT_FOUND",
     "AGENT_UNAVAILABLE",
     "AGENT_FAILED",
@@ -243,6 +246,9 @@ SessionStatus: TypeAlias = Literal[
 
 ProjectId: TypeAlias = str
 """Project ID, assigned by the gateway."""
+
+SessionInstructions: TypeAlias = str
+"""Instructions that the agent of a session receives."""
 
 Instant: TypeAlias = str
 """ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`."""
@@ -406,6 +412,8 @@ class Session(TypedDict):
     """Project that the session belongs to; null if it belongs to none."""
     metadata: dict[str, Any]
     """Custom data of the client. The gateway only stores it."""
+    instructions: NotRequired[SessionInstructions]
+    """Instructions that the session was created with. Absent if it has none."""
     archived: bool
     """True if the session is archived. It then accepts no turns."""
     createdAt: Instant
@@ -2658,6 +2666,8 @@ class CreateSession(TypedDict):
     """
     metadata: NotRequired[dict[str, Any]]
     """Custom data of the client. The gateway only stores it."""
+    instructions: NotRequired[SessionInstructions]
+    """Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later."""
     mcpServers: NotRequired[dict[str, McpServerConfig]]
     """MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
     `INVALID_MESSAGE` if the agent cannot use one of them.
@@ -5627,6 +5637,8 @@ class NewSession(TypedDict):
     """
     metadata: NotRequired[dict[str, Any]]
     """Custom data of the client. The gateway only stores it."""
+    instructions: NotRequired[SessionInstructions]
+    """Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later."""
     mcpServers: NotRequired[dict[str, McpServerConfig]]
     """MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
     `INVALID_MESSAGE` if the agent cannot use one of them.
@@ -5895,6 +5907,49 @@ class PreferencesPatch(TypedDict):
     """New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged."""
 
 
+class TurnFile(TypedDict):
+    """A file that a turn has changed."""
+
+    path: WorkspacePath
+    change: Literal["created", "modified", "deleted"]
+    """Change over the turn and its corrections."""
+    iteration: Iteration
+    """Version of the file afterwards. For a deleted file, its last version."""
+
+
+class TurnResult(TypedDict):
+    """Result of a turn, including its corrections."""
+
+    sessionId: SessionId
+    turnId: TurnId
+    """The turn with the prompt. Corrections are further turns of the session."""
+    status: Literal["completed", "running", "failed"]
+    """`running` only with status 202; text, usage and the lists are then empty. `failed` only in the field `turn` of an error."""
+    acceptedAt: Instant
+    """Time at which the gateway accepted the turn. `timeLimitMs` counts from it."""
+    text: str
+    """Last message of the agent: what it wrote after its last tool call or request, or else the last text before. Truncated with a note if it
+    exceeds `eventBytes`.
+    """
+    output: NotRequired[Any]
+    """The JSON value in the last message, which matches `outputSchema`. Present if the request has a schema and `status` is `completed`."""
+    stopReason: NotRequired[Literal["end_turn", "max_tokens", "max_turn_requests", "refusal"]]
+    """Reason why the agent ended the turn.
+    - `end_turn`: the agent finished.
+    - `max_tokens`: the token limit was reached.
+    - `max_turn_requests`: the limit of model requests in one turn was reached.
+    - `refusal`: the agent declined to continue.
+    """
+    corrections: Count
+    """Number of corrections that the agent was asked for."""
+    usage: TurnUsage
+    """Sum of the usage of the turn and its corrections. A cost in another currency than the first one is not included."""
+    changedFiles: list[TurnFile]
+    """Changed files as reported by `file_changed`, ordered by path. Omits a file that was created and deleted again."""
+    rejectedPermissions: list[str]
+    """Titles of the permission requests that were rejected or left unanswered."""
+
+
 class ProblemDetails(TypedDict):
     """Problem details of an error (RFC 9457)."""
 
@@ -5914,6 +5969,8 @@ class ProblemDetails(TypedDict):
     """Invalid fields of the request. Each `path` begins with `/body`, `/query`, `/path` or `/headers`."""
     retryAfterMs: NotRequired[Count]
     """Time to wait before retrying, in milliseconds."""
+    turn: NotRequired[TurnResult]
+    """Result so far, if `POST /api/v1/turns` fails after its turn was accepted."""
 
 
 class ProcessNotice(TypedDict):
@@ -7369,6 +7426,70 @@ class TurnReference(TypedDict):
 
     turnId: TurnId
     """The turn that was stopped, guided or rewound."""
+
+
+class TurnRequest(TypedDict):
+    """Request body for running a turn to its end. Without `sessionId`, the fields of `NewSession` describe a new session."""
+
+    text: Prompt
+    """Text of the prompt."""
+    sessionId: NotRequired[SessionId]
+    """Session to continue. Excludes the fields of a new session."""
+    agentType: NotRequired[AgentType]
+    """Agent type of the new session. By default that of the project, or else the gateway's default agent."""
+    name: NotRequired[SessionName]
+    """Display name of the new session. By default the first line of the prompt."""
+    projectId: NotRequired[ProjectId]
+    """Project that the session belongs to."""
+    repository: NotRequired[Optional[RepositoryReference]]
+    """Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
+    not connected, and with `NOT_FOUND` if the repository does not exist.
+    """
+    source: NotRequired[SourceReference]
+    """Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project."""
+    branchHint: NotRequired[SessionName]
+    """Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+    repository has its own branch.
+    """
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+    agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
+    """
+    metadata: NotRequired[dict[str, Any]]
+    """Custom data of the client. The gateway only stores it."""
+    instructions: NotRequired[SessionInstructions]
+    """Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later."""
+    mcpServers: NotRequired[dict[str, McpServerConfig]]
+    """MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+    `INVALID_MESSAGE` if the agent cannot use one of them.
+    """
+    mcpServerNames: NotRequired[list[McpServerName]]
+    """Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+    with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+    """
+    whenBusy: NotRequired[Literal["reject", "queue", "interrupt"]]
+    """Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and
+    run this one next.
+    """
+    attachments: NotRequired[list[Attachment]]
+    """Files sent with the text."""
+    outputSchema: NotRequired[dict[str, Any]]
+    """JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.
+    `$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with
+    `INVALID_MESSAGE`.
+    """
+    maxCorrections: NotRequired[int]
+    """Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`."""
+    permissions: NotRequired[Literal["reject", "allow", "ask"]]
+    """Policy for the agent's permission requests.
+    - `reject`: rejects each request.
+    - `allow`: allows each request once. A request that can only be allowed permanently is rejected.
+    - `ask`: leaves the request open, so that a person or another client can answer it.
+    """
+    questions: NotRequired[Literal["dismiss", "ask"]]
+    """Policy for the agent's questions: dismiss each one, or leave it open for a person or another client."""
+    timeLimitMs: NotRequired[int]
+    """Time after which the turn is stopped, in milliseconds. It includes the time in the queue and all corrections."""
 
 
 class UnarchiveSession(TypedDict):

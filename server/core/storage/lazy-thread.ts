@@ -1,6 +1,6 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import type { Folders } from "../../core/storage/layout.ts";
-import { type Calls, type FaultListener, ThreadClient } from "../../core/storage/thread-client.ts";
+import type { Folders } from "./layout.ts";
+import { type Calls, type FaultListener, ThreadClient } from "./thread-client.ts";
 
 /** Time without calls after which a thread ends, in ms. */
 const IDLE_MS = 60_000;
@@ -13,8 +13,9 @@ export class LazyThread<C extends Calls<C>> {
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
-  constructor(module: URL, root: Folders, onFault: FaultListener) {
-    this.#start = () => new ThreadClient<C>(module, { root, databases: 0 }, onFault);
+  /** @param heapMib see `ThreadOptions` */
+  constructor(module: URL, root: Folders, onFault: FaultListener, heapMib?: number) {
+    this.#start = () => new ThreadClient<C>(module, { root, databases: 0, ...(heapMib !== undefined && { heapMib }) }, onFault);
   }
 
   get isRunning(): boolean {
@@ -27,7 +28,7 @@ export class LazyThread<C extends Calls<C>> {
    * @throws StorageError as thrown there
    */
   async call<Name extends keyof C & string>(name: Name, request: C[Name]["request"]): Promise<C[Name]["result"]> {
-    if (this.#isClosed) throw new StorageError("failed", "The search was closed.");
+    if (this.#isClosed) throw new StorageError("failed", "The thread was closed.");
     clearTimeout(this.#timer);
     if (this.#thread === null || this.#thread.hasEnded) this.#thread = this.#start();
     const call = this.#thread.call(name, request);

@@ -1,26 +1,25 @@
-import type { DurableEvent, TurnComplete, TurnError, TurnStopped } from "../../../generated/gateway/types.ts";
-import type { Committed } from "../../../packages/event-log/event-log.ts";
-import { payloads } from "../../../packages/event-log/text-frame.ts";
-import type { Storage } from "../../core/storage/storage.ts";
-import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import { SEPARATORS } from "../../sessions/state/turn-text.ts";
-
-/** Last event of a turn. */
-export type TurnEnd = TurnComplete | TurnStopped | TurnError;
+import type { DurableEvent } from "../../generated/gateway/types.ts";
+import type { Committed } from "../../packages/event-log/event-log.ts";
+import { payloads } from "../../packages/event-log/text-frame.ts";
+import type { Storage } from "../core/storage/storage.ts";
+import { readTurnEnd, type TurnEnd } from "./history/history.ts";
+import { upToDateQuery } from "./history/session-query.ts";
+import type { Broadcaster, Subscriber } from "./log/broadcaster.ts";
+import type { SessionRuntime } from "./session-runtime.ts";
+import { SEPARATORS } from "./state/turn-text.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
+const REQUEST = /^\{"type":"(?:permission|question)_requested"/;
 const SEPARATOR = new RegExp(`^\\{"type":"(?:${SEPARATORS.join("|")})"`);
-// @reads events: the turn may have ended before a restart.
-const READ_END = `SELECT json FROM events
-  WHERE type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
 
 export interface TurnFollowerOptions {
   readonly session: SessionRuntime;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly storage: Pick<Storage, "applyWal" | "query">;
   /** Receives the credits that a turn has cost so far, whether or not they are charged. */
-  readonly onSpent: (turnId: string, credits: string) => void;
+  readonly onSpent?: (turnId: string, credits: string) => void;
+  /** Called after the agent has asked a question or for a permission. */
+  readonly onRequest?: () => void;
 }
 
 /** Waits for the end of a session's turns. Create it before the turn begins, and call `close` at the end. */
@@ -73,6 +72,8 @@ export class TurnFollower implements Subscriber {
     for (const json of payloads(frames)) {
       if (OF_INTEREST.test(json)) this.#apply(JSON.parse(json) as DurableEvent);
       else this.#hasSeparators ||= SEPARATOR.test(json);
+      // Not during the delivery, because the callback may append events.
+      if (this.#options.onRequest !== undefined && REQUEST.test(json)) queueMicrotask(this.#options.onRequest);
     }
   }
 
@@ -92,7 +93,7 @@ export class TurnFollower implements Subscriber {
   #apply(event: DurableEvent): void {
     if (event.type === "usage.updated") {
       const credits = event.creditsSpent ?? event.unchargedCredits;
-      if (credits !== undefined) this.#options.onSpent(event.turnId, credits);
+      if (credits !== undefined) this.#options.onSpent?.(event.turnId, credits);
     } else if (event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error") {
       this.#ends.set(event.turnId, event);
       this.#wake();
@@ -101,10 +102,7 @@ export class TurnFollower implements Subscriber {
 
   async #read(turnId: string): Promise<TurnEnd | null> {
     const { session, storage } = this.#options;
-    const { id: sessionId } = session.record;
-    await storage.applyWal({ sessionId });
-    const [row] = await storage.query<{ json: string }>({ kind: "session", sessionId }, READ_END, [turnId]);
-    return row === undefined ? null : (JSON.parse(row.json) as TurnEnd);
+    return readTurnEnd(await upToDateQuery(storage, session.record.id), turnId);
   }
 
   #wake(): void {

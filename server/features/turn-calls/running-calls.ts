@@ -1,0 +1,60 @@
+import type { TurnResult } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { OwnerCalls } from "../../sessions/owners/owner-calls.ts";
+import type { CallStart } from "./turn-result.ts";
+
+interface RunningCall {
+  readonly tenantId: string;
+  readonly interruption: AbortController;
+  readonly result: Promise<TurnResult>;
+}
+
+/** The calls whose turns have not ended. They outlast their requests, and a repeated request joins the call of the first. */
+export class RunningCalls {
+  readonly #owners: Pick<OwnerCalls, "whileOwned">;
+  /** By the ID of the first turn. */
+  readonly #calls = new Map<string, RunningCall>();
+  #isStopped = false;
+
+  constructor(owners: Pick<OwnerCalls, "whileOwned">) {
+    this.#owners = owners;
+  }
+
+  /** Returns the result of a call. Starts it unless it is running. */
+  join(tenantId: string, { sessionId, turnId }: CallStart, run: (interrupted: AbortSignal) => Promise<TurnResult>): Promise<TurnResult> {
+    if (this.#isStopped) throw shuttingDown();
+    const known = this.#calls.get(turnId);
+    if (known !== undefined) return known.result;
+    const interruption = new AbortController();
+    const result = this.#owners.whileOwned(sessionId, interruption.signal, run);
+    this.#calls.set(turnId, { tenantId, interruption, result });
+    const forget = () => this.#calls.delete(turnId);
+    result.then(forget, forget);
+    return result;
+  }
+
+  /** Interrupts the calls of a tenant. Their turns are not affected. */
+  async stopTenant(tenantId: string): Promise<void> {
+    const calls = [...this.#calls.values()].filter((call) => call.tenantId === tenantId);
+    await interrupt(calls, new GatewayError("TENANT_SUSPENDED", "An operator has suspended or archived the tenant."));
+  }
+
+  /** Interrupts all calls, and starts no further ones. Their turns are not affected. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await interrupt([...this.#calls.values()], shuttingDown());
+  }
+}
+
+async function interrupt(calls: readonly RunningCall[], reason: GatewayError): Promise<void> {
+  for (const { interruption } of calls) interruption.abort(reason);
+  // Lets the waiting requests send their errors. The calls are not awaited, because one may wait for a commit that never comes.
+  await new Promise(setImmediate);
+}
+
+function shuttingDown(): GatewayError {
+  return new GatewayError(
+    "SHUTTING_DOWN",
+    "The gateway is shutting down. Repeat the request with the same Idempotency-Key to get the result.",
+  );
+}

@@ -1,0 +1,3 @@
+import type { Fixture } from "../../../test/endpoints/fixture.ts";
+
+export default { requests: { Turns: () => ({ body: { agentType: "echo" } }) } } satisfies Fixture;

@@ -1,0 +1,18 @@
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import { OutputChecker } from "./output/output-checker.ts";
+import { RunningCalls } from "./running-calls.ts";
+import { TurnsOperations } from "./turns-operations.ts";
+
+/** Serves a turn as a function call: one request runs it to its end. */
+export function turnCallsModule({ storage, now }: ModuleContext, needs: { readonly sessions: Sessions }) {
+  const { sessions, turns, directory, broadcaster, owners } = needs.sessions;
+  const checker = new OutputChecker(storage.layout.folders);
+  const calls = new RunningCalls(owners);
+  return {
+    operations: { turns: new TurnsOperations({ sessions, turns, directory, broadcaster, storage, checker, calls, now }) },
+    stopTenant: (tenantId) => calls.stopTenant(tenantId),
+    stop: () => calls.stop(),
+    close: () => checker.close(),
+  } satisfies Module;
+}
