@@ -1,26 +1,48 @@
 import { execFileSync } from "node:child_process";
-import { readdir, rm } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { dirname, join, normalize } from "node:path";
+import { dirname, join, normalize, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import openapiTypes, { astToString } from "openapi-typescript";
 
 /*
- * Compiles the package to `dist`, then removes files that an older version of the sources has left there. They are removed last,
+ * Builds the package in `dist`, then removes files that an older version of the sources has left there. They are removed last,
  * because programs in the checkout may be importing the package.
  */
 
 const FOLDER = fileURLToPath(new URL("./", import.meta.url));
+const ROOT = new URL("../../", import.meta.url);
 const DIST = join(FOLDER, "dist");
 /** Marks a path in the output of `tsc --listEmittedFiles`. */
 const EMITTED = "TSFILE: ";
 
-const compiler = join(dirname(createRequire(import.meta.url).resolve("typescript/package.json")), "bin/tsc");
+// The package's own TypeScript is the older one that `openapi-typescript` needs.
+const compiler = join(dirname(createRequire(ROOT).resolve("typescript/package.json")), "bin/tsc");
 const output = execFileSync(process.execPath, [compiler, "-p", join(FOLDER, "tsconfig.build.json"), "--listEmittedFiles"], {
   encoding: "utf8",
   stdio: ["ignore", "pipe", "inherit"],
 });
 const emitted = new Set(output.split(/\r?\n/).flatMap((line) => (line.startsWith(EMITTED) ? normalize(line.slice(EMITTED.length)) : [])));
+
+// Without the option, fields of requests that have a default would be required.
+const types = await openapiTypes(new URL("generated/openapi/gateway.json", ROOT), { defaultNonNullable: false });
+await emit("openapi.d.ts", astToString(types));
+await emit("openapi.js", "export {};\n");
+
+// Node.js can `require` the modules, but TypeScript with `"module": "node16"` allows that only for declarations in a CommonJS package.
+for (const path of [...emitted].filter((path) => path.endsWith(".d.ts"))) {
+  await emit(join("commonjs", relative(DIST, path)), await readFile(path, "utf8"));
+}
+await emit("commonjs/package.json", '{ "type": "commonjs" }\n');
+
 for (const entry of await readdir(DIST, { recursive: true, withFileTypes: true })) {
   const path = join(entry.parentPath, entry.name);
   if (entry.isFile() && !emitted.has(path)) await rm(path);
+}
+
+async function emit(name: string, content: string): Promise<void> {
+  const path = join(DIST, name);
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(path, content);
+  emitted.add(path);
 }

@@ -7,7 +7,7 @@ import { compile } from "./compile.ts";
 
 await Promise.all([
   import("./main.ts"),
-  compile("clients/typescript/tsconfig.build.json"),
+  import("../../clients/typescript/build.ts"),
   compile("clients/concordance/tsconfig.build.json"),
   compile("packages/rooms/tsconfig.build.json"),
 ]);

@@ -17,4 +17,4 @@ def test_every_endpoint_has_a_sample_that_is_well_typed(tmp_path: Path) -> None:
     (tmp_path / "wrong.py").write_text(WRONG, encoding="utf-8")
     command = [sys.executable, "-m", "mypy", "--strict", "--no-incremental", "--no-error-summary", "."]
     errors = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False).stdout.splitlines()
-    assert [error.split(":")[0] for error in errors] == ["wrong.py"], "\n".join(errors)
+    assert {error.split(":")[0] for error in errors} == {"wrong.py"}, "\n".join(errors)

@@ -94,6 +94,30 @@ test("the examples of the READMEs are well typed, run as they are, and print wha
   );
 });
 
+test("a CommonJS project finds the types of every entry, and can require the package", async () => {
+  const folder = await temporaryFolder();
+  await installPackage(join(folder, "node_modules/@diminuendo/sdk"));
+  const { exports } = JSON.parse(await readFile(join(PACKAGE, "package.json"), "utf8"));
+  const entries = Object.keys(exports).map((entry, index) => `export type * as entry${index} from "@diminuendo/sdk${entry.slice(1)}";`);
+  const program = `import { RestClient } from "@diminuendo/sdk";
+import type { paths } from "@diminuendo/sdk/openapi";
+import { EMPTY_VIEW } from "@diminuendo/sdk/view";
+type Body = paths["/api/v1/sessions"]["post"]["requestBody"]["content"]["application/json"];
+const body: Body = { agentType: "echo" };
+// @ts-expect-error
+const wrong: Body = { agentType: 1 };
+// @ts-expect-error
+const alsoWrong: number = new RestClient({ url: "http://127.0.0.1" });
+console.log(typeof RestClient, EMPTY_VIEW.queue.length, body.agentType);`;
+  await writeFile(join(folder, "program.ts"), [program, ...entries].join("\n"));
+  // The package's own TypeScript is a version that still has the resolution of Node 10.
+  const compile = [join(PACKAGE, "node_modules/typescript/bin/tsc"), "program.ts", "--strict", "--skipLibCheck", "--target", "es2022"];
+  for (const module of ["node16", "commonjs"]) {
+    await run(process.execPath, [...compile, "--module", module], { cwd: folder }).catch(({ stdout }) => expect.fail(stdout));
+    expect((await run(process.execPath, ["program.js"], { cwd: folder })).stdout).toBe("function 0 echo\n");
+  }
+});
+
 test("the runtime needs nothing but what browsers have", async () => {
   await run(TSC, ["--noEmit", "-p", PACKAGE]).catch(({ stdout }: { stdout: string }) => expect.fail(stdout));
 });
