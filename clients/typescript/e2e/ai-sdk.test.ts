@@ -99,6 +99,34 @@ test("stop of the chat leaves the turn running, and stop of the transport stops 
   expect([tab.chat.status, tab.chat.lastMessage?.metadata?.end?.type]).toEqual(["ready", "turn_stopped"]);
 });
 
+test("after a stop during a tool call the next turn runs, and resuming it does not repeat the answer before", async () => {
+  const first = await open(await create("coding-agent"));
+  await first.chat.sendMessage({ text: "/hello Ada" });
+  await first.transport.stop();
+  await ended(first);
+  const tab = await open(first.sessionId, { syncs: false });
+  const before = tab.chat.messages;
+  await first.chat.sendMessage({ text: "/hello Maria" });
+  await until(() => tab.transport.view.requests.length > 0);
+  await Promise.all([tab.chat.resumeStream(), tab.chat.resumeStream()]);
+  expect(tab.chat.messages).toEqual([...before, messagesOf(tab.transport.view).at(-1)]);
+  expect(tools(tab).flatMap(({ state, approval }) => (approval ? state : []))).toEqual(["output-denied", "approval-requested"]);
+});
+
+test("regenerating a prompt whose file is not in the log is rejected and rewinds nothing, and editing can attach it again", async () => {
+  const tab = await open(await create("echo"));
+  const url = `data:image/png;base64,${Buffer.alloc(300_000, 200).toString("base64")}`;
+  const files = [{ type: "file" as const, mediaType: "image/png", filename: "a.png", url }];
+  await tab.chat.sendMessage({ text: "Look", files });
+  const { chat, transport } = await open(tab.sessionId);
+  await chat.regenerate();
+  expect(chat.error?.message).toMatch(/^The content of "a.png" is not in the message/);
+  await expect.poll(() => chat.messages).toMatchObject([{ role: "user" }, { id: tab.chat.lastMessage?.id }]);
+  await chat.sendMessage({ text: "Look", files, messageId: chat.messages[0]?.id ?? "" });
+  expect(chat.error).toBeUndefined();
+  expect(transport.view.turns.map(({ start }) => start?.attachments)).toMatchObject([[{ name: "a.png", size: 300_000 }]]);
+});
+
 test("regenerating and editing replace the turn, also for others and with attachments", async () => {
   const tab = await open(await create("echo"));
   const other = await open(tab.sessionId);

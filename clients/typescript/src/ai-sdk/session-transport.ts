@@ -1,6 +1,6 @@
 import type { ChatRequestOptions, ChatTransport, UIMessageChunk } from "ai";
 import type { ChatMessage } from "../chat/chat-message.ts";
-import { type Approval, SessionChat } from "../chat/session-chat.ts";
+import { type Approval, type ChatState, SessionChat } from "../chat/session-chat.ts";
 import type { DiminuendoClient } from "../gateway/client.ts";
 import type { Answer } from "../gateway/session.ts";
 import { SessionEndedError } from "../shared/errors.ts";
@@ -70,17 +70,20 @@ export class SessionTransport implements ChatTransport<ChatMessage> {
   sync(chat: SyncedChat): () => void {
     let shown: readonly ChatMessage[] | null = null;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let hasFailed = false;
+    let resumed: ChatState | null = null;
     const update = () => {
       timer = undefined;
-      if (this.#busy > 0 || hasFailed) return;
-      const { messages, view, failure } = this.#chat.state;
-      hasFailed = failure !== null;
+      if (this.#busy > 0) return;
+      const { state } = this.#chat;
+      const { messages, view, failure } = state;
       if (messages !== shown || this.#isStale) chat.setMessages(this.#messages());
       shown = messages;
       this.#isStale = false;
-      // Resuming reports the failure.
-      if (hasFailed || (this.#unfinishedTurnId() !== undefined && !awaitsApproval(view))) void chat.resumeStream();
+      // Resuming also reports a failure. Once for each state, because a chat that rejects the response would cause a loop.
+      const hasNews = failure !== null || (this.#unfinishedTurnId() !== undefined && !awaitsApproval(view));
+      if (!hasNews || state === resumed) return;
+      resumed = state;
+      void chat.resumeStream();
     };
     // The chat first processes the rest of a response.
     const schedule = () => {
