@@ -121,8 +121,11 @@ test("the hook sends files, regenerates and edits, and reports what it cannot se
   expect(await textsOf(page)).toEqual(["One", "One"]);
   expect(await page.evaluate(() => chat.view.turns[0]?.start?.attachments)).toMatchObject([{ name: "a.txt", size: 7 }]);
 
-  expect(await page.evaluate(() => chat.sendMessage({ text: "Large", files: [new File([new Uint8Array(20e6)], "b")] }))).toBe(false);
-  console.log(await page.getByRole("alert").textContent());
+  const replaceWithLargeFile = () =>
+    chat.sendMessage({ text: "Large", files: [new File([new Uint8Array(13e6)], "b")], messageId: chat.messages[0]?.id ?? "" });
+  expect(await page.evaluate(replaceWithLargeFile)).toBe(false);
+  expect(await page.getByRole("alert").textContent()).toMatch(/must not exceed 16 MiB/);
+  expect(await textsOf(page)).toEqual(["One", "One"]);
   expect(await page.evaluate(() => chat.sendMessage({ text: "Two", messageId: chat.messages[0]?.id ?? "" }))).toBe(true);
   await expect.poll(() => textsOf(page)).toEqual(["Two", "Two"]);
   expect(await page.getByRole("alert").count()).toBe(0);

@@ -1,4 +1,5 @@
 import type { FileUIPart } from "ai";
+import { LIMITS } from "../generated/limits.ts";
 import type { Attachment, Media, QueuedTurn } from "../generated/types.ts";
 import { randomId } from "../shared/random-id.ts";
 import type { ChatMessage, ChatPart } from "./chat-message.ts";
@@ -14,6 +15,10 @@ const CLIENT_TURN_ID = /^chat:(.+):[0-9a-f]{8}$/s;
 /** What remains of the 64 characters of a `clientTurnId`. */
 const MAX_MESSAGE_ID = 50;
 const DATA_URL = /^data:[^,]*;base64,/;
+/** Size of the other fields of `run_turn`, at most. */
+const ENVELOPE_BYTES = 512;
+/** Number of bytes that a call may have as arguments. */
+const SLICE_BYTES = 8192;
 
 /** Returns a new `clientTurnId` for a message. @throws TypeError if its ID does not fit */
 export function clientTurnIdFor(messageId: string): string {
@@ -40,7 +45,11 @@ export function promptOf({ role, parts }: ChatMessage, known: readonly Media[]):
   if (other !== undefined) throw new TypeError(`A prompt consists of text and files, and cannot have a part "${other.type}".`);
   const text = parts.flatMap((part) => (part.type === "text" ? part.text : [])).join("\n\n");
   if (text.trim() === "") throw new TypeError("A prompt needs text, also if it has files.");
-  return { text, attachments: parts.flatMap((part) => (part.type === "file" ? attachmentOf(part, known) : [])) };
+  const prompt = { text, attachments: parts.flatMap((part) => (part.type === "file" ? attachmentOf(part, known) : [])) };
+  if (new Blob([JSON.stringify(prompt)]).size + ENVELOPE_BYTES > LIMITS.frameBytes) {
+    throw new TypeError(`A prompt with its files in base64 must not exceed ${LIMITS.frameBytes / 2 ** 20} MiB.`);
+  }
+  return prompt;
 }
 
 /** Returns files that a user has chosen as parts. */
@@ -50,8 +59,11 @@ export function readFiles(files: Iterable<File | FileUIPart>): Promise<ChatPart[
 
 async function readFile(file: File): Promise<FileUIPart> {
   const mediaType = file.type || "application/octet-stream";
-  const bytes = Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join("");
-  return { type: "file", mediaType, filename: file.name, url: `data:${mediaType};base64,${btoa(bytes)}` };
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  let binary = "";
+  for (let start = 0; start < bytes.length; start += SLICE_BYTES)
+    binary += String.fromCharCode(...bytes.subarray(start, start + SLICE_BYTES));
+  return { type: "file", mediaType, filename: file.name, url: `data:${mediaType};base64,${btoa(binary)}` };
 }
 
 function attachmentOf({ url, mediaType, filename = "attachment" }: FileUIPart, known: readonly Media[]): Attachment {
