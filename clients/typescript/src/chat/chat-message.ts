@@ -10,7 +10,7 @@ export interface ChatMetadata {
   readonly userId?: string;
   /** Set for a prompt whose turn has not started: it is on its way, in the turn queue, or could not be sent. */
   readonly delivery?: "sending" | "queued" | "failed";
-  /** How the turn of an answer ended, with its usage or error. Absent while it is running. */
+  /** Last event of the turn of an answer, with its usage or error. Absent while it is running. */
   readonly end?: TurnEnding;
 }
 

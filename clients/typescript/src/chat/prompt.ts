@@ -4,7 +4,7 @@ import type { Attachment, Media, QueuedTurn } from "../generated/types.ts";
 import { randomId } from "../shared/random-id.ts";
 import type { ChatMessage, ChatPart } from "./chat-message.ts";
 
-/** What a turn is run with. */
+/** Text and files that a turn is run with. */
 export interface Prompt {
   readonly text: string;
   readonly attachments: Attachment[];
@@ -12,7 +12,7 @@ export interface Prompt {
 
 /** The `clientTurnId` of a chat's turn contains the ID of its message, which therefore survives a reload. */
 const CLIENT_TURN_ID = /^chat:(.+):[0-9a-f]{8}$/s;
-/** What remains of the 64 characters of a `clientTurnId`. */
+/** Maximum length of an ID that fits into the 64 characters of a `clientTurnId`. */
 const MAX_MESSAGE_ID = 50;
 const DATA_URL = /^data:[^,]*;base64,/;
 /** Size of the other fields of `run_turn`, at most. */

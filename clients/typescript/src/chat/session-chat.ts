@@ -79,7 +79,7 @@ export class SessionChat {
     });
   }
 
-  /** Leaves the session for good. */
+  /** Leaves the session permanently. */
   close(reason: Error): void {
     this.#following?.abort();
     this.#publish({ isLoading: false, failure: reason });
