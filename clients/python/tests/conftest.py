@@ -4,6 +4,8 @@ from collections.abc import Iterator
 
 import pytest
 
+from diminuendo import SyncRestClient
+
 from .testing.processes import ConcordanceProcess, GatewayProcess
 
 
@@ -12,6 +14,13 @@ def gateway() -> Iterator[GatewayProcess]:
     """A gateway shared by tests, which must not stop it."""
     with GatewayProcess() as process:
         yield process
+
+
+@pytest.fixture
+def rest(gateway: GatewayProcess) -> Iterator[SyncRestClient]:
+    """A synchronous client of the shared gateway."""
+    with SyncRestClient(gateway.url) as client:
+        yield client
 
 
 @pytest.fixture

@@ -21,6 +21,9 @@ async def main():
         print((await (await session.run_turn("Hello")).ended())["finalText"])
 
 asyncio.run(main())
+with diminuendo.SyncRestClient(sys.argv[1]) as rest:
+    assert rest.turns.run(agent_type="echo", text="[1]", output_schema={"type": "array"})["output"] == [1]
+assert "pydantic" not in sys.modules
 print(diminuendo.__file__)
 print(*sorted(str(file) for file in files("diminuendo") if file.suffix != ".pyc"))
 """

@@ -14,6 +14,8 @@ README = Path(__file__).resolve().parents[1] / "README.md"
 EXAMPLES = re.findall(r"```python\n(.*?)```", README.read_text(), re.DOTALL)
 
 PRINTED = [
+    r"\{'city': 'Lyon'\}\n",
+    r"Lyon completed\n",
     r"Hello there\nturn_complete\n",
     r"And this\nresumed after event \d+, the end of turn [0-9a-f-]{36}\n",
     r"(allowed: .+\ndismissed: .+|dismissed: .+\nallowed: .+)\nturn_complete\n",

@@ -8,7 +8,7 @@ import io
 import pickle
 import sys
 import threading
-from collections.abc import AsyncIterator, Callable, Iterable, Iterator
+from collections.abc import AsyncIterator, Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
@@ -21,12 +21,6 @@ from .test_rest import SOON, Cutting, Unreliable
 from .testing.processes import GatewayProcess
 
 WAIT = 30.0
-
-
-@pytest.fixture
-def rest(gateway: GatewayProcess) -> Iterator[SyncRestClient]:
-    with SyncRestClient(gateway.url) as client:
-        yield client
 
 
 class Watched(httpx.AsyncHTTPTransport):

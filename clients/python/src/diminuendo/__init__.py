@@ -1,6 +1,7 @@
 """Clients of the Diminuendo gateway and of Concordance, its configuration store."""
 
 from ._link import ClientState, StateChange
+from ._output import OutputRejectedError, OutputType, Parsed
 from ._reconnect import Backoff
 from ._requester import FileUpload, ServerSentEvent, Versioned
 from .concordance.client import ConcordanceClient
@@ -59,6 +60,9 @@ __all__ = [
     "JoinedRoom",
     "JoinedSession",
     "OutcomeUnknownError",
+    "OutputRejectedError",
+    "OutputType",
+    "Parsed",
     "QueueFullError",
     "RequestTimeoutError",
     "Reset",

@@ -1,6 +1,6 @@
 import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
-import { docString, INDENT, importFrom, pythonLiteral, pythonModule, snakeCase, sourceOf } from "./source.ts";
+import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, sourceOf } from "./source.ts";
 import { namesIn, pythonType } from "./types.ts";
 
 const EVENT_STREAM = "text/event-stream";
@@ -8,6 +8,8 @@ const EVENT_STREAM = "text/event-stream";
 const OWN = ["forward"];
 /** Conditions that a read does not offer: its method returns the resource, and status 304 has none. */
 const READ_CONDITIONS = ["if-match", "if-none-match"];
+/** Member of a body that describes the output of a turn. */
+const OUTPUT_SCHEMA = "outputSchema";
 const INNER = `${INDENT}${INDENT}`;
 const DEEPER = `${INNER}${INDENT}`;
 
@@ -22,8 +24,8 @@ interface Style {
   /** Start of the names of classes. */
   readonly prefix: string;
   readonly def: string;
-  /** Call that sends `request` and returns the response. */
-  readonly send: string;
+  /** Start of a call that waits for its result. */
+  readonly wait: string;
   /** Call that returns the items of all pages of `request`. */
   readonly pages: string;
   iterator(item: string): string;
@@ -33,7 +35,7 @@ interface Style {
 const ASYNCHRONOUS: Style = {
   prefix: "",
   def: "async def",
-  send: "await self._requester.request(request)",
+  wait: "await ",
   pages: "pages(self._requester, request)",
   iterator: (item) => `AsyncIterator[${item}]`,
   requester: (hasStreams) => (hasStreams ? "StreamingRequester" : "Requester"),
@@ -42,7 +44,7 @@ const ASYNCHRONOUS: Style = {
 export const SYNCHRONOUS: Style = {
   prefix: "Sync",
   def: "def",
-  send: "self._requester.request(request)",
+  wait: "",
   pages: "self._requester.pages(request)",
   iterator: (item) => `Generator[${item}, None, None]`,
   requester: () => "SyncRequester",
@@ -83,6 +85,7 @@ ${methods.join("\n")}`;
       importFrom("typing", [...typing, ...used(["Any"])]),
       "",
       importFrom("..._arguments", used(["UNSET", "Unset", "gathered"])),
+      importFrom("..._output", used(["Output", "OutputParser", "OutputType", "Parsed"])),
       importFrom(
         "..._requester",
         used(["FileUpload", "Request", "Requester", "ServerSentEvent", "StreamingRequester", "Versioned", "pages"]),
@@ -103,6 +106,7 @@ function methodsOf(protocol: ProtocolModel, operation: OperationModel, style: St
   const item = itemTypeOf(protocol, operation);
   if (item !== null) methods.push(pagingMethod(protocol, operation, item, style));
   if (operation.responses.some(({ content }) => EVENT_STREAM in content)) methods.push(streamMethod(protocol, operation, style));
+  if (bodyMembers(protocol, operation).includes(OUTPUT_SCHEMA)) methods.push(parsingMethod(protocol, operation, style));
   return methods;
 }
 
@@ -114,7 +118,7 @@ function method(protocol: ProtocolModel, operation: OperationModel, style: Style
   const doc = methodDoc(docOf(operation), args, INNER);
   switch (answer.kind) {
     case "nothing":
-      return `${head("None")}${doc}${requestOf(protocol, operation, args)}${INNER}${style.send}\n`;
+      return `${head("None")}${doc}${requestOf(protocol, operation, args)}${INNER}${style.wait}self._requester.request(request)\n`;
     case "bytes":
       return `${head(style.iterator("bytes"), "def")}${doc}${requestOf(protocol, operation, args)}${INNER}return self._requester.read(request)\n`;
     case "json": {
@@ -125,7 +129,7 @@ function method(protocol: ProtocolModel, operation: OperationModel, style: Style
         ? `${INNER}return Versioned(answer.body, answer.etag, answer.is_replayed)`
         : `${INNER}${body}: ${type} = answer.body\n${INNER}return ${body}`;
 
-      return `${head(result)}${doc}${requestOf(protocol, operation, args)}${INNER}answer = ${style.send}\n${returned}\n`;
+      return `${head(result)}${doc}${requestOf(protocol, operation, args)}${INNER}answer = ${style.wait}self._requester.request(request)\n${returned}\n`;
     }
   }
 }
@@ -150,6 +154,28 @@ function streamMethod(protocol: ProtocolModel, operation: OperationModel, style:
   );
   const head = methodHead(`${snakeCase(operation.name)}_stream`, args, style.iterator("ServerSentEvent"), [], "def");
   return `${head}${doc}${requestOf(protocol, operation, args)}${INNER}return self._requester.events(request)\n`;
+}
+
+/** Emits a method that takes a class instead of a schema, and returns an object. It has no `Prefer`, as it needs the end of the turn. */
+function parsingMethod(protocol: ProtocolModel, operation: OperationModel, style: Style): string {
+  const name = snakeCase(operation.name);
+  const args = givenTo(protocol, operation).filter(({ wireName }) => ![OUTPUT_SCHEMA, "prefer"].includes(wireName));
+  const head = methodHead(`${name}_as`, args, "Parsed[Output]", [], style.def, ["output_type: OutputType[Output]"]);
+  const doc = docString(
+    `Like \`${name}\`, but returns the output as an object of \`output_type\`: a Pydantic model, a \`TypeAdapter\`, or anything with
+their methods. Raises OutputRejectedError if the output matches the schema of that type, and the type still rejects it.`,
+    INNER,
+  );
+  const passed = [
+    ...args.map(({ wireName }) => `${snakeCase(wireName)}=${snakeCase(wireName)}`),
+    `${snakeCase(OUTPUT_SCHEMA)}=parser.schema`,
+  ];
+  const lines = [
+    "parser = OutputParser(output_type)",
+    `result = ${style.wait}self.${name}${listed("(", passed, ")", INNER)}`,
+    "return parser.parse(result)",
+  ];
+  return `${head}${doc}${lines.map((line) => `${INNER}${line}\n`).join("")}`;
 }
 
 /** Emits the creation of the request. */

@@ -66,16 +66,17 @@ export function methodDoc(doc: string, args: readonly Argument[], indent: string
   );
 }
 
-/** Returns the head of a method with keyword arguments. */
+/** Returns the head of a method with keyword arguments. @param positional declarations that come before them */
 export function methodHead(
   name: string,
   args: readonly Argument[],
   result: string,
   more: readonly string[] = [],
   prefix = "async def",
+  positional: readonly string[] = [],
 ): string {
   const sorted = [...args.filter(({ isRequired }) => isRequired), ...args.filter(({ isRequired }) => !isRequired)];
   const declared = [...sorted.map(declaration), ...more];
   if (declared.length === 0) return `${INDENT}${prefix} ${name}(self) -> ${result}:\n`;
-  return `${INDENT}${prefix} ${name}${listed("(", ["self", "*", ...declared], `) -> ${result}:`, INDENT)}\n`;
+  return `${INDENT}${prefix} ${name}${listed("(", ["self", ...positional, "*", ...declared], `) -> ${result}:`, INDENT)}\n`;
 }

@@ -18,6 +18,12 @@ from ..._arguments import (
     Unset,
     gathered,
 )
+from ..._output import (
+    Output,
+    OutputParser,
+    OutputType,
+    Parsed,
+)
 from ..._requester import (
     FileUpload,
     Request,
@@ -1577,6 +1583,60 @@ class SyncTurnsOperations:
         answer = self._requester.request(request)
         body: TurnResult = answer.body
         return body
+
+    def run_as(
+        self,
+        output_type: OutputType[Output],
+        *,
+        text: Prompt,
+        idempotency_key: Optional[str] = None,
+        session_id: Optional[SessionId] = None,
+        agent_type: Optional[AgentType] = None,
+        name: Optional[SessionName] = None,
+        project_id: Optional[ProjectId] = None,
+        repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        source: Optional[SourceReference] = None,
+        branch_hint: Optional[SessionName] = None,
+        settings: Optional[SettingValues] = None,
+        metadata: Optional[Mapping[str, Any]] = None,
+        instructions: Optional[SessionInstructions] = None,
+        mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
+        mcp_server_names: Optional[Sequence[McpServerName]] = None,
+        when_busy: Optional[Literal["reject", "queue", "interrupt"]] = None,
+        attachments: Optional[Sequence[Attachment]] = None,
+        max_corrections: Optional[int] = None,
+        permissions: Optional[Literal["reject", "allow", "ask"]] = None,
+        questions: Optional[Literal["dismiss", "ask"]] = None,
+        time_limit_ms: Optional[int] = None,
+    ) -> Parsed[Output]:
+        """Like `run`, but returns the output as an object of `output_type`: a Pydantic model, a `TypeAdapter`, or anything with
+        their methods. Raises OutputRejectedError if the output matches the schema of that type, and the type still rejects it.
+        """
+        parser = OutputParser(output_type)
+        result = self.run(
+            idempotency_key=idempotency_key,
+            text=text,
+            session_id=session_id,
+            agent_type=agent_type,
+            name=name,
+            project_id=project_id,
+            repository=repository,
+            source=source,
+            branch_hint=branch_hint,
+            settings=settings,
+            metadata=metadata,
+            instructions=instructions,
+            mcp_servers=mcp_servers,
+            mcp_server_names=mcp_server_names,
+            when_busy=when_busy,
+            attachments=attachments,
+            max_corrections=max_corrections,
+            permissions=permissions,
+            questions=questions,
+            time_limit_ms=time_limit_ms,
+            output_schema=parser.schema,
+        )
+        return parser.parse(result)
 
 
 class SyncActivityOperations:

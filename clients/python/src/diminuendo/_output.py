@@ -1,0 +1,77 @@
+"""Classes that describe and parse the output of a turn. They are recognized by their methods, so the SDK does not depend on Pydantic."""
+
+import json
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Any, Generic, Protocol, TypeAlias, TypeVar
+
+from ._generated.gateway.types import TurnResult
+from .errors import DiminuendoError
+
+Output = TypeVar("Output")
+Output_co = TypeVar("Output_co", covariant=True)
+
+
+class OutputModel(Protocol[Output_co]):
+    """A class with the methods of a Pydantic model."""
+
+    def model_json_schema(self) -> Mapping[str, Any]: ...
+
+    def model_validate_json(self, text: str, /) -> Output_co: ...
+
+
+class OutputAdapter(Protocol[Output_co]):
+    """An object with the methods of Pydantic's `TypeAdapter`, which describes dataclasses, lists and other types."""
+
+    def json_schema(self) -> Mapping[str, Any]: ...
+
+    def validate_json(self, text: str, /) -> Output_co: ...
+
+
+OutputType: TypeAlias = OutputModel[Output] | OutputAdapter[Output]
+
+
+@dataclass(frozen=True)
+class Parsed(Generic[Output_co]):
+    """The output of a turn as an object."""
+
+    output: Output_co
+    result: TurnResult
+    """The whole result, with the session, the usage and the changed files."""
+
+
+class OutputRejectedError(DiminuendoError):
+    """The output of a turn matches the JSON Schema of its class, but the class rejected it, for example in a validator of its own.
+    `__cause__` is the error of the class.
+    """
+
+    def __init__(self, message: str, result: TurnResult) -> None:
+        super().__init__(message)
+        self.result = result
+
+
+class OutputParser(Generic[Output]):
+    """The schema of an output type, and its parser."""
+
+    def __init__(self, output_type: OutputType[Output]) -> None:
+        """Raises TypeError if `output_type` lacks the methods."""
+        self._parse: Callable[[str], Output]
+        if hasattr(output_type, "model_json_schema") and hasattr(output_type, "model_validate_json"):
+            self.schema: Mapping[str, Any] = output_type.model_json_schema()
+            self._parse = output_type.model_validate_json
+        elif hasattr(output_type, "json_schema") and hasattr(output_type, "validate_json"):
+            self.schema = output_type.json_schema()
+            self._parse = output_type.validate_json
+        else:
+            raise TypeError(
+                "output_type must be a Pydantic 2 model, a TypeAdapter, or have their methods. "
+                "Wrap other types in `pydantic.TypeAdapter`, and pass a JSON Schema as `output_schema` of `run`."
+            )
+
+    def parse(self, result: TurnResult) -> Parsed[Output]:
+        """Raises OutputRejectedError if the output type rejects the output."""
+        try:
+            # As text, because strict models accept dates, tuples and enums only from JSON.
+            return Parsed(self._parse(json.dumps(result["output"])), result)
+        except Exception as error:
+            raise OutputRejectedError(f"The output of the turn was rejected by its class: {error}", result) from error
