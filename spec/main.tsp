@@ -48,6 +48,8 @@ import "./rest/conventions.tsp";
 import "./rest/sessions.tsp";
 import "./rest/turns.tsp";
 import "./rest/activity.tsp";
+import "./rest/ag-ui.tsp";
+import "./rest/mcp.tsp";
 import "./rest/session-queue.tsp";
 import "./rest/session-settings.tsp";
 import "./rest/session-files.tsp";

@@ -10,6 +10,7 @@ import { CHECKPOINT_MUTANTS } from "./checkpoint-mutants.ts";
 import { CONCORDANCE_MUTANTS } from "./concordance-mutants.ts";
 import { CONNECTION_MUTANTS } from "./connection-mutants.ts";
 import { FILE_VERSION_MUTANTS } from "./file-version-mutants.ts";
+import { FRONT_END_MUTANTS } from "./front-end-mutants.ts";
 import { GATEWAY_LIST_MUTANTS } from "./gateway-list-mutants.ts";
 import { IDENTITY_MUTANTS } from "./identity-mutants.ts";
 import { JOB_MUTANTS } from "./job-mutants.ts";
@@ -49,6 +50,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...FILE_VERSION_MUTANTS,
   ...CHECKPOINT_MUTANTS,
   ...ACTIVITY_MUTANTS,
+  ...FRONT_END_MUTANTS,
   ...PROCESS_MUTANTS,
   ...UPLOAD_MUTANTS,
   ...ACCESS_MUTANTS,

@@ -19,6 +19,7 @@ import { emitValidators, emitValidatorTypes, type NamedSchemas, schemasOf } from
 import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
 import { emitEntryTypes } from "./emit/entry-types.ts";
 import { emitLogSerializers } from "./emit/log-serializers.ts";
+import { emitMcpTools } from "./emit/mcp-tools.ts";
 import { bodySchemas, emitOperationHandlers, emitPaths, parameterSchemas } from "./emit/operations.ts";
 import { emitRoutes } from "./emit/routes.ts";
 import { banner, underBanner } from "./emit/source-file.ts";
@@ -67,6 +68,7 @@ export async function emitGateway(document: ProtocolDocument): Promise<Map<strin
   put("operations.ts", emitOperationHandlers(protocol));
   put("paths.ts", emitPaths(protocol));
   put("routes.ts", emitRoutes(protocol));
+  put("mcp-tools.ts", emitMcpTools(protocol));
   const addValidators = (name: string, schemas: NamedSchemas, coerce = false, discriminate = false) => {
     put(`${name}.js`, banner(ALL) + emitValidators(protocol, schemas, { coerce, discriminate }));
     add(`${name}.d.ts`, ALL, emitValidatorTypes(schemas));

@@ -3,6 +3,7 @@
  * name is the module's name in the log, and hooks run in alphabetical order.
  */
 
+export { agUiModule as agUi } from "../features/ag-ui/ag-ui-module.ts";
 export { searchModule as search } from "../features/search/search-module.ts";
 export { setupModule as setup } from "../features/setup/setup-module.ts";
 export { turnCallsModule as turnCalls } from "../features/turn-calls/turn-calls-module.ts";

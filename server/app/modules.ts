@@ -141,7 +141,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   for (const job of modules.flatMap((module) => module.jobs ?? [])) jobs.runner.defineJob(job);
   for (const reader of modules.flatMap((module) => module.readers ?? [])) jobs.journalReaders.defineReader(reader);
   // If no module serves a group of the spec, the compiler names it here.
-  const operations: Operations<SessionCall> = merge(all, "operations");
+  const operations: Omit<Operations<SessionCall>, "mcp"> = merge(all, "operations");
   const messages: Omit<Handlers<ClientCall>, "connection"> = merge(all, "messages");
 
   if (cluster !== null && shared !== null) {

@@ -14,8 +14,9 @@ import { ReverseProxies } from "../transports/http/reverse-proxies.ts";
 import { Lifecycle } from "../transports/pipeline/lifecycle.ts";
 import { type MessageOutcome, MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
 import { PreviewServer } from "../transports/previews/preview-server.ts";
-import { createHttpServer } from "../transports/rest/http-server.ts";
+import { createHttpServer, type RequestOutcome } from "../transports/rest/http-server.ts";
 import { Idempotency } from "../transports/rest/idempotency.ts";
+import { McpOperations } from "../transports/rest/mcp-operations.ts";
 import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
 import { RequestLimits } from "../transports/rest/request-limits.ts";
 import { TenantLimits } from "../transports/rest/tenant-limits.ts";
@@ -93,8 +94,14 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, now });
   const handlers = { ...modules.messages, connection };
   const messages = { handlers, sessions: directory, tracing, log, onOutcome: onMessage, denials };
-  const pipeline = new OperationPipeline({
-    operations: modules.operations,
+  const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways);
+  const onRequest = ({ operation, status, durationMs }: RequestOutcome) => {
+    metrics.requests.inc({ operation, status });
+    metrics.requestDuration.observe({ operation }, durationMs / 1000);
+  };
+  const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, onOutcome: onRequest });
+  const pipeline: OperationPipeline = new OperationPipeline({
+    operations: { ...modules.operations, mcp },
     authenticator,
     devMode,
     sessions: directory,
@@ -140,7 +147,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     pipeline: relay?.requests ?? pipeline,
     acp: acpRequests,
     access,
-    limits: new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways),
+    limits,
     origins,
     proxies,
     signIn: signInWith(config, now),
@@ -152,10 +159,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     webSockets: [sockets, acpSockets],
     socketIo,
     previews: new PreviewServer({ ...modules.previews, log }),
-    onOutcome: ({ operation, status, durationMs }) => {
-      metrics.requests.inc({ operation, status });
-      metrics.requestDuration.observe({ operation }, durationMs / 1000);
-    },
+    onOutcome: onRequest,
   });
   const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];
   return {

@@ -35,6 +35,7 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
     ...["SessionPullRequests.push", "SessionCommits.create", "SessionCommits.deliver"],
   ],
   "The start of a sign-in is recorded.": ["AgentSignIns", "PersonalSignIns"].flatMap((name) => [`${name}.sendCode`, `${name}.cancel`]),
+  "Is recorded as the turn, answer or tool call that it carries.": ["AgUi.run", "AgUi.connect", "Mcp.send"],
   "Sends a message, and changes no resource.": ["Notifications.test", "Webhooks.redeliver"],
   "Has nothing to do in the fixture: no dead job, no old key, no new member.": [
     "Jobs.retryAll",

@@ -4,7 +4,7 @@ import { typeOf } from "../../../spec/protocol/src/emit/types.ts";
 import { operationName } from "./operations.ts";
 import { sourceFile } from "./source-file.ts";
 
-/** Media type of event streams, which a separate part of the client handles. */
+/** Media type of event streams, which a separate part of the client follows with GET. Other methods return them as bytes. */
 const EVENT_STREAM = "text/event-stream";
 
 /** Body of a successful response. */
@@ -42,7 +42,7 @@ ${resources.map((resource) => `    this.${lowerFirst(resource)} = new ${resource
 
 /** Returns the endpoints that stream events. */
 function eventStreams({ operations }: ProtocolModel): OperationModel[] {
-  return operations.filter(({ responses }) => responses.some(({ content }) => EVENT_STREAM in content));
+  return operations.filter(({ method: verb, responses }) => verb === "GET" && responses.some(({ content }) => EVENT_STREAM in content));
 }
 
 /** Returns the names of the types used by inputs and responses. */
@@ -127,8 +127,10 @@ function routeOf(operation: OperationModel): object {
   };
 }
 
-function bodyOf({ responses }: OperationModel): Body {
-  const contents = responses.flatMap(({ content }) => Object.entries(content)).filter(([mediaType]) => mediaType !== EVENT_STREAM);
+function bodyOf({ method: verb, responses }: OperationModel): Body {
+  const contents = responses
+    .flatMap(({ content }) => Object.entries(content))
+    .filter(([mediaType]) => verb !== "GET" || mediaType !== EVENT_STREAM);
   if (contents.length === 0) return { kind: "none" };
   const types = contents.flatMap(([, schema]) => (schema === null ? [] : [typeOf(schema)]));
   return types.length === 0 ? { kind: "bytes" } : { kind: "json", type: [...new Set(types)].join(" | ") };

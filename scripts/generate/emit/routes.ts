@@ -40,7 +40,7 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
       name: "requestClass",
       type: '"read" | "write" | "expensive"',
       doc: "Class of the request for rate limits.",
-      of: ({ expensive, method }) => literal(expensive ? "expensive" : method === "GET" ? "read" : "write"),
+      of: ({ expensive, countsAsRead, method }) => literal(expensive ? "expensive" : method === "GET" || countsAsRead ? "read" : "write"),
     },
     {
       name: "sessionScoped",

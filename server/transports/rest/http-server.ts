@@ -31,6 +31,7 @@ import { addAnswerRoutes } from "./answer-routes.ts";
 import { addConsole } from "./console.ts";
 import { addDocs } from "./docs.ts";
 import { addHookRoutes, type HookReceivers } from "./hook-routes.ts";
+import { addMcpRules } from "./mcp-routes.ts";
 import { OpenResponse } from "./open-response.ts";
 import type { OperationPipeline } from "./operation-pipeline.ts";
 import type { RequestLimits } from "./request-limits.ts";
@@ -169,6 +170,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       // Under a path prefix the host is shared, and its subdomains may still need plain HTTP.
       strictTransportSecurity: { includeSubDomains: false },
     });
+    addMcpRules(api, origins);
     for (const row of ROUTES.filter((one) => one.authenticated && !isUpload(one))) addRoute(api, row, states, options);
     await api.register(async (uploads) => {
       // The pipeline reads the body, after it has authorized the caller.

@@ -52,6 +52,12 @@ extern dec forOperators(target: Operation);
 /** Marks an operation that takes much longer than others, and has its own rate limit. */
 extern dec expensive(target: Operation);
 
+/** Marks an operation that has the rate limit of reads, although its method is not GET. */
+extern dec countsAsRead(target: Operation);
+
+/** Offers an operation to agents as a tool of the Model Context Protocol. Its description is that of the operation by default. */
+extern dec tool(target: Operation, name: valueof string, description?: valueof string);
+
 /**
  * Marks an enum as an access table. Its members name methods of a foreign protocol, or data that can be read and written;
  * `@needs` gives the permissions that each requires.

@@ -200,6 +200,8 @@ export const $lib = createTypeSpecLibrary({
     stepUp: { description: "operations that require a recent sign-in" },
     forOperators: { description: "operations that only operators can call" },
     expensive: { description: "operations with a rate limit of their own" },
+    countsAsRead: { description: "operations with the rate limit of reads" },
+    tool: { description: "operations that are tools of MCP" },
     accessTable: { description: "enums that say what their members need" },
     needs: { description: "permissions that a member of an access table needs" },
     errorCodes: { description: "error code enums" },

@@ -196,6 +196,10 @@ export interface OperationModel {
   forOperators?: true;
   /** True if it has its own rate limit, because it takes much longer than others. */
   expensive?: true;
+  /** True if it has the rate limit of reads, although its method is not GET. */
+  countsAsRead?: true;
+  /** Present if agents can call it as a tool of the Model Context Protocol. */
+  tool?: { name: string; description?: string };
   /** Access level that the caller's key requires; null if the protocol uses permissions. */
   access: string | null;
   sessionParameter: string | null;

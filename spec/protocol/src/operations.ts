@@ -23,6 +23,7 @@ function operationModel(program: Program, namespace: Namespace, schemas: SchemaW
   const { operation } = http;
   const error = errorSchema(schemas, http);
   const permission = decorated.requiredPermissions.get(program, operation);
+  const tool = decorated.tools.get(program, operation);
   return {
     resource: operation.interface?.name ?? "",
     name: operation.name,
@@ -34,6 +35,8 @@ function operationModel(program: Program, namespace: Namespace, schemas: SchemaW
     ...(decorated.stepUps.get(program, operation) ? { stepUp: true } : {}),
     ...(decorated.operatorsOnly.get(program, operation) ? { forOperators: true } : {}),
     ...(decorated.expensives.get(program, operation) ? { expensive: true } : {}),
+    ...(decorated.countedAsReads.get(program, operation) ? { countsAsRead: true } : {}),
+    ...(tool === undefined ? {} : { tool }),
     access: decorated.accessLevels.get(program, operation) ?? null,
     sessionParameter: decorated.sessionProperties.get(program, operation) ?? null,
     authenticated: !(http.authentication?.options.every((option) => option.schemes.every((scheme) => scheme.type === "noAuth")) ?? false),

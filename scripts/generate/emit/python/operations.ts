@@ -105,7 +105,8 @@ function methodsOf(protocol: ProtocolModel, operation: OperationModel, style: St
   const methods = [method(protocol, operation, style)];
   const item = itemTypeOf(protocol, operation);
   if (item !== null) methods.push(pagingMethod(protocol, operation, item, style));
-  if (operation.responses.some(({ content }) => EVENT_STREAM in content)) methods.push(streamMethod(protocol, operation, style));
+  const isFollowed = operation.method === "GET" && operation.responses.some(({ content }) => EVENT_STREAM in content);
+  if (isFollowed) methods.push(streamMethod(protocol, operation, style));
   if (bodyMembers(protocol, operation).includes(OUTPUT_SCHEMA)) methods.push(parsingMethod(protocol, operation, style));
   return methods;
 }
@@ -228,7 +229,7 @@ function isOfStream(operation: OperationModel, wireName: string): boolean {
 
 function answerOf(operation: OperationModel): Answer {
   const [first] = operation.responses.filter(({ status }) => status < 300);
-  const entries = Object.entries(first?.content ?? {}).filter(([mediaType]) => mediaType !== EVENT_STREAM);
+  const entries = Object.entries(first?.content ?? {}).filter(([mediaType]) => operation.method !== "GET" || mediaType !== EVENT_STREAM);
   const [entry] = entries;
   if (first === undefined || entry === undefined) return { kind: "nothing" };
   const [, schema] = entry;

@@ -1,0 +1,729 @@
+// Generated from spec/rest/mcp.tsp by `npm run generate`. Do not edit.
+
+/** A tool of the MCP endpoint. */
+export interface McpTool {
+  /** The endpoint that it calls. */
+  readonly operation: string;
+  /** Its entry in `tools/list`. */
+  readonly definition: {
+    name: string;
+    description: string;
+    inputSchema: { type: "object"; properties: Record<string, object>; required: string[]; additionalProperties: false };
+    annotations: Record<"readOnlyHint" | "destructiveHint" | "idempotentHint" | "openWorldHint", boolean>;
+  };
+}
+
+/** All tools. */
+export const MCP_TOOLS: readonly McpTool[] = [
+  {
+    "operation": "Sessions.list",
+    "definition": {
+      "name": "list_sessions",
+      "description": "Lists the tenant's sessions, most recently updated first. Archived sessions are omitted by default.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "limit": {
+            "description": "Maximum number of items to return. A page can contain fewer, even if more pages follow.",
+            "type": "integer",
+            "minimum": 1,
+            "maximum": 200,
+            "default": 50
+          },
+          "cursor": {
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 512
+          },
+          "includeArchived": {
+            "description": "If true, archived sessions are included.",
+            "type": "boolean",
+            "default": false
+          },
+          "projectId": {
+            "description": "Return only sessions of this project.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "query": {
+            "description": "Return only sessions whose name contains each word of this text. Case and accents do not matter.",
+            "type": "string",
+            "maxLength": 200
+          },
+          "idPrefix": {
+            "description": "Return only sessions whose ID begins with this text, in any case.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 36
+          }
+        },
+        "required": [],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": true,
+        "destructiveHint": false,
+        "idempotentHint": true,
+        "openWorldHint": false
+      }
+    }
+  },
+  {
+    "operation": "Sessions.create",
+    "definition": {
+      "name": "create_session",
+      "description": "Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "agentType": {
+            "description": "Agent type to run, as listed by `list_agents`. Required unless the project has a default.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 64,
+            "pattern": "^[a-z0-9][a-z0-9._-]*$"
+          },
+          "name": {
+            "description": "Display name of the session. A session without one is named after the first line of its first prompt.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 200,
+            "default": "New session"
+          },
+          "projectId": {
+            "description": "Project that the session belongs to.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "repository": {
+            "description": "Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.",
+            "anyOf": [
+              {
+                "description": "A repository that a session begins with.",
+                "type": "object",
+                "properties": {
+                  "owner": {
+                    "description": "Owner of a repository at GitHub: a user or an organization.",
+                    "type": "string",
+                    "minLength": 1,
+                    "maxLength": 100,
+                    "pattern": "^[A-Za-z0-9][A-Za-z0-9_-]*$"
+                  },
+                  "name": {
+                    "description": "Name of a repository at GitHub.",
+                    "type": "string",
+                    "minLength": 1,
+                    "maxLength": 100,
+                    "pattern": "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"
+                  },
+                  "ref": {
+                    "description": "Branch or tag to check out. By default the repository's default branch.",
+                    "type": "string",
+                    "minLength": 1,
+                    "maxLength": 250,
+                    "pattern": "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"
+                  }
+                },
+                "required": [
+                  "owner",
+                  "name"
+                ]
+              },
+              {
+                "type": "null"
+              }
+            ]
+          },
+          "source": {
+            "description": "Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.",
+            "type": "object",
+            "properties": {
+              "repositoryId": {
+                "description": "ID of a registered repository, assigned by the gateway.",
+                "type": "string",
+                "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+                "format": "uuid"
+              },
+              "ref": {
+                "description": "Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch.",
+                "type": "string",
+                "minLength": 1,
+                "maxLength": 250,
+                "pattern": "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"
+              },
+              "includeUncommitted": {
+                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if\n`ref` is not the branch that is checked out.",
+                "type": "boolean",
+                "default": false
+              }
+            },
+            "required": [
+              "repositoryId"
+            ]
+          },
+          "branchHint": {
+            "description": "Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 200
+          },
+          "settings": {
+            "description": "Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.",
+            "type": "object",
+            "properties": {
+              "modeId": {
+                "description": "ID of the mode.",
+                "type": "string",
+                "minLength": 1,
+                "maxLength": 256
+              },
+              "options": {
+                "description": "Values of options by option ID, for example `model`.",
+                "type": "object",
+                "additionalProperties": {
+                  "anyOf": [
+                    {
+                      "description": "Text value of an agent's option.",
+                      "type": "string",
+                      "maxLength": 4096
+                    },
+                    {
+                      "type": "boolean"
+                    }
+                  ]
+                }
+              }
+            },
+            "required": []
+          },
+          "metadata": {
+            "description": "Custom data of the client. The gateway only stores it.",
+            "type": "object",
+            "additionalProperties": true
+          },
+          "mcpServers": {
+            "description": "MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.",
+            "type": "object",
+            "additionalProperties": {
+              "description": "Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.",
+              "type": "object",
+              "properties": {
+                "command": {
+                  "description": "Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.",
+                  "type": "string",
+                  "minLength": 1,
+                  "maxLength": 4096
+                },
+                "args": {
+                  "description": "Command-line arguments. Only with `command`.",
+                  "type": "array",
+                  "items": {
+                    "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
+                    "type": "string",
+                    "maxLength": 16384
+                  },
+                  "maxItems": 200
+                },
+                "env": {
+                  "description": "Environment variables of the program, by name. Only with `command`.",
+                  "type": "object",
+                  "additionalProperties": {
+                    "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
+                    "type": "string",
+                    "maxLength": 16384
+                  }
+                },
+                "url": {
+                  "description": "HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.",
+                  "type": "string",
+                  "minLength": 1,
+                  "maxLength": 4096
+                },
+                "headers": {
+                  "description": "HTTP headers of each request, by name. Only with `url`.",
+                  "type": "object",
+                  "additionalProperties": {
+                    "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
+                    "type": "string",
+                    "maxLength": 16384
+                  }
+                },
+                "type": {
+                  "description": "Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.",
+                  "type": "string",
+                  "enum": [
+                    "stdio",
+                    "http",
+                    "sse"
+                  ]
+                }
+              },
+              "required": []
+            }
+          },
+          "mcpServerNames": {
+            "description": "Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails\nwith `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.",
+            "type": "array",
+            "items": {
+              "description": "Name of an MCP server. Agents use it as the prefix of the server's tools.",
+              "type": "string",
+              "minLength": 1,
+              "maxLength": 64,
+              "pattern": "^[A-Za-z0-9][A-Za-z0-9_-]*$"
+            },
+            "maxItems": 20
+          }
+        },
+        "required": [],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": false,
+        "destructiveHint": false,
+        "idempotentHint": false,
+        "openWorldHint": true
+      }
+    }
+  },
+  {
+    "operation": "Sessions.read",
+    "definition": {
+      "name": "get_session",
+      "description": "Returns a session.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "sessionId": {
+            "description": "Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          }
+        },
+        "required": [
+          "sessionId"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": true,
+        "destructiveHint": false,
+        "idempotentHint": true,
+        "openWorldHint": false
+      }
+    }
+  },
+  {
+    "operation": "Sessions.messages",
+    "definition": {
+      "name": "list_messages",
+      "description": "Lists the messages of a session's conversation. Pages go from newest to oldest; messages within a page are in chronological\norder.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "sessionId": {
+            "description": "Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "limit": {
+            "description": "Maximum number of items to return. A page can contain fewer, even if more pages follow.",
+            "type": "integer",
+            "minimum": 1,
+            "maximum": 200,
+            "default": 50
+          },
+          "cursor": {
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 512
+          }
+        },
+        "required": [
+          "sessionId"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": true,
+        "destructiveHint": false,
+        "idempotentHint": true,
+        "openWorldHint": false
+      }
+    }
+  },
+  {
+    "operation": "Sessions.runTurn",
+    "definition": {
+      "name": "start_turn",
+      "description": "Runs a turn. The response is sent as soon as the turn is accepted; `list_events` returns its\nevents.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "sessionId": {
+            "description": "Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "text": {
+            "description": "Text of the prompt.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 100000
+          },
+          "clientTurnId": {
+            "description": "Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 64
+          },
+          "whenBusy": {
+            "description": "Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and\nrun this one next.",
+            "type": "string",
+            "enum": [
+              "reject",
+              "queue",
+              "interrupt"
+            ],
+            "default": "reject"
+          },
+          "attachments": {
+            "description": "Files sent with the text.",
+            "type": "array",
+            "items": {
+              "description": "A file sent with a prompt.",
+              "anyOf": [
+                {
+                  "description": "A file sent with a prompt, including its content.",
+                  "type": "object",
+                  "properties": {
+                    "name": {
+                      "description": "File name.",
+                      "type": "string",
+                      "minLength": 1,
+                      "maxLength": 255
+                    },
+                    "mimeType": {
+                      "description": "Media type, for example `image/png`.",
+                      "type": "string",
+                      "minLength": 1,
+                      "maxLength": 127
+                    },
+                    "data": {
+                      "description": "Content of the file, in base64.",
+                      "type": "string",
+                      "pattern": "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"
+                    }
+                  },
+                  "required": [
+                    "name",
+                    "mimeType",
+                    "data"
+                  ]
+                },
+                {
+                  "description": "A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.",
+                  "type": "object",
+                  "properties": {
+                    "name": {
+                      "description": "File name. By default that of the uploaded file.",
+                      "type": "string",
+                      "minLength": 1,
+                      "maxLength": 255
+                    },
+                    "mimeType": {
+                      "description": "Media type, for example `image/png`. By default that of the uploaded file.",
+                      "type": "string",
+                      "minLength": 1,
+                      "maxLength": 127
+                    },
+                    "fileId": {
+                      "description": "ID of the uploaded file.",
+                      "type": "string",
+                      "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+                      "format": "uuid"
+                    }
+                  },
+                  "required": [
+                    "fileId"
+                  ]
+                }
+              ]
+            },
+            "maxItems": 20
+          }
+        },
+        "required": [
+          "sessionId",
+          "text"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": false,
+        "destructiveHint": true,
+        "idempotentHint": false,
+        "openWorldHint": true
+      }
+    }
+  },
+  {
+    "operation": "Sessions.stop",
+    "definition": {
+      "name": "stop_turn",
+      "description": "Stops the running turn. Fails with `NO_ACTIVE_TURN` if none is running.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "sessionId": {
+            "description": "Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          }
+        },
+        "required": [
+          "sessionId"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": false,
+        "destructiveHint": true,
+        "idempotentHint": false,
+        "openWorldHint": true
+      }
+    }
+  },
+  {
+    "operation": "Sessions.answer",
+    "definition": {
+      "name": "answer_request",
+      "description": "Answers a question or permission request of the agent. Only the first answer counts; later ones fail with\n`QUESTION_NOT_FOUND`.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "sessionId": {
+            "description": "Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "requestId": {
+            "description": "The question or permission request to answer.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 128
+          },
+          "answers": {
+            "description": "Answers to a question, by the names of its fields.",
+            "type": "object",
+            "additionalProperties": true
+          },
+          "optionId": {
+            "description": "The chosen option. Required for a permission request, unless it is dismissed.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 128
+          },
+          "dismissed": {
+            "description": "If true, declines the question or rejects the permission request.",
+            "type": "boolean",
+            "default": false
+          }
+        },
+        "required": [
+          "sessionId",
+          "requestId"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": false,
+        "destructiveHint": true,
+        "idempotentHint": false,
+        "openWorldHint": true
+      }
+    }
+  },
+  {
+    "operation": "Sessions.events",
+    "definition": {
+      "name": "list_events",
+      "description": "Returns the events of a session, oldest first. To follow a turn, call it again with the `seq` of the last event as `afterSeq`. A turn ends with `turn_complete`, `turn_stopped` or `turn_error`. After `permission_requested` or `question_requested` it waits for `answer_request`.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "sessionId": {
+            "description": "Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "limit": {
+            "description": "Maximum number of items to return. A page can contain fewer, even if more pages follow.",
+            "type": "integer",
+            "minimum": 1,
+            "maximum": 200,
+            "default": 50
+          },
+          "cursor": {
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 512
+          },
+          "afterSeq": {
+            "description": "Return only events after this sequence number. Ignored if `cursor` or `Last-Event-ID` is given.",
+            "type": "integer",
+            "minimum": 0
+          },
+          "epoch": {
+            "description": "Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are\nreturned.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 64
+          }
+        },
+        "required": [
+          "sessionId"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": true,
+        "destructiveHint": false,
+        "idempotentHint": true,
+        "openWorldHint": false
+      }
+    }
+  },
+  {
+    "operation": "SessionFiles.list",
+    "definition": {
+      "name": "list_files",
+      "description": "Lists the files and folders in a folder of a session's workspace.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "sessionId": {
+            "description": "Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "limit": {
+            "description": "Maximum number of items to return. A page can contain fewer, even if more pages follow.",
+            "type": "integer",
+            "minimum": 1,
+            "maximum": 200,
+            "default": 50
+          },
+          "cursor": {
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 512
+          },
+          "path": {
+            "description": "Path of the folder, relative to the workspace. Empty for the workspace itself.",
+            "type": "string",
+            "maxLength": 4096,
+            "default": ""
+          },
+          "depth": {
+            "description": "Number of folder levels to list. 1 lists only the direct entries of the folder.",
+            "type": "integer",
+            "minimum": 1,
+            "maximum": 10,
+            "default": 1
+          }
+        },
+        "required": [
+          "sessionId"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": true,
+        "destructiveHint": false,
+        "idempotentHint": true,
+        "openWorldHint": false
+      }
+    }
+  },
+  {
+    "operation": "SessionFiles.content",
+    "definition": {
+      "name": "read_file",
+      "description": "Returns the current content of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "sessionId": {
+            "description": "Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "path": {
+            "description": "Path of the file, relative to the workspace.",
+            "type": "string",
+            "maxLength": 4096,
+            "minLength": 1
+          }
+        },
+        "required": [
+          "sessionId",
+          "path"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": true,
+        "destructiveHint": false,
+        "idempotentHint": true,
+        "openWorldHint": false
+      }
+    }
+  },
+  {
+    "operation": "Agents.list",
+    "definition": {
+      "name": "list_agents",
+      "description": "Lists the agents available for new sessions.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "limit": {
+            "description": "Maximum number of items to return. A page can contain fewer, even if more pages follow.",
+            "type": "integer",
+            "minimum": 1,
+            "maximum": 200,
+            "default": 50
+          },
+          "cursor": {
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 512
+          }
+        },
+        "required": [],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": true,
+        "destructiveHint": false,
+        "idempotentHint": true,
+        "openWorldHint": false
+      }
+    }
+  }
+];

@@ -1,0 +1,73 @@
+import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { mapParts, referencedName } from "../../../spec/protocol/src/schema-parts.ts";
+import { sourceFile } from "./source-file.ts";
+
+/** Names that the APIs of all model providers accept. */
+const TOOL_NAME = /^[a-z][a-z0-9_]{0,63}$/;
+
+/** Emits the tools of the MCP endpoint: the operations that have `@tool`. */
+export function emitMcpTools(protocol: Pick<ProtocolModel, "operations" | "$defs">): string {
+  const marked = protocol.operations.filter(({ tool }) => tool !== undefined);
+  const rows = marked.map((operation) => {
+    const { resource, name, method, tool, doc, responses } = operation;
+    const key = `${resource}.${name}`;
+    if (!TOOL_NAME.test(tool?.name ?? "") || marked.some((other) => other !== operation && other.tool?.name === tool?.name)) {
+      throw new Error(`The @tool of ${key} needs a unique name in snake_case.`);
+    }
+    if (!responses.some(({ content }) => "application/json" in content) || operation.takesFiles || operation.takesBytes) {
+      throw new Error(`${key} cannot be a @tool: tools take and return JSON.`);
+    }
+    const isRead = method === "GET";
+    const annotations = {
+      readOnlyHint: isRead,
+      destructiveHint: !isRead && !responses.some(({ status }) => status === 201),
+      idempotentHint: method !== "POST" && method !== "PATCH",
+      openWorldHint: !isRead,
+    };
+    const inputSchema = inputOf(operation, protocol.$defs);
+    return { operation: key, definition: { name: tool?.name, description: tool?.description ?? doc, inputSchema, annotations } };
+  });
+  // A model knows the tools, and not their endpoints.
+  const json = marked.reduce(
+    (text, { method, path, tool }) => text.replaceAll(`\`${method} ${path}\``, `\`${tool?.name}\``),
+    JSON.stringify(rows, null, 2),
+  );
+  return sourceFile(
+    "spec/rest/mcp.tsp",
+    `/** A tool of the MCP endpoint. */
+export interface McpTool {
+  /** The endpoint that it calls. */
+  readonly operation: string;
+  /** Its entry in \`tools/list\`. */
+  readonly definition: {
+    name: string;
+    description: string;
+    inputSchema: { type: "object"; properties: Record<string, object>; required: string[]; additionalProperties: false };
+    annotations: Record<"readOnlyHint" | "destructiveHint" | "idempotentHint" | "openWorldHint", boolean>;
+  };
+}`,
+    `/** All tools. */\nexport const MCP_TOOLS: readonly McpTool[] = ${json};`,
+  );
+}
+
+/** Returns the schema of a tool's arguments: the parameters of path and query, and the fields of the body. */
+function inputOf({ resource, name, parameters, body }: OperationModel, $defs: ProtocolModel["$defs"]): JsonSchema {
+  const given = parameters.filter((parameter) => parameter.in !== "header");
+  const { properties: fields = {}, required = [] } = inlined(body ?? {}, $defs);
+  const twice = given.find((parameter) => parameter.name in fields);
+  if (twice !== undefined) throw new Error(`${resource}.${name} cannot be a @tool: ${twice.name} is a parameter and a field of the body.`);
+  const properties = given.map((one) => [one.name, inlined({ ...one.schema, ...(one.doc ? { description: one.doc } : {}) }, $defs)]);
+  return {
+    type: "object",
+    properties: { ...Object.fromEntries(properties), ...fields },
+    required: [...given.filter((parameter) => parameter.required).map((parameter) => parameter.name), ...required],
+    additionalProperties: false,
+  };
+}
+
+/** Returns a schema without references and without the keywords of this project, on which strict clients fail. */
+function inlined({ $ref, ...schema }: JsonSchema, $defs: ProtocolModel["$defs"]): JsonSchema {
+  if ($ref !== undefined) return inlined({ ...$defs[referencedName($ref)], ...schema }, $defs);
+  const standard = Object.fromEntries(Object.entries(schema).filter(([keyword]) => !keyword.startsWith("x-") && keyword !== "title"));
+  return mapParts(standard, (part) => inlined(part, $defs));
+}

@@ -1,0 +1,106 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { AgUiRunIds, DurableEvent, ErrorCode } from "../../../generated/gateway/types.ts";
+import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
+import type { HistoryService } from "../../sessions/history/history-service.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import type { TurnsService } from "../../sessions/turns-service.ts";
+import { toAnswers } from "./interrupts.ts";
+import { type Message, MessageReader } from "./messages.ts";
+import { type Prompt, promptOf } from "./prompt.ts";
+import { type AgUiEvent, Run } from "./run.ts";
+import { readMessages } from "./snapshot.ts";
+
+export interface AgUiServices {
+  readonly turns: TurnsService;
+  readonly history: HistoryService;
+  readonly streams: EventStreams;
+}
+
+/** A turn that a run has asked for. */
+interface SentTurn extends Prompt {
+  readonly turnId: string;
+  readonly duplicate: boolean;
+  /** Whether the client has the whole conversation before it. */
+  readonly isNext: boolean;
+  /** Whether it stops the running turn, and so dismisses its requests. */
+  readonly interrupts: boolean;
+}
+
+/** An event of the stream of a session. */
+type StreamEvent = DurableEvent | { type: "error"; code: ErrorCode; message: string } | { type: "session_deleted" | "server_shutdown" };
+
+/** The AG-UI endpoints. A run is a view of the event log, and has no state that outlasts its response. */
+export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
+  readonly #services: AgUiServices;
+
+  constructor(services: AgUiServices) {
+    this.#services = services;
+  }
+
+  async run({ sessionId, body }: rest.AgUiRunInput, call: SessionCall): Promise<rest.AgUiRunResult> {
+    const { turns } = this.#services;
+    const { resume = [], forwardedProps } = body;
+    const prompt = promptOf(body);
+    const whenBusy = forwardedProps?.whenBusy ?? (resume.length === 0 ? "reject" : "queue");
+    const { pendingRequests, activeTurn } = call.session.snapshot();
+    const answers = toAnswers(resume, pendingRequests);
+    // The turn comes first: if it is rejected, nothing has changed. It begins after the reply.
+    const accepted = prompt && (await turns.runTurn({ ...prompt, type: "run_turn", sessionId, whenBusy }, call));
+    for (const answer of answers) await turns.answerQuestion({ dismissed: false, ...answer, type: "answer_question", sessionId }, call);
+    if (prompt === null || accepted === null) return this.#respond(body, null, call);
+    const { turnId, duplicate = false, queued = false } = accepted;
+    const isNext = !duplicate && !queued && activeTurn === null && resume.length === 0;
+    return this.#respond(body, { ...prompt, turnId, duplicate, isNext, interrupts: !duplicate && whenBusy === "interrupt" }, call);
+  }
+
+  connect({ body }: rest.AgUiConnectInput, call: SessionCall): Promise<rest.AgUiConnectResult> {
+    return this.#respond(body, null, call);
+  }
+
+  async #respond({ threadId, runId }: AgUiRunIds, sent: SentTurn | null, call: SessionCall): Promise<rest.AgUiRunResult> {
+    const { history, streams } = this.#services;
+    const { session } = call;
+    const { lastSeq, epoch, activeTurn, queuedTurns, pendingRequests } = session.snapshot();
+    const pending = sent?.interrupts ? [] : pendingRequests;
+    await session.log.whenCommitted(lastSeq);
+    const reader = new MessageReader();
+    const messages = sent?.isNext ? null : await readMessages(history, session, lastSeq, reader);
+    const end = sent?.duplicate ? await history.turnEnd(session, sent.turnId) : null;
+    const awaited = end !== null && end.seq <= lastSeq ? null : sent;
+    // A prompt whose turn has not started is not in the log yet, so the snapshot takes it from the client.
+    const isTaken = messages !== null && awaited !== null && awaited.turnId !== activeTurn?.turnId;
+    const restored: Message[] = isTaken ? [{ id: awaited.clientTurnId, role: "user", content: awaited.text }] : [];
+    const turnId = (awaited ?? queuedTurns.at(-1) ?? activeTurn)?.turnId ?? null;
+    const run = new Run({ ids: { threadId, runId }, turnId, promptId: sent?.clientTurnId, pending, reader });
+    const body = follow(run, run.begin(messages, restored), streams.open(session, { afterSeq: lastSeq, epoch }, call.http));
+    return { status: 200, contentType: SSE_TYPE, body };
+  }
+}
+
+/** Converts the stream of a session, whose chunks are whole server-sent events, to that of a run. */
+async function* follow(run: Run, first: readonly AgUiEvent[], chunks: AsyncIterable<string>): AsyncGenerator<string> {
+  yield toText(first);
+  if (run.isOver) return;
+  let failure: [ErrorCode, string] = ["SHUTTING_DOWN", "The stream has ended before the turn. Run again to continue it."];
+  for await (const chunk of chunks) {
+    const events = chunk.split("\n").flatMap((line) => (line.startsWith("data: ") ? [JSON.parse(line.slice(6)) as StreamEvent] : []));
+    for (const event of events) {
+      if (event.type === "error") failure = [event.code, event.message];
+      if (event.type === "session_deleted") failure = ["SESSION_NOT_FOUND", "The session was deleted."];
+    }
+    // A chunk without events is a heartbeat.
+    const text = events.length === 0 ? chunk : toText(run.next(events.filter(isDurable)));
+    if (text !== "") yield text;
+    if (run.isOver) return;
+  }
+  yield toText(run.fail(...failure));
+}
+
+function isDurable(event: StreamEvent): event is DurableEvent {
+  return "seq" in event && "ts" in event;
+}
+
+function toText(events: readonly AgUiEvent[]): string {
+  return events.map((event) => `data: ${wellFormedJson(JSON.stringify(event))}\n\n`).join("");
+}

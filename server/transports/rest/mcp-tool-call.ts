@@ -1,0 +1,88 @@
+import { Readable } from "node:stream";
+import type { McpTool } from "../../../generated/gateway/mcp-tools.ts";
+import type { RouteRow } from "../../../generated/gateway/routes.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import { toGatewayError } from "../../core/request/report-error.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { toProblem } from "../http/problem.ts";
+import type { HttpRequest, OperationPipeline } from "./operation-pipeline.ts";
+import type { RequestLimits } from "./request-limits.ts";
+
+export interface ToolCallOptions {
+  /** Returns the pipeline of REST requests, which in a cluster passes them on to the owner of their subject. */
+  readonly pipeline: () => Pick<OperationPipeline, "handle">;
+  readonly limits: Pick<RequestLimits, "count">;
+  /** Called after each call, for metrics. */
+  readonly onOutcome: (outcome: { operation: string; status: number; durationMs: number }) => void;
+}
+
+/** A tool with its endpoint. */
+interface RoutedTool {
+  readonly row: RouteRow;
+  readonly definition: McpTool["definition"];
+}
+
+type Arguments = Readonly<Record<string, unknown>>;
+
+/** The part of a path in the details of an error that says where a REST request has the value. */
+const PLACE = /^\/(path|query|body)/;
+
+/** Handles a tool call as a request to its endpoint. Returns the body of the response, or the problem details. */
+export async function callTool(
+  tool: RoutedTool,
+  given: Arguments,
+  call: SessionCall,
+  { pipeline, limits, onOutcome }: ToolCallOptions,
+): Promise<{ json: string; isError: boolean }> {
+  const { row } = tool;
+  const { operation } = row;
+  const log = () => call.log.child({ tool: tool.definition.name });
+  const startedAt = performance.now();
+  const end = (status: number, json: string) => {
+    onOutcome({ operation, status, durationMs: performance.now() - startedAt });
+    return { json, isError: status >= 400 };
+  };
+  try {
+    // The message that carries the call has been counted as a read.
+    const counted = row.requestClass === "read" ? null : await limits.count(row.requestClass, call.membership);
+    if (counted?.rejection) throw counted.rejection;
+    const { reply, replied } = await pipeline().handle(row, requestOf(tool, given, call), call.membership, log);
+    replied();
+    if (reply.stream !== undefined) throw new Error(`${operation} has answered a tool call with a stream.`);
+    return end(reply.status, reply.body);
+  } catch (error) {
+    const problem = toProblem(toGatewayError(error, log), call.origin.correlationId ?? "");
+    const details = problem.details?.map(({ path, message }) => ({ path: path.replace(PLACE, ""), message }));
+    return end(problem.status, JSON.stringify({ ...problem, details }));
+  }
+}
+
+/** Distributes the arguments of a tool over path, query and body. @throws GatewayError INVALID_MESSAGE */
+function requestOf({ row, definition }: RoutedTool, given: Arguments, { http, origin }: SessionCall): HttpRequest {
+  const places: Record<string, Record<string, unknown>> = { path: {}, query: {}, body: {} };
+  const { properties } = definition.inputSchema;
+  for (const [name, value] of Object.entries(given)) {
+    // A model that misspells an option has to learn that it had no effect.
+    if (!Object.hasOwn(properties, name)) throw invalidField("", `must have only the arguments ${Object.keys(properties).join(", ")}`);
+    const parameter = row.parameters.find((one) => one.name === name);
+    // Models send null for a parameter that they do not need.
+    if (parameter !== undefined && value === null) continue;
+    Object.assign(places[parameter?.in ?? "body"] ?? {}, { [parameter?.wireName ?? name]: value });
+  }
+  const { baseUrl, gatewayUrl, closed, end } = http;
+  return {
+    method: row.method,
+    url: row.path,
+    params: places["path"],
+    query: places["query"],
+    headers: { accept: "application/json" },
+    body: row.validators.body === undefined ? undefined : places["body"],
+    form: Readable.from([]),
+    baseUrl,
+    gatewayUrl,
+    closed,
+    end,
+    address: origin.address ?? "",
+    requestId: origin.correlationId ?? "",
+  };
+}

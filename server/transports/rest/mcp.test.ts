@@ -1,0 +1,96 @@
+import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
+import { Ajv2020 } from "ajv/dist/2020.js";
+import { expect, onTestFinished, test } from "vitest";
+import { MCP_TOOLS } from "../../../generated/gateway/mcp-tools.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+
+const ADA = "acme~ada";
+const PATH = "/api/v1/mcp";
+
+async function connect({ url }: TestGateway, token: string, mode: "legacy" | { pin: string } = "legacy") {
+  const client = new Client({ name: "test", version: "1" }, { versionNegotiation: { mode } });
+  const errors: Error[] = [];
+  client.onerror = (error) => errors.push(error);
+  const requestInit = { headers: { authorization: `Bearer ${token}` } };
+  await client.connect(new StreamableHTTPClientTransport(new URL(url + PATH), { requestInit }));
+  onTestFinished(() => client.close());
+  // biome-ignore lint/suspicious/noExplicitAny: tests read any field
+  const call = async (name: string, given: Record<string, unknown> = {}): Promise<any> => {
+    const { content, structuredContent, isError } = await client.callTool({ name, arguments: given });
+    expect(content).toEqual([{ type: "text", text: JSON.stringify(structuredContent) }]);
+    return isError ? { problem: structuredContent } : structuredContent;
+  };
+  return { client, call, errors };
+}
+
+test.each(["legacy", { pin: "2026-07-28" }] as const)("a client of the version %j starts, follows and answers a turn", async (mode) => {
+  const agents = new ScriptedAgents();
+  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const { client, call, errors } = await connect(gateway, ADA, mode);
+  expect((await client.listTools()).tools).toEqual(MCP_TOOLS.map(({ definition }) => definition));
+  const { id: sessionId } = await call("create_session", { agentType: "scripted" });
+  const { turnId } = await call("start_turn", { sessionId, text: "Push" });
+  const turn = await agents.next();
+  const answer = turn.output.requestPermission({ title: "May I?", options: [{ optionId: "yes", name: "Yes", kind: "allow_once" }] });
+  const find = async (type: string) =>
+    (await call("list_events", { sessionId, afterSeq: 0, cursor: null })).items.find((event: { type: string }) => event.type === type);
+  await expect.poll(() => find("permission_requested")).toBeDefined();
+  await call("answer_request", { sessionId, requestId: (await find("permission_requested")).requestId, optionId: "yes" });
+  expect(await answer).toMatchObject({ optionId: "yes" });
+  turn.output.text("Pushed.");
+  turn.complete();
+  await expect.poll(() => find("turn_complete")).toMatchObject({ turnId });
+  expect(await call("list_messages", { sessionId, limit: 1 })).toMatchObject({ items: [{ text: "Pushed." }] });
+  expect(errors).toEqual([]);
+});
+
+test("every tool has a schema that a strict validator accepts without references, and names no endpoint that is a tool", () => {
+  const ajv = new Ajv2020({ validateFormats: false, strictTypes: false, strictRequired: false });
+  for (const { definition } of MCP_TOOLS) {
+    ajv.compile(definition.inputSchema);
+    expect(JSON.stringify(definition), definition.name).not.toMatch(/"\$ref"|`GET \/api\/v1\/agents`/);
+    expect(definition.annotations.readOnlyHint, definition.name).toBe(/^(list|get|read)_/.test(definition.name));
+  }
+});
+
+test("wrong arguments are results that name the argument, and an unknown tool is an error of the protocol", async () => {
+  const { client, call } = await connect(await startTestGateway({ withTokens: true }), ADA);
+  const pathOf = async (name: string, given: Record<string, unknown>) => (await call(name, given)).problem.details[0].path;
+  expect(await pathOf("get_session", {})).toBe("/sessionId");
+  expect(await pathOf("get_session", { sessionId: "../me" })).toBe("/sessionId");
+  expect(await pathOf("list_sessions", { limit: 201 })).toBe("/limit");
+  expect(await pathOf("create_session", { agentType: "echo", name: "" })).toBe("/name");
+  expect((await call("create_session", { agentType: "echo", title: "A" })).problem.details[0].message).toContain("agentType, name");
+  expect(await call("list_sessions")).toMatchObject({ items: [] });
+  await expect(client.callTool({ name: "delete_session" })).rejects.toMatchObject({ code: -32602 });
+});
+
+test("a tool has the permission, the tenant, the rate limit and the audit entry of its endpoint", async () => {
+  const gateway = await startTestGateway({ withTokens: true, config: { writeLimit: 1 } });
+  await (await gateway.connect(ADA)).request({ type: "manage_members", action: "add", userId: "vic", role: "viewer" }, "member_list");
+  const [owner, viewer, stranger] = [await connect(gateway, ADA), await connect(gateway, "acme~vic"), await connect(gateway, "other~eve")];
+  const { id: sessionId } = await owner.call("create_session", { agentType: "echo" });
+  expect(await owner.call("create_session", { agentType: "echo" })).toMatchObject({ problem: { code: "RATE_LIMITED" } });
+  expect(await stranger.call("get_session", { sessionId })).toMatchObject({ problem: { code: "SESSION_NOT_FOUND" } });
+  expect(await viewer.call("get_session", { sessionId })).toMatchObject({ id: sessionId });
+  expect(await viewer.call("start_turn", { sessionId, text: "Go" })).toMatchObject({ problem: { code: "FORBIDDEN" } });
+  expect(new Set((await viewer.client.listTools()).tools.map(({ annotations }) => annotations?.readOnlyHint))).toEqual(new Set([true]));
+  const audit = async () => ((await (await gateway.request("GET", "/api/v1/audit", { token: ADA })).json()) as { items: object[] }).items;
+  expect(await audit()).toContainEqual(expect.objectContaining({ type: "session.created", actor: "user:ada" }));
+  await expect.poll(async () => JSON.stringify(await audit())).toContain("Sessions.runTurn");
+});
+
+test("the endpoint needs a token, rejects pages of other origins and unknown versions, and offers no stream", async () => {
+  const gateway = await startTestGateway({ withTokens: true, config: { allowedOrigins: ["https://app.example.com"] } });
+  const body = { jsonrpc: "2.0", id: 0, method: "ping" };
+  const statusWith = async (headers: Record<string, string>) => (await gateway.request("POST", PATH, { token: ADA, body, headers })).status;
+  expect((await gateway.request("POST", PATH, { body })).status).toBe(401);
+  expect(await statusWith({ origin: "https://app.example.com" })).toBe(200);
+  expect(await statusWith({ origin: "https://other.example.com" })).toBe(403);
+  expect(await statusWith({ "mcp-protocol-version": "2000-01-01" })).toBe(400);
+  const stream = await gateway.request("GET", PATH, { token: ADA });
+  expect([stream.status, stream.headers.get("allow")]).toEqual([405, "POST"]);
+  const unknown = await gateway.request("POST", PATH, { token: ADA, body: { ...body, method: "prompts/list" } });
+  expect(await unknown.json()).toMatchObject({ id: 0, error: { code: -32601 } });
+});
