@@ -204,6 +204,12 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "type": "object",
             "additionalProperties": true
           },
+          "instructions": {
+            "description": "Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 20000
+          },
           "mcpServers": {
             "description": "MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.",
             "type": "object",
@@ -601,6 +607,362 @@ export const MCP_TOOLS: readonly McpTool[] = [
         "destructiveHint": false,
         "idempotentHint": true,
         "openWorldHint": false
+      }
+    }
+  },
+  {
+    "operation": "Turns.run",
+    "definition": {
+      "name": "run_turn",
+      "description": "Gives an agent a task and returns its answer, usage and changed files. Without `sessionId`, it first creates a session. If the turn takes long, the result has the status `running` and the turn goes on: repeat the call with the same `idempotencyKey` to wait again, or follow the session with `list_events`. A call without that key starts another turn.",
+      "inputSchema": {
+        "type": "object",
+        "properties": {
+          "idempotencyKey": {
+            "description": "Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 255
+          },
+          "text": {
+            "description": "Text of the prompt.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 100000
+          },
+          "sessionId": {
+            "description": "Session to continue. Excludes the fields of a new session.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "agentType": {
+            "description": "Agent type of the new session. By default that of the project, or else the gateway's default agent.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 64,
+            "pattern": "^[a-z0-9][a-z0-9._-]*$"
+          },
+          "name": {
+            "description": "Display name of the new session. By default the first line of the prompt.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 200
+          },
+          "projectId": {
+            "description": "Project that the session belongs to.",
+            "type": "string",
+            "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+            "format": "uuid"
+          },
+          "repository": {
+            "description": "Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.",
+            "anyOf": [
+              {
+                "description": "A repository that a session begins with.",
+                "type": "object",
+                "properties": {
+                  "owner": {
+                    "description": "Owner of a repository at GitHub: a user or an organization.",
+                    "type": "string",
+                    "minLength": 1,
+                    "maxLength": 100,
+                    "pattern": "^[A-Za-z0-9][A-Za-z0-9_-]*$"
+                  },
+                  "name": {
+                    "description": "Name of a repository at GitHub.",
+                    "type": "string",
+                    "minLength": 1,
+                    "maxLength": 100,
+                    "pattern": "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"
+                  },
+                  "ref": {
+                    "description": "Branch or tag to check out. By default the repository's default branch.",
+                    "type": "string",
+                    "minLength": 1,
+                    "maxLength": 250,
+                    "pattern": "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"
+                  }
+                },
+                "required": [
+                  "owner",
+                  "name"
+                ]
+              },
+              {
+                "type": "null"
+              }
+            ]
+          },
+          "source": {
+            "description": "Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.",
+            "type": "object",
+            "properties": {
+              "repositoryId": {
+                "description": "ID of a registered repository, assigned by the gateway.",
+                "type": "string",
+                "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+                "format": "uuid"
+              },
+              "ref": {
+                "description": "Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch.",
+                "type": "string",
+                "minLength": 1,
+                "maxLength": 250,
+                "pattern": "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"
+              },
+              "includeUncommitted": {
+                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if\n`ref` is not the branch that is checked out.",
+                "type": "boolean",
+                "default": false
+              }
+            },
+            "required": [
+              "repositoryId"
+            ]
+          },
+          "branchHint": {
+            "description": "Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 200
+          },
+          "settings": {
+            "description": "Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.",
+            "type": "object",
+            "properties": {
+              "modeId": {
+                "description": "ID of the mode.",
+                "type": "string",
+                "minLength": 1,
+                "maxLength": 256
+              },
+              "options": {
+                "description": "Values of options by option ID, for example `model`.",
+                "type": "object",
+                "additionalProperties": {
+                  "anyOf": [
+                    {
+                      "description": "Text value of an agent's option.",
+                      "type": "string",
+                      "maxLength": 4096
+                    },
+                    {
+                      "type": "boolean"
+                    }
+                  ]
+                }
+              }
+            },
+            "required": []
+          },
+          "metadata": {
+            "description": "Custom data of the client. The gateway only stores it.",
+            "type": "object",
+            "additionalProperties": true
+          },
+          "instructions": {
+            "description": "Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.",
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 20000
+          },
+          "mcpServers": {
+            "description": "MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.",
+            "type": "object",
+            "additionalProperties": {
+              "description": "Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.",
+              "type": "object",
+              "properties": {
+                "command": {
+                  "description": "Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.",
+                  "type": "string",
+                  "minLength": 1,
+                  "maxLength": 4096
+                },
+                "args": {
+                  "description": "Command-line arguments. Only with `command`.",
+                  "type": "array",
+                  "items": {
+                    "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
+                    "type": "string",
+                    "maxLength": 16384
+                  },
+                  "maxItems": 200
+                },
+                "env": {
+                  "description": "Environment variables of the program, by name. Only with `command`.",
+                  "type": "object",
+                  "additionalProperties": {
+                    "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
+                    "type": "string",
+                    "maxLength": 16384
+                  }
+                },
+                "url": {
+                  "description": "HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.",
+                  "type": "string",
+                  "minLength": 1,
+                  "maxLength": 4096
+                },
+                "headers": {
+                  "description": "HTTP headers of each request, by name. Only with `url`.",
+                  "type": "object",
+                  "additionalProperties": {
+                    "description": "An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.",
+                    "type": "string",
+                    "maxLength": 16384
+                  }
+                },
+                "type": {
+                  "description": "Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.",
+                  "type": "string",
+                  "enum": [
+                    "stdio",
+                    "http",
+                    "sse"
+                  ]
+                }
+              },
+              "required": []
+            }
+          },
+          "mcpServerNames": {
+            "description": "Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails\nwith `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.",
+            "type": "array",
+            "items": {
+              "description": "Name of an MCP server. Agents use it as the prefix of the server's tools.",
+              "type": "string",
+              "minLength": 1,
+              "maxLength": 64,
+              "pattern": "^[A-Za-z0-9][A-Za-z0-9_-]*$"
+            },
+            "maxItems": 20
+          },
+          "whenBusy": {
+            "description": "Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and\nrun this one next.",
+            "type": "string",
+            "enum": [
+              "reject",
+              "queue",
+              "interrupt"
+            ],
+            "default": "reject"
+          },
+          "attachments": {
+            "description": "Files sent with the text.",
+            "type": "array",
+            "items": {
+              "description": "A file sent with a prompt.",
+              "anyOf": [
+                {
+                  "description": "A file sent with a prompt, including its content.",
+                  "type": "object",
+                  "properties": {
+                    "name": {
+                      "description": "File name.",
+                      "type": "string",
+                      "minLength": 1,
+                      "maxLength": 255
+                    },
+                    "mimeType": {
+                      "description": "Media type, for example `image/png`.",
+                      "type": "string",
+                      "minLength": 1,
+                      "maxLength": 127
+                    },
+                    "data": {
+                      "description": "Content of the file, in base64.",
+                      "type": "string",
+                      "pattern": "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"
+                    }
+                  },
+                  "required": [
+                    "name",
+                    "mimeType",
+                    "data"
+                  ]
+                },
+                {
+                  "description": "A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.",
+                  "type": "object",
+                  "properties": {
+                    "name": {
+                      "description": "File name. By default that of the uploaded file.",
+                      "type": "string",
+                      "minLength": 1,
+                      "maxLength": 255
+                    },
+                    "mimeType": {
+                      "description": "Media type, for example `image/png`. By default that of the uploaded file.",
+                      "type": "string",
+                      "minLength": 1,
+                      "maxLength": 127
+                    },
+                    "fileId": {
+                      "description": "ID of the uploaded file.",
+                      "type": "string",
+                      "pattern": "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$",
+                      "format": "uuid"
+                    }
+                  },
+                  "required": [
+                    "fileId"
+                  ]
+                }
+              ]
+            },
+            "maxItems": 20
+          },
+          "outputSchema": {
+            "description": "JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.\n`$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with\n`INVALID_MESSAGE`.",
+            "type": "object",
+            "additionalProperties": true
+          },
+          "maxCorrections": {
+            "description": "Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`.",
+            "type": "integer",
+            "minimum": 0,
+            "maximum": 5,
+            "default": 2
+          },
+          "permissions": {
+            "description": "Policy for the agent's permission requests.\n- `reject`: rejects each request.\n- `allow`: allows each request once. A request that can only be allowed permanently is rejected.\n- `ask`: leaves the request open, so that a person or another client can answer it.",
+            "type": "string",
+            "enum": [
+              "reject",
+              "allow",
+              "ask"
+            ],
+            "default": "reject"
+          },
+          "questions": {
+            "description": "Policy for the agent's questions: dismiss each one, or leave it open for a person or another client.",
+            "type": "string",
+            "enum": [
+              "dismiss",
+              "ask"
+            ],
+            "default": "dismiss"
+          },
+          "timeLimitMs": {
+            "description": "Time after which the turn is stopped, in milliseconds. It includes the time in the queue and all corrections.",
+            "type": "integer",
+            "minimum": 1,
+            "maximum": 43200000,
+            "default": 3600000
+          }
+        },
+        "required": [
+          "text"
+        ],
+        "additionalProperties": false
+      },
+      "annotations": {
+        "readOnlyHint": false,
+        "destructiveHint": true,
+        "idempotentHint": false,
+        "openWorldHint": true
       }
     }
   },

@@ -6,6 +6,8 @@ import type { WithDefaults } from "../runtime/handler-types.ts";
 import type {
   AcceptedInvitation,
   ActivityPage,
+  AgUiRun,
+  AgUiRunIds,
   Agent,
   AgentCheck,
   AgentPage,
@@ -107,6 +109,8 @@ import type {
   KeyRotation,
   LedgerEntryKind,
   LedgerPage,
+  McpRequest,
+  McpResponse,
   McpServer,
   McpServerConfig,
   McpServerName,
@@ -561,6 +565,32 @@ export interface ActivityListInput {
 }
 
 export type ActivityListResult = { status: 200; body: ActivityPage } | { status: 200; contentType: "text/event-stream"; body: ByteStream };
+
+export interface AgUiRunInput {
+  sessionId: SessionId;
+  body: AgUiRun;
+}
+
+export type AgUiRunResult = { status: 200; contentType: "text/event-stream"; body: ByteStream };
+
+export interface AgUiConnectInput {
+  sessionId: SessionId;
+  body: AgUiRunIds;
+}
+
+export type AgUiConnectResult = { status: 200; contentType: "text/event-stream"; body: ByteStream };
+
+export interface McpSendInput {
+  /** Version of MCP that the client speaks. */
+  protocolVersion?: string;
+  /** The `method` of the body, which clients repeat since version 2026-07-28. */
+  mcpMethod?: string;
+  /** Name of the tool in the body, which clients repeat since version 2026-07-28. */
+  mcpName?: string;
+  body: McpRequest;
+}
+
+export type McpSendResult = { status: 200; body: McpResponse } | { status: 202 };
 
 export interface SessionQueueListInput {
   sessionId: SessionId;
@@ -2907,6 +2937,30 @@ export interface ActivityOperations<Call> {
   readonly list: (input: ActivityListInput, call: Call) => Promise<ActivityListResult>;
 }
 
+export interface AgUiOperations<Call> {
+  /**
+   * Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
+   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn goes on if its
+   * client disconnects.
+   */
+  readonly run: (input: AgUiRunInput, call: Call) => Promise<AgUiRunResult>;
+
+  /**
+   * Follows a session for an AG-UI client. Streams the conversation as `MESSAGES_SNAPSHOT`, and then the events of the running and queued
+   * turns, until they end or one waits for an answer. Changes nothing.
+   */
+  readonly connect: (input: AgUiConnectInput, call: Call) => Promise<AgUiConnectResult>;
+}
+
+export interface McpOperations<Call> {
+  /**
+   * Handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
+   * its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
+   * status that MCP defines.
+   */
+  readonly send: (input: McpSendInput, call: Call) => Promise<McpSendResult>;
+}
+
 export interface SessionQueueOperations<Call> {
   /** Lists the queued turns of a session in the order in which they will run. The running turn is not included. */
   readonly list: (input: SessionQueueListInput, call: Call) => Promise<SessionQueueListResult>;
@@ -3982,6 +4036,8 @@ export interface Operations<Call> {
   readonly sessions: SessionsOperations<Call>;
   readonly turns: TurnsOperations<Call>;
   readonly activity: ActivityOperations<Call>;
+  readonly agUi: AgUiOperations<Call>;
+  readonly mcp: McpOperations<Call>;
   readonly sessionQueue: SessionQueueOperations<Call>;
   readonly sessionSettings: SessionSettingsOperations<Call>;
   readonly sessionFiles: SessionFilesOperations<Call>;

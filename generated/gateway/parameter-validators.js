@@ -40,6 +40,9 @@ export const SessionsFork_path = validate_cf5f523dbbaa;
 export const SessionsFork_header = validate_8308e4d4dcc9;
 export const TurnsRun_header = validate_2764cfe11555;
 export const ActivityList_query = validate_bc940da415d3;
+export const AgUiRun_path = validate_cf5f523dbbaa;
+export const AgUiConnect_path = validate_cf5f523dbbaa;
+export const McpSend_header = validate_6c2ddf562c2e;
 export const SessionQueueList_path = validate_cf5f523dbbaa;
 export const SessionQueueUpdate_path = validate_42825f21d4d1;
 export const SessionQueueWithdraw_path = validate_42825f21d4d1;
@@ -4911,6 +4914,115 @@ return false;
 }
 }
 validate_663d99e78f13.errors = vErrors;
+return errors === 0;
+}
+
+function validate_6c2ddf562c2e(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data["mcp-protocol-version"] !== undefined){
+let data0 = data["mcp-protocol-version"];
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_6c2ddf562c2e.errors = [{instancePath:instancePath+"/mcp-protocol-version",schemaPath:"#/properties/mcp-protocol-version/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["mcp-protocol-version"] = coerced0;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["mcp-method"] !== undefined){
+let data1 = data["mcp-method"];
+const _errs3 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_6c2ddf562c2e.errors = [{instancePath:instancePath+"/mcp-method",schemaPath:"#/properties/mcp-method/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["mcp-method"] = coerced1;
+}
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["mcp-name"] !== undefined){
+let data2 = data["mcp-name"];
+const _errs5 = errors;
+if(typeof data2 !== "string"){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 == "number" || dataType2 == "boolean"){
+coerced2 = "" + data2;
+}
+else if(data2 === null){
+coerced2 = "";
+}
+else {
+validate_6c2ddf562c2e.errors = [{instancePath:instancePath+"/mcp-name",schemaPath:"#/properties/mcp-name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["mcp-name"] = coerced2;
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_6c2ddf562c2e.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_6c2ddf562c2e.errors = vErrors;
 return errors === 0;
 }
 

@@ -158,6 +158,7 @@ import type {
   LedgerPage,
   ListedModel,
   MarkedText,
+  McpResponse,
   McpServer,
   McpServerFailed,
   McpServerPage,
@@ -657,6 +658,13 @@ export function serializeTurnResult(value: TurnResult): string {
 
 export function serializeActivityPage(value: ActivityPage): string {
   return "{\"items\":" + `[${value.items.map(serializeSessionActivity).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeMcpResponse(value: McpResponse): string {
+  let json = "{\"jsonrpc\":\"2.0\",\"id\":" + jsonOf(value.id);
+  if (value.result !== undefined) json += ",\"result\":" + (JSON.stringify(value.result) ?? "null");
+  if (value.error !== undefined) json += ",\"error\":" + (JSON.stringify(value.error) ?? "null");
+  return json + "}";
 }
 
 export function serializeTurnQueue(value: TurnQueue): string {

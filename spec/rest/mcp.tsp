@@ -73,6 +73,11 @@ interface Mcp {
 @@tool(Sessions.list, "list_sessions");
 @@tool(Sessions.create, "create_session");
 @@tool(Sessions.read, "get_session");
+@@tool(
+  Turns.run,
+  "run_turn",
+  "Gives an agent a task and returns its answer, usage and changed files. Without `sessionId`, it first creates a session. If the turn takes long, the result has the status `running` and the turn goes on: repeat the call with the same `idempotencyKey` to wait again, or follow the session with `list_events`. A call without that key starts another turn."
+);
 @@tool(Sessions.runTurn, "start_turn");
 @@tool(Sessions.stop, "stop_turn");
 @@tool(Sessions.answer, "answer_request");

@@ -52,7 +52,9 @@ export interface McpTool {
 
 /** Returns the schema of a tool's arguments: the parameters of path and query, and the fields of the body. */
 function inputOf({ resource, name, parameters, body }: OperationModel, $defs: ProtocolModel["$defs"]): JsonSchema {
-  const given = parameters.filter((parameter) => parameter.in !== "header");
+  // The caller of an operation that waits needs a key to wait again.
+  const waits = parameters.some(({ wireName }) => wireName === "prefer");
+  const given = parameters.filter((parameter) => parameter.in !== "header" || (waits && parameter.wireName === "idempotency-key"));
   const { properties: fields = {}, required = [] } = inlined(body ?? {}, $defs);
   const twice = given.find((parameter) => parameter.name in fields);
   if (twice !== undefined) throw new Error(`${resource}.${name} cannot be a @tool: ${twice.name} is a parameter and a field of the body.`);

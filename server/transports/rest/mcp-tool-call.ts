@@ -25,7 +25,9 @@ interface RoutedTool {
 type Arguments = Readonly<Record<string, unknown>>;
 
 /** The part of a path in the details of an error that says where a REST request has the value. */
-const PLACE = /^\/(path|query|body)/;
+const PLACE = /^\/(path|query|headers|body)/;
+/** Time after which an endpoint that waits has to answer, in seconds. Clients of MCP give up after a minute. */
+const WAIT_SECONDS = 45;
 
 /** Handles a tool call as a request to its endpoint. Returns the body of the response, or the problem details. */
 export async function callTool(
@@ -59,7 +61,8 @@ export async function callTool(
 
 /** Distributes the arguments of a tool over path, query and body. @throws GatewayError INVALID_MESSAGE */
 function requestOf({ row, definition }: RoutedTool, given: Arguments, { http, origin }: SessionCall): HttpRequest {
-  const places: Record<string, Record<string, unknown>> = { path: {}, query: {}, body: {} };
+  const headers = { accept: "application/json", prefer: `wait=${WAIT_SECONDS}` };
+  const places = { path: {}, query: {}, header: headers, body: {} };
   const { properties } = definition.inputSchema;
   for (const [name, value] of Object.entries(given)) {
     // A model that misspells an option has to learn that it had no effect.
@@ -67,16 +70,16 @@ function requestOf({ row, definition }: RoutedTool, given: Arguments, { http, or
     const parameter = row.parameters.find((one) => one.name === name);
     // Models send null for a parameter that they do not need.
     if (parameter !== undefined && value === null) continue;
-    Object.assign(places[parameter?.in ?? "body"] ?? {}, { [parameter?.wireName ?? name]: value });
+    Object.assign(places[parameter?.in ?? "body"], { [parameter?.wireName ?? name]: value });
   }
   const { baseUrl, gatewayUrl, closed, end } = http;
   return {
     method: row.method,
     url: row.path,
-    params: places["path"],
-    query: places["query"],
-    headers: { accept: "application/json" },
-    body: row.validators.body === undefined ? undefined : places["body"],
+    params: places.path,
+    query: places.query,
+    headers,
+    body: row.validators.body === undefined ? undefined : places.body,
     form: Readable.from([]),
     baseUrl,
     gatewayUrl,

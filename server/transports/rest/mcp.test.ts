@@ -45,6 +45,15 @@ test.each(["legacy", { pin: "2026-07-28" }] as const)("a client of the version %
   expect(errors).toEqual([]);
 });
 
+test("run_turn returns a validated answer, and the same one for the same key", async () => {
+  const { call } = await connect(await startTestGateway({ withTokens: true }), ADA);
+  const given = { agentType: "echo", text: '{"a":1}', outputSchema: { type: "object", required: ["a"] }, idempotencyKey: "once" };
+  const result = await call("run_turn", given);
+  expect(result).toMatchObject({ status: "completed", output: { a: 1 } });
+  expect(await call("run_turn", given)).toMatchObject({ turnId: result.turnId });
+  expect(await call("run_turn", { ...given, text: "Other" })).toMatchObject({ problem: { code: "CONFLICT" } });
+});
+
 test("every tool has a schema that a strict validator accepts without references, and names no endpoint that is a tool", () => {
   const ajv = new Ajv2020({ validateFormats: false, strictTypes: false, strictRequired: false });
   for (const { definition } of MCP_TOOLS) {

@@ -5,6 +5,8 @@ import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages } from ".
 import type {
   AcceptedInvitation,
   ActivityPage,
+  AgUiRun,
+  AgUiRunIds,
   Agent,
   AgentCheck,
   AgentPage,
@@ -120,6 +122,8 @@ import type {
   LedgerEntry,
   LedgerEntryKind,
   LedgerPage,
+  McpRequest,
+  McpResponse,
   McpServer,
   McpServerConfig,
   McpServerName,
@@ -540,6 +544,26 @@ export interface ActivityListParams {
   readonly waiting?: boolean;
   /** Number of most recently updated sessions that a stream reports at first, in addition to those at work. Ignored for pages. */
   readonly recent?: number;
+}
+
+export interface AgUiRunParams {
+  readonly sessionId: SessionId;
+  readonly body: AgUiRun;
+}
+
+export interface AgUiConnectParams {
+  readonly sessionId: SessionId;
+  readonly body: AgUiRunIds;
+}
+
+export interface McpSendParams {
+  /** Version of MCP that the client speaks. */
+  readonly protocolVersion?: string;
+  /** The `method` of the body, which clients repeat since version 2026-07-28. */
+  readonly mcpMethod?: string;
+  /** Name of the tool in the body, which clients repeat since version 2026-07-28. */
+  readonly mcpName?: string;
+  readonly body: McpRequest;
 }
 
 export interface SessionQueueListParams {
@@ -2558,6 +2582,54 @@ export class ActivityRest {
    */
   list(input: ActivityListParams = {}, options?: RequestOptions): RestPages<ActivityPage, SessionActivity> {
     return this.#rest.pages<ActivityPage, SessionActivity>({"method":"GET","path":"/api/v1/activity","body":"json","query":["limit","cursor","waiting","recent"]}, input, options);
+  }
+}
+
+export class AgUiRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
+   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn goes on if its
+   * client disconnects.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/ag-ui`.
+   */
+  run(input: AgUiRunParams, options?: RequestOptions): Promise<Answer<Response>> {
+    return this.#rest.request<Response>({"method":"POST","path":"/api/v1/sessions/{sessionId}/ag-ui","body":"bytes"}, input, options);
+  }
+
+  /**
+   * Follows a session for an AG-UI client. Streams the conversation as `MESSAGES_SNAPSHOT`, and then the events of the running and queued
+   * turns, until they end or one waits for an answer. Changes nothing.
+   *
+   * Requires `session:read`. `POST /api/v1/sessions/{sessionId}/ag-ui/connect`.
+   */
+  connect(input: AgUiConnectParams, options?: RequestOptions): Promise<Answer<Response>> {
+    return this.#rest.request<Response>({"method":"POST","path":"/api/v1/sessions/{sessionId}/ag-ui/connect","body":"bytes"}, input, options);
+  }
+}
+
+export class McpRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
+   * its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
+   * status that MCP defines.
+   *
+   * Requires `session:read`. `POST /api/v1/mcp`.
+   */
+  send(input: McpSendParams, options?: RequestOptions): Promise<Answer<McpResponse>> {
+    return this.#rest.request<McpResponse>({"method":"POST","path":"/api/v1/mcp","body":"json","headers":{"protocolVersion":"mcp-protocol-version","mcpMethod":"mcp-method","mcpName":"mcp-name"},"statuses":[200,202]}, input, options);
   }
 }
 
@@ -5201,6 +5273,8 @@ export class RestResources {
   readonly sessions: SessionsRest;
   readonly turns: TurnsRest;
   readonly activity: ActivityRest;
+  readonly agUi: AgUiRest;
+  readonly mcp: McpRest;
   readonly sessionQueue: SessionQueueRest;
   readonly sessionSettings: SessionSettingsRest;
   readonly sessionFiles: SessionFilesRest;
@@ -5262,6 +5336,8 @@ export class RestResources {
     this.sessions = new SessionsRest(rest);
     this.turns = new TurnsRest(rest);
     this.activity = new ActivityRest(rest);
+    this.agUi = new AgUiRest(rest);
+    this.mcp = new McpRest(rest);
     this.sessionQueue = new SessionQueueRest(rest);
     this.sessionSettings = new SessionSettingsRest(rest);
     this.sessionFiles = new SessionFilesRest(rest);

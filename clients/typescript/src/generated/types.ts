@@ -95,6 +95,60 @@ export interface AffectedFiles {
   paths: WorkspacePath[];
 }
 
+/** The answer to an interrupt. */
+export interface AgUiAnswer {
+  /** The question or permission request. */
+  interruptId: RequestId;
+  /** `cancelled` dismisses the request, if it is still open. */
+  status: "resolved" | "cancelled";
+  /** The answer, as the `responseSchema` of the interrupt describes it. */
+  payload?: unknown;
+}
+
+/** A message of an AG-UI thread. */
+export interface AgUiMessage {
+  /** ID of the message. A session runs at most one turn for each value. */
+  id: string;
+  /** Author of the message, such as `user` or `assistant`. */
+  role: string;
+  /** Content of the message. That of a prompt is a text, or a list of parts of the type `text`. */
+  content?: unknown;
+}
+
+/** Options of an AG-UI run. */
+export interface AgUiOptions {
+  /** Behaviour if another turn is running or queued, as in `NewTurn`. By default `reject`, and `queue` for a run with `resume`. */
+  whenBusy?: "reject" | "queue" | "interrupt";
+}
+
+/** Request body for a run: the `RunAgentInput` of AG-UI. */
+export interface AgUiRun {
+  /** Name that the client gives to the conversation. The path selects the session. */
+  threadId: string;
+  /** Name that the client gives to the run. */
+  runId: string;
+  /** Messages that the client has. The last one is the prompt, if it is a new one of the user. The session has the earlier ones. */
+  messages: AgUiMessage[];
+  /** Answers to the interrupts of the previous run. */
+  resume?: AgUiAnswer[];
+  /** Must be empty: agents cannot call tools of the front end. */
+  tools?: unknown[];
+  /** Must be empty: agents get only the prompt. */
+  context?: unknown[];
+  /** Must be null or an empty object: agents share no state with the front end. */
+  state?: unknown;
+  /** Options of the run. */
+  forwardedProps?: AgUiOptions;
+}
+
+/** Names of an AG-UI run. Its first and last event repeat them. */
+export interface AgUiRunIds {
+  /** Name that the client gives to the conversation. The path selects the session. */
+  threadId: string;
+  /** Name that the client gives to the run. */
+  runId: string;
+}
+
 /** An agent that sessions can be created with. */
 export interface Agent {
   agentType: AgentType;
@@ -3472,6 +3526,30 @@ export interface MarkedText {
   text: string;
   /** Whether the piece matches a word of the query. */
   marked: boolean;
+}
+
+/** A JSON-RPC request or notification of the Model Context Protocol. */
+export interface McpRequest {
+  /** Version of JSON-RPC. */
+  jsonrpc: "2.0";
+  /** ID that the response repeats. Absent for a notification. */
+  id?: string | number;
+  /** Name of the method, such as `initialize`, `tools/list` or `tools/call`. */
+  method: string;
+  /** Parameters of the method. */
+  params?: Record<string, unknown>;
+}
+
+/** A JSON-RPC response of the Model Context Protocol. */
+export interface McpResponse {
+  /** Version of JSON-RPC. */
+  jsonrpc: "2.0";
+  /** ID of the request; null if it could not be read. */
+  id: string | number | null;
+  /** Result of the method. That of a tool that failed has `isError`, and the problem details as its content. */
+  result?: Record<string, unknown>;
+  /** Error of the protocol, with `code` and `message`. */
+  error?: Record<string, unknown>;
 }
 
 /** An MCP server, without the parts of its configuration that may be secret. */

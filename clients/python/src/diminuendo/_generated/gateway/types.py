@@ -708,6 +708,65 @@ class AffectedFiles(TypedDict):
     """Their paths in alphabetical order, at most `rewindPreviewPaths`."""
 
 
+class AgUiAnswer(TypedDict):
+    """The answer to an interrupt."""
+
+    interruptId: RequestId
+    """The question or permission request."""
+    status: Literal["resolved", "cancelled"]
+    """`cancelled` dismisses the request, if it is still open."""
+    payload: NotRequired[Any]
+    """The answer, as the `responseSchema` of the interrupt describes it."""
+
+
+class AgUiMessage(TypedDict):
+    """A message of an AG-UI thread."""
+
+    id: str
+    """ID of the message. A session runs at most one turn for each value."""
+    role: str
+    """Author of the message, such as `user` or `assistant`."""
+    content: NotRequired[Any]
+    """Content of the message. That of a prompt is a text, or a list of parts of the type `text`."""
+
+
+class AgUiOptions(TypedDict):
+    """Options of an AG-UI run."""
+
+    whenBusy: NotRequired[Literal["reject", "queue", "interrupt"]]
+    """Behaviour if another turn is running or queued, as in `NewTurn`. By default `reject`, and `queue` for a run with `resume`."""
+
+
+class AgUiRun(TypedDict):
+    """Request body for a run: the `RunAgentInput` of AG-UI."""
+
+    threadId: str
+    """Name that the client gives to the conversation. The path selects the session."""
+    runId: str
+    """Name that the client gives to the run."""
+    messages: list[AgUiMessage]
+    """Messages that the client has. The last one is the prompt, if it is a new one of the user. The session has the earlier ones."""
+    resume: NotRequired[list[AgUiAnswer]]
+    """Answers to the interrupts of the previous run."""
+    tools: NotRequired[list[Any]]
+    """Must be empty: agents cannot call tools of the front end."""
+    context: NotRequired[list[Any]]
+    """Must be empty: agents get only the prompt."""
+    state: NotRequired[Any]
+    """Must be null or an empty object: agents share no state with the front end."""
+    forwardedProps: NotRequired[AgUiOptions]
+    """Options of the run."""
+
+
+class AgUiRunIds(TypedDict):
+    """Names of an AG-UI run. Its first and last event repeat them."""
+
+    threadId: str
+    """Name that the client gives to the conversation. The path selects the session."""
+    runId: str
+    """Name that the client gives to the run."""
+
+
 AgentKind: TypeAlias = Union[
     str,
     Literal["demo"],
@@ -5078,6 +5137,32 @@ class MarkedText(TypedDict):
     """Characters of the piece."""
     marked: bool
     """Whether the piece matches a word of the query."""
+
+
+class McpRequest(TypedDict):
+    """A JSON-RPC request or notification of the Model Context Protocol."""
+
+    jsonrpc: Literal["2.0"]
+    """Version of JSON-RPC."""
+    id: NotRequired[Union[str, int]]
+    """ID that the response repeats. Absent for a notification."""
+    method: str
+    """Name of the method, such as `initialize`, `tools/list` or `tools/call`."""
+    params: NotRequired[dict[str, Any]]
+    """Parameters of the method."""
+
+
+class McpResponse(TypedDict):
+    """A JSON-RPC response of the Model Context Protocol."""
+
+    jsonrpc: Literal["2.0"]
+    """Version of JSON-RPC."""
+    id: Optional[Union[str, int]]
+    """ID of the request; null if it could not be read."""
+    result: NotRequired[dict[str, Any]]
+    """Result of the method. That of a tool that failed has `isError`, and the problem details as its content."""
+    error: NotRequired[dict[str, Any]]
+    """Error of the protocol, with `code` and `message`."""
 
 
 class McpServer(TypedDict):
