@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { AgUiRunIds, DurableEvent, ErrorCode } from "../../../generated/gateway/types.ts";
+import type { AgUiAnswer, AgUiRunIds, DurableEvent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
@@ -9,7 +9,7 @@ import { toAnswers } from "./interrupts.ts";
 import { type Message, MessageReader } from "./messages.ts";
 import { type Prompt, promptOf } from "./prompt.ts";
 import { type AgUiEvent, Run } from "./run.ts";
-import { readMessages } from "./snapshot.ts";
+import { readMessages, recentEvents } from "./snapshot.ts";
 
 export interface AgUiServices {
   readonly turns: TurnsService;
@@ -43,8 +43,9 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
     const { resume = [], forwardedProps } = body;
     const prompt = promptOf(body);
     const whenBusy = forwardedProps?.whenBusy ?? (resume.length === 0 ? "reject" : "queue");
-    const { pendingRequests, activeTurn } = call.session.snapshot();
-    const answers = toAnswers(resume, pendingRequests);
+    const { pendingRequests, activeTurn, lastSeq } = call.session.snapshot();
+    const closed = resume.filter(({ interruptId }) => !pendingRequests.some(({ requestId }) => requestId === interruptId));
+    const answers = toAnswers(resume, pendingRequests, await this.#eventsOfRequests(closed, lastSeq, call));
     // The turn comes first: if it is rejected, nothing has changed. It begins after the reply.
     const accepted = prompt && (await turns.runTurn({ ...prompt, type: "run_turn", sessionId, whenBusy }, call));
     for (const answer of answers) await turns.answerQuestion({ dismissed: false, ...answer, type: "answer_question", sessionId }, call);
@@ -58,6 +59,18 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
     return this.#respond(body, null, call);
   }
 
+  /** Returns the events of the requests that some answers name. */
+  async #eventsOfRequests(answers: readonly AgUiAnswer[], untilSeq: number, { session }: SessionCall): Promise<DurableEvent[]> {
+    if (answers.length === 0) return [];
+    const ids = new Set(answers.map(({ interruptId }) => interruptId));
+    const found: DurableEvent[] = [];
+    await session.log.whenCommitted(untilSeq);
+    for await (const events of recentEvents(this.#services.history, session, untilSeq)) {
+      found.push(...events.filter((event) => "requestId" in event && ids.has(event.requestId)));
+    }
+    return found;
+  }
+
   async #respond({ threadId, runId }: AgUiRunIds, sent: SentTurn | null, call: SessionCall): Promise<rest.AgUiRunResult> {
     const { history, streams } = this.#services;
     const { session } = call;
@@ -65,7 +78,7 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
     const pending = sent?.interrupts ? [] : pendingRequests;
     await session.log.whenCommitted(lastSeq);
     const reader = new MessageReader();
-    const messages = sent?.isNext ? null : await readMessages(history, session, lastSeq, reader);
+    const messages = sent?.isNext ? null : await readMessages(recentEvents(history, session, lastSeq), reader);
     const end = sent?.duplicate ? await history.turnEnd(session, sent.turnId) : null;
     const awaited = end !== null && end.seq <= lastSeq ? null : sent;
     // A prompt whose turn has not started is not in the log yet, so the snapshot takes it from the client.

@@ -110,6 +110,8 @@ test("an interrupt survives a reload, a wrong answer changes nothing, and an app
   turn.complete();
   await resumed;
   expect(page.agent.pendingInterrupts).toEqual([]);
+  expect(await post({ resume: [entry] })).toMatchObject({ code: "QUESTION_NOT_FOUND" });
+  expect(await post({ resume: [{ ...entry, payload: { approved: true } }] })).toContain('"success"');
   expect(await post({ resume: [{ ...entry, status: "cancelled" }] })).toContain('"success"');
 });
 
@@ -154,6 +156,14 @@ test.each(["AGENT_FAILED", "SESSION_NOT_FOUND"])("a run ends with the error %s",
   if (code === "AGENT_FAILED") agents.crash();
   else await client.ask({ type: "delete_session", sessionId });
   expect(await running).toMatch(code === "AGENT_FAILED" ? /"RUN_ERROR","code":"AGENT_FAILED".*\n\n$/ : /SESSION_NOT_FOUND|"cancelled"/);
+});
+
+test("the snapshot of a long session has its last 200 prompts and answers", async () => {
+  const { open, post } = await setUp("echo");
+  for (let count = 0; count <= 100; count++) await post({ messages: [{ id: `m${count}`, role: "user", content: `n${count}` }] });
+  const page = open();
+  await page.agent.runAgent();
+  expect([page.shown().length, page.shown()[0], page.shown().at(-1)]).toEqual([200, "user: n1", "assistant: n100"]);
 });
 
 test("a snapshot omits rewound turns", async () => {

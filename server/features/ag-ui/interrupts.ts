@@ -1,4 +1,5 @@
-import type { AgUiAnswer, NewAnswer, PendingRequest } from "../../../generated/gateway/types.ts";
+import { isDeepStrictEqual } from "node:util";
+import type { AgUiAnswer, DurableEvent, NewAnswer, PendingRequest } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { threadCallId } from "./messages.ts";
@@ -22,20 +23,28 @@ export function toInterrupt(request: PendingRequest): object {
 /**
  * Converts the entries of `resume` to answers. Checks all of them, so that a wrong one changes nothing.
  *
+ * @param past events of the requests that are closed. A client that has lost its connection repeats its answers
  * @throws GatewayError INVALID_MESSAGE, QUESTION_NOT_FOUND
  */
-export function toAnswers(resume: readonly AgUiAnswer[], pending: readonly PendingRequest[]): NewAnswer[] {
+export function toAnswers(resume: readonly AgUiAnswer[], pending: readonly PendingRequest[], past: readonly DurableEvent[]): NewAnswer[] {
   const answered = new Set<string>();
   return resume.flatMap(({ interruptId: requestId, status, payload }, index): NewAnswer[] => {
     if (answered.has(requestId)) throw invalidField(`/resume/${index}/interruptId`, "must be answered only once");
     answered.add(requestId);
     const request = pending.find((one) => one.requestId === requestId);
     if (status === "cancelled") return request === undefined ? [] : [{ requestId, dismissed: true }];
-    if (request === undefined) {
-      throw new GatewayError("QUESTION_NOT_FOUND", "The interrupt is not open. Somebody may have answered it. Cancel it to continue.");
-    }
-    return [{ requestId, ...answerOf(request, payload, `/resume/${index}/payload`) }];
+    const path = `/resume/${index}/payload`;
+    if (request !== undefined) return [{ requestId, ...answerOf(request, payload, path) }];
+    const [asked, resolved] = past.filter((event) => "requestId" in event && event.requestId === requestId);
+    const isRequest = asked?.type === "permission_requested" || asked?.type === "question_requested";
+    if (isRequest && hasRecorded(resolved, answerOf(asked, payload, path))) return [];
+    throw new GatewayError("QUESTION_NOT_FOUND", "The interrupt is not open. It may have got another answer. Cancel it to continue.");
   });
+}
+
+function hasRecorded(event: DurableEvent | undefined, { optionId, answers = { optionId } }: Omit<NewAnswer, "requestId">): boolean {
+  if (event?.type === "approval_resolved") return event.optionId === optionId;
+  return event?.type === "question_answered" && isDeepStrictEqual(event.answers, answers);
 }
 
 function answerOf(request: PendingRequest, payload: unknown, path: string): Omit<NewAnswer, "requestId"> {

@@ -76,6 +76,8 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
     if (!isAllowed) expect(body, key).toMatchObject({ code: "FORBIDDEN", status: 403 });
     // The workspace is no repository.
     else if (key.startsWith("SessionChanges.")) expect(body, key).toMatchObject({ code: "INVALID_STATE" });
+    // The example is a notification.
+    else if (key === "Mcp.send") expect(status, key).toBe(202);
     // Only the session exists, and the example of a body may be incomplete.
     else expect(method !== "GET" ? [200, 400, 404] : path.includes("{") ? [200, 404] : [200], key).toContain(status);
   }

@@ -96,6 +96,7 @@ test("the endpoint needs a token, rejects pages of other origins and unknown ver
   const statusWith = async (headers: Record<string, string>) => (await gateway.request("POST", PATH, { token: ADA, body, headers })).status;
   expect((await gateway.request("POST", PATH, { body })).status).toBe(401);
   expect(await statusWith({ origin: "https://app.example.com" })).toBe(200);
+  for (const accept of ["*/*", "application/json"]) expect(await statusWith({ accept })).toBe(200);
   expect(await statusWith({ origin: "https://other.example.com" })).toBe(403);
   expect(await statusWith({ "mcp-protocol-version": "2000-01-01" })).toBe(400);
   const stream = await gateway.request("GET", PATH, { token: ADA });

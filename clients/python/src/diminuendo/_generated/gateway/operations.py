@@ -36,6 +36,9 @@ from .types import (
     AcceptedInvitation,
     ActivityPage,
     AddressRange,
+    AgUiAnswer,
+    AgUiMessage,
+    AgUiOptions,
     Agent,
     AgentCheck,
     AgentModelName,
@@ -168,6 +171,7 @@ from .types import (
     LedgerEntryKind,
     LedgerPage,
     LinearName,
+    McpResponse,
     McpServer,
     McpServerConfig,
     McpServerName,
@@ -1727,6 +1731,155 @@ class ActivityOperations:
             ),
         )
         return self._requester.events(request)
+
+
+class AgUiOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    def run(
+        self,
+        *,
+        session_id: SessionId,
+        thread_id: str,
+        run_id: str,
+        messages: Sequence[AgUiMessage],
+        resume: Optional[Sequence[AgUiAnswer]] = None,
+        tools: Optional[Sequence[Any]] = None,
+        context: Optional[Sequence[Any]] = None,
+        state: Union[Any, Unset] = UNSET,
+        forwarded_props: Optional[AgUiOptions] = None,
+    ) -> AsyncIterator[bytes]:
+        """Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
+        events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn goes on if its
+        client disconnects.
+
+        `POST /api/v1/sessions/{sessionId}/ag-ui`. Requires `session:write`.
+
+        Arguments:
+
+        - thread_id: Name that the client gives to the conversation. The path selects the session.
+        - run_id: Name that the client gives to the run.
+        - messages: Messages that the client has. The last one is the prompt, if it is a new one of the user. The session has the earlier ones.
+        - resume: Answers to the interrupts of the previous run.
+        - tools: Must be empty: agents cannot call tools of the front end.
+        - context: Must be empty: agents get only the prompt.
+        - state: Must be null or an empty object: agents share no state with the front end.
+        - forwarded_props: Options of the run.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/ag-ui",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            body=gathered(
+                {
+                    "threadId": thread_id,
+                    "runId": run_id,
+                    "messages": messages,
+                },
+                {
+                    "resume": resume,
+                    "tools": tools,
+                    "context": context,
+                    "forwardedProps": forwarded_props,
+                },
+                {
+                    "state": state,
+                },
+            ),
+        )
+        return self._requester.read(request)
+
+    def connect(
+        self,
+        *,
+        session_id: SessionId,
+        thread_id: str,
+        run_id: str,
+    ) -> AsyncIterator[bytes]:
+        """Follows a session for an AG-UI client. Streams the conversation as `MESSAGES_SNAPSHOT`, and then the events of the running and queued
+        turns, until they end or one waits for an answer. Changes nothing.
+
+        `POST /api/v1/sessions/{sessionId}/ag-ui/connect`. Requires `session:read`.
+
+        Arguments:
+
+        - thread_id: Name that the client gives to the conversation. The path selects the session.
+        - run_id: Name that the client gives to the run.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/ag-ui/connect",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            body={
+                "threadId": thread_id,
+                "runId": run_id,
+            },
+        )
+        return self._requester.read(request)
+
+
+class McpOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def send(
+        self,
+        *,
+        jsonrpc: Literal["2.0"],
+        method: str,
+        mcp_protocol_version: Optional[str] = None,
+        mcp_method: Optional[str] = None,
+        mcp_name: Optional[str] = None,
+        id: Optional[Union[str, int]] = None,
+        params: Optional[Mapping[str, Any]] = None,
+    ) -> McpResponse:
+        """Handles an MCP message. This is the transport Streamable HTTP, without sessions or streams. Each tool is an endpoint of this API, with
+        its permission, rate limit and audit entry. Errors of the transport, such as an unsupported version, are JSON-RPC responses with the
+        status that MCP defines.
+
+        `POST /api/v1/mcp`. Requires `session:read`.
+
+        Arguments:
+
+        - mcp_protocol_version: Version of MCP that the client speaks.
+        - mcp_method: The `method` of the body, which clients repeat since version 2026-07-28.
+        - mcp_name: Name of the tool in the body, which clients repeat since version 2026-07-28.
+        - jsonrpc: Version of JSON-RPC.
+        - id: ID that the response repeats. Absent for a notification.
+        - method: Name of the method, such as `initialize`, `tools/list` or `tools/call`.
+        - params: Parameters of the method.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/mcp",
+            headers=gathered(
+                {},
+                {
+                    "mcp-protocol-version": mcp_protocol_version,
+                    "mcp-method": mcp_method,
+                    "mcp-name": mcp_name,
+                },
+            ),
+            statuses=[200, 202],
+            body=gathered(
+                {
+                    "jsonrpc": jsonrpc,
+                    "method": method,
+                },
+                {
+                    "id": id,
+                    "params": params,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: McpResponse = answer.body
+        return body
 
 
 class SessionQueueOperations:
@@ -10827,6 +10980,8 @@ class GatewayOperations:
         self.sessions = SessionsOperations(requester)
         self.turns = TurnsOperations(requester)
         self.activity = ActivityOperations(requester)
+        self.ag_ui = AgUiOperations(requester)
+        self.mcp = McpOperations(requester)
         self.session_queue = SessionQueueOperations(requester)
         self.session_settings = SessionSettingsOperations(requester)
         self.session_files = SessionFilesOperations(requester)
