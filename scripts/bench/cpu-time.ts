@@ -3,13 +3,23 @@ import { readFile } from "node:fs/promises";
 /** Unit of the times in `/proc`, in µs. */
 const TICK_US = 10_000;
 
+/** Returns the CPU time of the processes that this one has started and that have ended, including theirs, in µs. Only on Linux. */
+export async function cpuTimeOfChildren(): Promise<number> {
+  const fields = await statusOf(process.pid);
+  return (Number(fields[13]) + Number(fields[14])) * TICK_US;
+}
+
 /** Returns the CPU time that processes have used so far, in µs. Only on Linux. */
 export async function cpuTime(pids: readonly number[]): Promise<number> {
   const times = await Promise.all(
     pids.map(async (pid) => {
-      const fields = (await readFile(`/proc/${pid}/stat`, "utf8")).replace(/^.*\) /s, "").split(" ");
+      const fields = await statusOf(pid);
       return (Number(fields[11]) + Number(fields[12])) * TICK_US;
     }),
   );
   return times.reduce((sum, time) => sum + time, 0);
+}
+
+async function statusOf(pid: number): Promise<string[]> {
+  return (await readFile(`/proc/${pid}/stat`, "utf8")).replace(/^.*\) /s, "").split(" ");
 }

@@ -5,6 +5,7 @@ import { Ajv } from "ajv";
 import standaloneCode from "ajv/dist/standalone/index.js";
 import { docComment, propertyName } from "../../spec/protocol/src/emit/source-code.ts";
 import { banner, sourceFile } from "./emit/source-file.ts";
+import { SpecError } from "./spec-error.ts";
 
 /** Published schema of the Agent Client Protocol, stable version 1. */
 const SCHEMA = fileURLToPath(import.meta.resolve("@agentclientprotocol/sdk/schema/v1/schema.json"));
@@ -42,7 +43,7 @@ export async function emitAcp({ protocols }: ProtocolDocument): Promise<Map<stri
   const rows = protocols.flatMap(({ accessTables }) => accessTables).find(({ name }) => name === "AcpMethod")?.rows ?? [];
   const undeclared = calls.find(({ method }) => !rows.some(({ name }) => name === method));
   if (undeclared !== undefined) {
-    throw new Error(`The ACP method ${undeclared.method} has no permission. Add it with @needs to AcpMethod in spec/acp/acp.tsp.`);
+    throw new SpecError("AcpMethod", `The ACP method ${undeclared.method} has no permission. Add it with @needs to AcpMethod.`);
   }
   const answers = of("client", /Response$/);
   return new Map(

@@ -1,15 +1,17 @@
 import { hash, randomUUID } from "node:crypto";
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
-import { readOrNull } from "./files.ts";
+import { filesBelow, hashOfSources, readOrNull } from "./files.ts";
 
 /** A costly part of the generator. */
 export interface Step<Result> {
   /** Names the file in which the last result is kept. */
   name: string;
-  /** All that the result depends on, including the step's code, except installed packages and the files passed to `dependOn`. */
-  inputs: unknown;
+  /** Files and folders with the step's code, by path in the repository. */
+  code: readonly string[];
+  /** All else that the result depends on, as JSON, except installed packages and the files passed to `dependOn`. */
+  inputs?: unknown;
   /** Files by path in the repository that take precedence over those on disk. */
   overlay?: ReadonlyMap<string, string>;
   /** @param dependOn takes the path in the repository of a file that the step has read */
@@ -35,17 +37,24 @@ export function cached(root: string): StepRunner {
   if (installed === null) return uncached;
   const tools = [process.version, hash("sha256", installed), hash("sha256", readFileSync(import.meta.filename))];
   const folder = join(root, "node_modules/.cache/generate");
-  return async <Result>({ name, inputs, overlay, run }: Step<Result>) => {
+  const hashes = new Map<string, string>();
+  const hashOfCode = (path: string) => {
+    const known = hashes.get(path) ?? hashOfSources(root, statSync(join(root, path)).isFile() ? [path] : filesBelow(root, path));
+    hashes.set(path, known);
+    return known;
+  };
+  return async <Result>({ name, code, inputs, overlay, run }: Step<Result>) => {
     const hashOf = (path: string) => {
       const content = overlay?.get(path) ?? readOrNull(join(root, path));
       return content === null ? null : hash("sha256", content);
     };
-    const key = hash("sha256", JSON.stringify([tools, inputs]));
-    const last = load<Result>(join(folder, name));
+    const key = hash("sha256", JSON.stringify([tools, code.map(hashOfCode), inputs]));
+    const file = encodeURIComponent(name);
+    const last = load<Result>(join(folder, file));
     if (last?.key === key && [...last.files].every(([path, before]) => hashOf(path) === before)) return last.result;
     const files: Entry<Result>["files"] = new Map();
     const result = await run((path) => void files.set(path, hashOf(path)));
-    store(folder, name, { key, files, result });
+    store(folder, file, { key, files, result });
     return result;
   };
 }

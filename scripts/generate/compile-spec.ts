@@ -3,7 +3,7 @@ import { join, relative } from "node:path";
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import type { CompilerHost } from "@typespec/compiler";
 import type { StepRunner } from "./cache.ts";
-import { filesBelow, hashOfSources, ROOT } from "./files.ts";
+import { ROOT } from "./files.ts";
 import type { OpenApi } from "./openapi.ts";
 
 const OUTPUT = "/output";
@@ -31,8 +31,8 @@ export interface CompiledSpec {
  */
 export async function compileSpec(main: string, runStep: StepRunner): Promise<CompiledSpec> {
   const files = await runStep({
-    name: main.replaceAll("/", "-"),
-    inputs: hashOfSources(ROOT, ["scripts/generate/compile-spec.ts", ...filesBelow(ROOT, "spec/protocol")]),
+    name: main,
+    code: ["scripts/generate/compile-spec.ts", "spec/protocol/src"],
     run: (dependOn) => emittedFiles(main, dependOn),
   });
   return {
@@ -55,7 +55,7 @@ async function emittedFiles(main: string, dependOn: (path: string) => void): Pro
     },
   });
   if (program.diagnostics.length > 0) {
-    throw new Error(program.diagnostics.map((diagnostic) => formatDiagnostic(diagnostic)).join("\n"));
+    throw new Error(program.diagnostics.map((diagnostic) => formatDiagnostic(diagnostic, { pathRelativeTo: ROOT })).join("\n"));
   }
   return files;
 }

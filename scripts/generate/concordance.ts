@@ -4,11 +4,13 @@ import { emitSerializers } from "../../spec/protocol/src/emit/serializers.ts";
 import { emitStoredTypes } from "../../spec/protocol/src/emit/stored-types.ts";
 import { emitCloseCodes, emitLimits, emitScalars, emitSockets, emitVersions } from "../../spec/protocol/src/emit/tables.ts";
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
-import { emitValidators, emitValidatorTypes, type NamedSchemas, schemasOf } from "../../spec/protocol/src/emit/validators.ts";
+import { emitValidatorTypes, type NamedSchemas, schemasOf } from "../../spec/protocol/src/emit/validators.ts";
+import type { StepRunner } from "./cache.ts";
 import { bodySchemas, emitOperationHandlers, emitPaths, parameterSchemas } from "./emit/operations.ts";
 import { emitRoutes } from "./emit/routes.ts";
 import { emitRpcErrorCodes } from "./emit/rpc-error-codes.ts";
 import { banner, underBanner } from "./emit/source-file.ts";
+import { validatorCode } from "./validators.ts";
 
 const SOURCE = "spec/concordance/*.tsp";
 /** Types of messages between nodes. */
@@ -19,7 +21,7 @@ const CALL_TYPES = ["StreamCall"];
 const WRITTEN_TYPES = ["StreamError", "PeerMessage"];
 
 /** Emits the modules that Concordance is built on. */
-export function emitConcordance(document: ProtocolDocument): Map<string, string> {
+export async function emitConcordance(document: ProtocolDocument, runStep: StepRunner): Promise<Map<string, string>> {
   const protocol = document.protocols.find(({ name }) => name === "concordance");
   if (protocol === undefined) throw new Error('The spec declares no protocol "concordance".');
   const files = new Map<string, string>();
@@ -41,13 +43,13 @@ export function emitConcordance(document: ProtocolDocument): Map<string, string>
   add("notifications.ts", emitNotifications(protocol));
   add("calls.ts", emitMethodCalls(protocol));
   add("serializers.ts", emitSerializers(protocol, WRITTEN_TYPES, { trustsFormats: true, trustsValues: true }));
-  const addValidators = (name: string, schemas: NamedSchemas, coerce = false) => {
-    put(`${name}.js`, banner(SOURCE) + emitValidators(protocol, schemas, { coerce, discriminate: true }));
+  const addValidators = async (name: string, schemas: NamedSchemas, coerce = false) => {
+    put(`${name}.js`, banner(SOURCE) + (await validatorCode(runStep, name, protocol, schemas, { coerce, discriminate: true })));
     add(`${name}.d.ts`, emitValidatorTypes(schemas));
   };
-  addValidators("body-validators", bodySchemas(protocol));
-  addValidators("parameter-validators", parameterSchemas(protocol), true);
-  addValidators("method-validators", schemasOf(protocol, [...CALL_TYPES, ...protocol.methods.map(({ params }) => params)]));
-  addValidators("peer-validators", schemasOf(protocol, PEER_TYPES));
+  await addValidators("body-validators", bodySchemas(protocol));
+  await addValidators("parameter-validators", parameterSchemas(protocol), true);
+  await addValidators("method-validators", schemasOf(protocol, [...CALL_TYPES, ...protocol.methods.map(({ params }) => params)]));
+  await addValidators("peer-validators", schemasOf(protocol, PEER_TYPES));
   return files;
 }

@@ -5,7 +5,7 @@ import type { build, InlineConfig, Plugin } from "vite";
 import * as declaredPages from "../../clients/console/src/pages.ts";
 import type { StepRunner } from "./cache.ts";
 import { RESOURCES, withoutResources, withResources } from "./console-resources.ts";
-import { filesBelow, hashOfSources, ROOT } from "./files.ts";
+import { ROOT } from "./files.ts";
 import type { Content } from "./output.ts";
 
 const SOURCE = join(ROOT, "clients/console");
@@ -54,7 +54,7 @@ export async function emitConsole(
   process.env["NODE_ENV"] = "production";
   const built = await runStep({
     name: "console",
-    inputs: hashOfSources(ROOT, [...BUILD_FILES, ...filesBelow(ROOT, "clients/console")]),
+    code: [...BUILD_FILES, "clients/console"],
     overlay: generated,
     async run(dependOn) {
       const plugins = [fromMemory(generated), withoutResources, reportingModules(dependOn)];

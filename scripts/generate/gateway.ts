@@ -15,14 +15,16 @@ import {
   emitVersions,
 } from "../../spec/protocol/src/emit/tables.ts";
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
-import { emitValidators, emitValidatorTypes, type NamedSchemas, schemasOf } from "../../spec/protocol/src/emit/validators.ts";
+import { emitValidatorTypes, type NamedSchemas, schemasOf } from "../../spec/protocol/src/emit/validators.ts";
 import { referencedName } from "../../spec/protocol/src/schema-parts.ts";
+import type { StepRunner } from "./cache.ts";
 import { emitEntryTypes } from "./emit/entry-types.ts";
 import { emitLogSerializers } from "./emit/log-serializers.ts";
 import { emitMcpTools } from "./emit/mcp-tools.ts";
 import { bodySchemas, emitOperationHandlers, emitPaths, parameterSchemas } from "./emit/operations.ts";
 import { emitRoutes } from "./emit/routes.ts";
 import { banner, underBanner } from "./emit/source-file.ts";
+import { validatorCode } from "./validators.ts";
 
 /** Folders with the runtime functions called by generated code. */
 const RUNTIMES = ["spec/protocol/runtime/", "scripts/generate/runtime/"];
@@ -41,7 +43,7 @@ const ARCHIVE = "Archive";
 const WORDING = { server: "gateway" };
 
 /** Emits the modules that the gateway is built on. */
-export async function emitGateway(document: ProtocolDocument): Promise<Map<string, string>> {
+export async function emitGateway(document: ProtocolDocument, runStep: StepRunner): Promise<Map<string, string>> {
   const protocol = document.protocols.find(({ name }) => name === "gateway");
   if (protocol === undefined) throw new Error('The spec declares no protocol "gateway".');
   const files = new Map<string, string>();
@@ -69,23 +71,23 @@ export async function emitGateway(document: ProtocolDocument): Promise<Map<strin
   put("paths.ts", emitPaths(protocol));
   put("routes.ts", emitRoutes(protocol));
   put("mcp-tools.ts", emitMcpTools(protocol));
-  const addValidators = (name: string, schemas: NamedSchemas, coerce = false, discriminate = false) => {
-    put(`${name}.js`, banner(ALL) + emitValidators(protocol, schemas, { coerce, discriminate }));
+  const addValidators = async (name: string, schemas: NamedSchemas, coerce = false, discriminate = false) => {
+    put(`${name}.js`, banner(ALL) + (await validatorCode(runStep, name, protocol, schemas, { coerce, discriminate })));
     add(`${name}.d.ts`, ALL, emitValidatorTypes(schemas));
   };
-  addValidators(
+  await addValidators(
     "validators",
     schemasOf(
       protocol,
       protocol.messages.map(({ model }) => model),
     ),
   );
-  addValidators("body-validators", bodySchemas(protocol));
-  addValidators("parameter-validators", parameterSchemas(protocol), true);
+  await addValidators("body-validators", bodySchemas(protocol));
+  await addValidators("parameter-validators", parameterSchemas(protocol), true);
   const configuration = protocol.published.filter((name) => name !== ARCHIVE);
-  addValidators("config-validators", schemasOf(protocol, configuration), false, true);
-  addValidators("archive-validators", schemasOf(protocol, [ARCHIVE, ...partsOf(protocol.$defs[ARCHIVE])]), false, true);
-  addValidators(
+  await addValidators("config-validators", schemasOf(protocol, configuration), false, true);
+  await addValidators("archive-validators", schemasOf(protocol, [ARCHIVE, ...partsOf(protocol.$defs[ARCHIVE])]), false, true);
+  await addValidators(
     "method-validators",
     schemasOf(
       protocol,

@@ -88,10 +88,10 @@ export async function generate(runStep: StepRunner): Promise<Map<string, Content
   }
   generated.set("generated/protocol.json", json(document));
   const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
-  for (const [path, content] of await emitReference(document, examplesOf, introductions, documents)) generated.set(path, content);
-  for (const [path, content] of await emitGateway(document)) generated.set(path, content);
+  for (const [path, content] of await emitReference(document, examplesOf, introductions, documents, runStep)) generated.set(path, content);
+  for (const [path, content] of await emitGateway(document, runStep)) generated.set(path, content);
   for (const [path, content] of await emitAcp(document)) generated.set(path, content);
-  for (const [path, content] of emitConcordance(document)) generated.set(path, content);
+  for (const [path, content] of await emitConcordance(document, runStep)) generated.set(path, content);
   for (const [path, content] of emitSdk(document)) generated.set(path, content);
   for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);
   for (const [path, content] of emitPython(document)) generated.set(path, content);

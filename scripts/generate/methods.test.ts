@@ -5,6 +5,7 @@ import { frameWatchProgress } from "../../generated/concordance/notifications.ts
 import { emitMethodHandlers, emitMethods } from "../../spec/protocol/src/emit/methods.ts";
 import { CONCORDANCE } from "../../spec/test/concordance-model.ts";
 import { GATEWAY } from "../../spec/test/gateway-model.ts";
+import { uncached } from "./cache.ts";
 import { emitConcordance } from "./concordance.ts";
 import { emitRoutes } from "./emit/routes.ts";
 
@@ -94,5 +95,5 @@ test("where callers have roles, the table of routes names the permission and no 
 });
 
 test("without the store's protocol there is nothing to write", () => {
-  expect(() => emitConcordance({ protocols: [GATEWAY] })).toThrow('no protocol "concordance"');
+  return expect(emitConcordance({ protocols: [GATEWAY] }, uncached)).rejects.toThrow('no protocol "concordance"');
 });

@@ -4,6 +4,7 @@ import type { Examples } from "./examples.ts";
 import type { OpenApi, OpenApiOperation, OpenApiResponse } from "./openapi.ts";
 import { sampleOf } from "./samples.ts";
 import { firstSentence } from "./sentences.ts";
+import { operationError } from "./spec-error.ts";
 
 /** Examples of types for an OpenAPI document. */
 export interface ExampleSource {
@@ -20,7 +21,8 @@ const HEADERS_TOO_LARGE = 431;
 export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples: ExampleSource): OpenApi {
   for (const operation of protocol.operations) {
     const found = openapi.paths[operation.path]?.[operation.method.toLowerCase()];
-    if (found === undefined) throw new Error(`The OpenAPI document lacks ${operation.method} ${operation.path}.`);
+    if (found === undefined)
+      throw operationError(operation, `is missing in the OpenAPI document, as ${operation.method} ${operation.path}.`);
     found.summary ??= summaryOf(operation);
     // Without authentication, the official emitter writes a list with one empty option. Tools handle an empty list better.
     if (!operation.authenticated) found.security = [];

@@ -64,7 +64,7 @@ test("an operation whose errors have no answer in the document is rejected", () 
     components: NO_COMPONENTS,
     paths: { "/api/v1/agents": { get: { responses: { 200: {} } } } },
   };
-  expect(() => withErrorResponses(openapi, GATEWAY)).toThrow("GET /api/v1/agents has errors, but no error response.");
+  expect(() => withErrorResponses(openapi, GATEWAY)).toThrow("Agents.list has errors, but no error response.");
 });
 
 test("the errors of an operation stand before the one answer for all others", () => {

@@ -1,6 +1,7 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { SecurityScheme } from "../../spec/protocol/src/emit/asyncapi.ts";
 import type { DocumentHead } from "../../spec/protocol/src/emit/document.ts";
+import { operationError } from "./spec-error.ts";
 
 /** The parts of an OpenAPI document used here. */
 export interface OpenApi extends DocumentHead {
@@ -43,7 +44,7 @@ export function withErrorResponses(openapi: OpenApi, protocol: ProtocolModel): O
     const found = openapi.paths[operation.path]?.[operation.method.toLowerCase()];
     if (found === undefined || operation.errors.length === 0) continue;
     const { default: others, ...expected } = found.responses;
-    if (others?.content === undefined) throw new Error(`${operation.method} ${operation.path} has errors, but no error response.`);
+    if (others?.content === undefined) throw operationError(operation, "has errors, but no error response.");
     found.responses = { ...expected, ...errorResponses(operation, protocol, others.content), default: others };
   }
   return openapi;

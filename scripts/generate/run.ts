@@ -1,5 +1,6 @@
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { cached, uncached } from "./cache.ts";
+import { describeFailure } from "./failure.ts";
 import { ROOT } from "./files.ts";
 import { generate } from "./generate.ts";
 import { type Content, differences, removeStrays, strayDifferences, writeFiles } from "./output.ts";
@@ -8,7 +9,17 @@ type Files = ReadonlyMap<string, Content>;
 
 /** Runs `npm run generate`. Returns the exit code. */
 export async function run(args: readonly string[]): Promise<number> {
-  return args.includes("--check") ? check(await generate(uncached)) : write(await generate(cached(ROOT)));
+  const unknown = args.find((argument) => argument !== "--check");
+  if (unknown !== undefined) {
+    console.error(`Unknown argument ${unknown}. The only option is --check.`);
+    return 64;
+  }
+  try {
+    return args.length > 0 ? await check(await generate(uncached)) : await write(await generate(cached(ROOT)));
+  } catch (error) {
+    console.error(await describeFailure(ROOT, error));
+    return 1;
+  }
 }
 
 async function write(files: Files): Promise<number> {

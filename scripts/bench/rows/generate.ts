@@ -1,24 +1,55 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { fileURLToPath } from "node:url";
-import { percentile, report } from "../result.ts";
+import { execFile } from "node:child_process";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
+import { promisify } from "node:util";
+import { ENDPOINT_FILE, newEndpoint } from "../../generate/test/new-endpoint.ts";
+import { RepositoryCopy } from "../../generate/test/repository-copy.ts";
+import { cpuTimeOfChildren } from "../cpu-time.ts";
+import { type Figure, percentile, report } from "../result.ts";
 
 /*
- * Generates all files from the spec, and compares them with the existing ones.
+ * Runs `npm run generate` in a copy of the repository, after several kinds of changes. Measures the CPU time of all its processes and
+ * threads, in user and system mode.
  */
 
-const ROUNDS = 5;
-const MAIN = fileURLToPath(new URL("../../generate/main.ts", import.meta.url));
+const ROUNDS = Number(process.env["BENCH_ROUNDS"] ?? 3);
+const TARGET = { at: "most", value: 8 } as const;
 
-const times: number[] = [];
-for (let round = 0; round < ROUNDS; round++) {
-  const began = performance.now();
-  const child = spawn(process.execPath, [MAIN, "--check"], { stdio: ["ignore", "ignore", "inherit"] });
-  const [code] = (await once(child, "exit")) as [number | null];
-  if (code !== 0) throw new Error("The generated files do not match the spec.");
-  times.push(performance.now() - began);
+await using copy = await RepositoryCopy.make();
+
+async function generate(...options: string[]): Promise<number> {
+  const before = await cpuTimeOfChildren();
+  await promisify(execFile)("npm", ["run", "generate", "--", ...options], { cwd: copy.root });
+  return ((await cpuTimeOfChildren()) - before) / 1e6;
 }
+
+async function measure(name: string, run: (round: number) => Promise<number>): Promise<Figure> {
+  const times: number[] = [];
+  for (let round = 0; round < ROUNDS; round++) times.push(await run(round));
+  return { name, value: percentile(times, 0.5), unit: "s" };
+}
+
+async function addEndpoint(round: number): Promise<number> {
+  await appendFile(copy.path(ENDPOINT_FILE), newEndpoint(round));
+  return generate();
+}
+
+/** The console contains the limits of scalars, so that it is built again. */
+async function changeScalar(): Promise<number> {
+  const path = copy.path("spec/common/scalars.tsp");
+  await writeFile(
+    path,
+    (await readFile(path, "utf8")).replace(/(?<=@maxLength\()\d+/, (limit) => String(Number(limit) + 1)),
+  );
+  return generate();
+}
+
+await generate();
 report({
-  row: "npm run generate",
-  figures: [{ name: "the whole spec", value: percentile(times, 0.5) / 1000, unit: "s", target: { at: "most", value: 10 } }],
+  row: "generate",
+  figures: [
+    { ...(await measure("CPU time after a new endpoint", addEndpoint)), target: TARGET },
+    { ...(await measure("CPU time after a change that the console contains", changeScalar)), target: TARGET },
+    await measure("CPU time without a change", () => generate()),
+    await measure("CPU time of --check, which uses no cache", () => generate("--check")),
+  ],
 });

@@ -1,5 +1,6 @@
 import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { mapParts, referencedName } from "../../../spec/protocol/src/schema-parts.ts";
+import { operationError, SpecError } from "../spec-error.ts";
 import { sourceFile } from "./source-file.ts";
 
 /** Names that the APIs of all model providers accept. */
@@ -12,10 +13,10 @@ export function emitMcpTools(protocol: Pick<ProtocolModel, "operations" | "$defs
     const { resource, name, method, tool, doc, responses } = operation;
     const key = `${resource}.${name}`;
     if (!TOOL_NAME.test(tool?.name ?? "") || marked.some((other) => other !== operation && other.tool?.name === tool?.name)) {
-      throw new Error(`The @tool of ${key} needs a unique name in snake_case.`);
+      throw new SpecError(key, `The @tool of ${key} needs a unique name in snake_case.`);
     }
     if (!responses.some(({ content }) => "application/json" in content) || operation.takesFiles || operation.takesBytes) {
-      throw new Error(`${key} cannot be a @tool: tools take and return JSON.`);
+      throw new SpecError(key, `${key} cannot be a @tool: tools take and return JSON.`);
     }
     const isRead = method === "GET";
     const annotations = {
@@ -57,7 +58,8 @@ function inputOf({ resource, name, parameters, body }: OperationModel, $defs: Pr
   const given = parameters.filter((parameter) => parameter.in !== "header" || (waits && parameter.wireName === "idempotency-key"));
   const { properties: fields = {}, required = [] } = inlined(body ?? {}, $defs);
   const twice = given.find((parameter) => parameter.name in fields);
-  if (twice !== undefined) throw new Error(`${resource}.${name} cannot be a @tool: ${twice.name} is a parameter and a field of the body.`);
+  if (twice !== undefined)
+    throw operationError({ resource, name }, `cannot be a @tool: ${twice.name} is a parameter and a field of the body.`);
   const properties = given.map((one) => [one.name, inlined({ ...one.schema, ...(one.doc ? { description: one.doc } : {}) }, $defs)]);
   return {
     type: "object",

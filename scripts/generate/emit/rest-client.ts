@@ -1,6 +1,7 @@
 import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { docComment, literal, lowerFirst, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { typeOf } from "../../../spec/protocol/src/emit/types.ts";
+import { operationError, SpecError } from "../spec-error.ts";
 import { operationName } from "./operations.ts";
 import { sourceFile } from "./source-file.ts";
 
@@ -143,14 +144,14 @@ function isPage({ parameters }: OperationModel): boolean {
 
 function pageOf(operation: OperationModel): string {
   const body = bodyOf(operation);
-  if (body.kind !== "json") throw new Error(`${operationName(operation)} has a cursor, but does not return a page.`);
+  if (body.kind !== "json") throw operationError(operation, "has a cursor, but does not return a page.");
   return body.type;
 }
 
 /** Returns the schema of the items of a page. */
 function itemSchema($defs: ProtocolModel["$defs"], page: string): JsonSchema {
   const items = $defs[page]?.properties?.["items"]?.items;
-  if (items === undefined) throw new Error(`The page type ${page} has no items.`);
+  if (items === undefined) throw new SpecError(page, `${page} is returned by an endpoint with a cursor, but has no items.`);
   return items;
 }
 

@@ -1,5 +1,6 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { docComment, literal, lowerFirst } from "../../../spec/protocol/src/emit/source-code.ts";
+import { operationError } from "../spec-error.ts";
 import { operationName, PLACES, parameterSchema } from "./operations.ts";
 import { sourceFile, sourceOf } from "./source-file.ts";
 
@@ -81,7 +82,7 @@ const ACCESS: RouteFact = {
   doc: "Access level that the caller's key requires.",
   of: ({ resource, name, access, authenticated }) => {
     if (access === null || authenticated !== (access !== "none")) {
-      throw new Error(`${resource}.${name} requires an @access that matches its authentication.`);
+      throw operationError({ resource, name }, "requires an @access that matches its authentication.");
     }
     return literal(access);
   },

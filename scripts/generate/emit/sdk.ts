@@ -1,5 +1,6 @@
 import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { camelCase, docComment, literal, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
+import { SpecError } from "../spec-error.ts";
 import { sourceFile } from "./source-file.ts";
 
 /** Emits a map of all events by `type`. */
@@ -102,7 +103,7 @@ function replyModels(protocol: ProtocolModel): Map<string, string> {
 
 function replyOf(message: MessageModel, replies: Map<string, string>): string {
   const model = replies.get(message.reply);
-  if (model === undefined) throw new Error(`The reply ${message.reply} of ${message.type} is not an event.`);
+  if (model === undefined) throw new SpecError(message.model, `The reply ${message.reply} of ${message.type} is not an event.`);
   return model;
 }
 

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import type { StepRunner } from "../cache.ts";
 import type { ExampleSource } from "../openapi-details.ts";
 import { toHtml } from "./html.ts";
 import { indexPage, type PageGroup } from "./index-page.ts";
@@ -39,13 +40,14 @@ export async function emitReference(
   examples: ReadonlyMap<string, ExampleSource>,
   introductions: ReadonlyMap<string, string>,
   documents: readonly string[],
+  runStep: StepRunner,
 ): Promise<Map<string, string>> {
   const groups = protocols.map((protocol) => groupOf(protocol, examples, introductions.get(protocol.name)));
   const pages = [indexPage(groups, documents, FOLDER), ...groups.flatMap((group) => group.pages)];
   const files = new Map<string, string>();
   for (const page of pages) {
     files.set(`${FOLDER}/${page.path}.md`, `${BANNER}\n\n${page.markdown}\n`);
-    files.set(`${FOLDER}/html/${page.path}.html`, `<!doctype html>\n${BANNER}\n${toHtml(page, groups, FOLDER)}\n`);
+    files.set(`${FOLDER}/html/${page.path}.html`, `<!doctype html>\n${BANNER}\n${await toHtml(page, groups, FOLDER, runStep)}\n`);
   }
   files.set(`${FOLDER}/html/search.json`, searchIndex(groups));
   for (const name of ["style.css", "search.js"]) {

@@ -1,5 +1,6 @@
 import { dirname, join } from "node:path/posix";
 import { contentsHtml, DOCS, markdownHtml, pageHtml } from "../../../packages/docs-page/docs-page.ts";
+import type { StepRunner } from "../cache.ts";
 import { type PageGroup, titleOf } from "./index-page.ts";
 import type { Page } from "./places.ts";
 import { WAY_COUNT } from "./ways-in.ts";
@@ -17,8 +18,13 @@ const SEARCH = `<search>
 `;
 
 /** Renders a page as HTML. @param folder folder of the Markdown pages */
-export function toHtml(page: Page, groups: readonly PageGroup[], folder: string): string {
-  const content = markdownHtml(page.markdown, (href) => resolved(href, page, folder));
+export async function toHtml(page: Page, groups: readonly PageGroup[], folder: string, runStep: StepRunner): Promise<string> {
+  const content = await runStep({
+    name: `reference/${page.path}`,
+    code: ["scripts/generate/reference/html.ts", "packages/docs-page"],
+    inputs: [page.markdown, folder],
+    run: () => markdownHtml(page.markdown, (href) => resolved(href, page, folder)),
+  });
   return pageHtml({
     title: titleIn(page, groups),
     address: addressOf(page.path),

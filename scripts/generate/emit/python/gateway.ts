@@ -1,4 +1,5 @@
 import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { SpecError } from "../../spec-error.ts";
 import { argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn } from "./types.ts";
@@ -81,7 +82,7 @@ function docOf({ doc, permission, permissionWhen, reply }: MessageModel): string
 
 function replyOf(protocol: ProtocolModel, message: MessageModel): string {
   const event = protocol.events.find(({ type }) => type === message.reply);
-  if (event === undefined) throw new Error(`The reply ${message.reply} of ${message.type} is not an event.`);
+  if (event === undefined) throw new SpecError(message.model, `The reply ${message.reply} of ${message.type} is not an event.`);
   return event.model;
 }
 

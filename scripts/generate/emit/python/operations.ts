@@ -1,4 +1,5 @@
-import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { operationError } from "../../spec-error.ts";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, sourceOf } from "./source.ts";
 import { namesIn, pythonType } from "./types.ts";
@@ -209,16 +210,16 @@ function givenTo(protocol: ProtocolModel, operation: OperationModel): Argument[]
     .filter(({ wireName }) => operation.method !== "GET" || !READ_CONDITIONS.includes(wireName))
     .map(({ wireName, required, schema, doc }) => ({ wireName, schema, isRequired: required, doc: doc || (schema.description ?? "") }));
   if (operation.body === null) return parameters;
-  return [...parameters, ...argumentsOf(protocol, bodyType(operation.body))];
+  return [...parameters, ...argumentsOf(protocol, bodyType(operation))];
 }
 
 function bodyMembers(protocol: ProtocolModel, operation: OperationModel): string[] {
-  return operation.body === null ? [] : argumentsOf(protocol, bodyType(operation.body)).map(({ wireName }) => wireName);
+  return operation.body === null ? [] : argumentsOf(protocol, bodyType(operation)).map(({ wireName }) => wireName);
 }
 
-function bodyType(body: JsonSchema): string {
-  const name = body.$ref?.slice("#/$defs/".length);
-  if (name === undefined) throw new Error("The body must be a named type, so that its members can become arguments.");
+function bodyType(operation: OperationModel): string {
+  const name = operation.body?.$ref?.slice("#/$defs/".length);
+  if (name === undefined) throw operationError(operation, "needs a named type as its body, so that its members can become arguments.");
   return name;
 }
 

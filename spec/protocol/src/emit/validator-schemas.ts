@@ -19,10 +19,10 @@ interface Options {
 
 /** Converts schemas of a protocol for Ajv. */
 export class ValidatorSchemas {
-  readonly #protocol: ProtocolModel;
+  readonly #protocol: Pick<ProtocolModel, "$defs">;
   readonly #options: Options;
 
-  constructor(protocol: ProtocolModel, options: Options) {
+  constructor(protocol: Pick<ProtocolModel, "$defs">, options: Options) {
     this.#protocol = protocol;
     this.#options = options;
   }

@@ -13,10 +13,13 @@ const RUNTIME = "../runtime/validation.ts";
 /** Functions that each validator module imports. The others are imported only where they are used. */
 const ALWAYS: readonly string[] = ["codePoints", "isNumeral", "jsonBytes"];
 
+type Definitions = Pick<ProtocolModel, "$defs">;
+
 /** Schemas by the name of the exported validator. */
 export type NamedSchemas = Record<string, JsonSchema>;
 
-interface Options {
+/** How validators treat values. */
+export interface ValidatorOptions {
   /** Converts strings to numbers and booleans if the schema requires it. For query, path and headers. */
   coerce?: boolean;
   /**
@@ -30,9 +33,9 @@ interface Options {
 
 /** Emits a module of standalone validators, which need no compilation when loaded. */
 export function emitValidators(
-  protocol: ProtocolModel,
+  protocol: Definitions,
   schemas: NamedSchemas,
-  { coerce = false, discriminate = false, unicode = false }: Options = {},
+  { coerce = false, discriminate = false, unicode = false }: ValidatorOptions = {},
 ): string {
   const ajv = new Ajv({
     code: { source: true, esm: true, lines: true },
@@ -88,7 +91,7 @@ export function emitValidatorTypes(schemas: NamedSchemas): string {
 }
 
 /** Returns references to named types as schemas. */
-export function schemasOf(protocol: ProtocolModel, names: string[]): NamedSchemas {
+export function schemasOf(protocol: Definitions, names: string[]): NamedSchemas {
   return Object.fromEntries(names.filter((name) => name in protocol.$defs).map((name) => [name, { $ref: referenceTo(name) }]));
 }
 
@@ -96,7 +99,7 @@ export function schemasOf(protocol: ProtocolModel, names: string[]): NamedSchema
  * Prepares schemas for parameters, which arrive as text. Ajv converts "Infinity", "1e400" and " " to numbers and then ignores
  * limits, so the text must first be a plain number.
  */
-function fromText(protocol: ProtocolModel, schema: JsonSchema, converter: ValidatorSchemas): object {
+function fromText(protocol: Definitions, schema: JsonSchema, converter: ValidatorSchemas): object {
   const properties = Object.entries(schema.properties ?? {}).map(([name, property]): [string, object] => {
     const { default: fallback, ...rule } = property;
     const type = typeOf(protocol, property);
@@ -107,13 +110,13 @@ function fromText(protocol: ProtocolModel, schema: JsonSchema, converter: Valida
   return { ...converter.converted(schema), properties: Object.fromEntries(properties) };
 }
 
-function typeOf(protocol: ProtocolModel, { $ref, type }: JsonSchema): JsonSchema["type"] {
+function typeOf(protocol: Definitions, { $ref, type }: JsonSchema): JsonSchema["type"] {
   const target = $ref === undefined ? undefined : protocol.$defs[referencedName($ref)];
   return target === undefined ? type : typeOf(protocol, target);
 }
 
 /** Returns true if a property has a name that every object inherits, such as `constructor`. */
-function inheritsNames({ $defs }: ProtocolModel): boolean {
+function inheritsNames({ $defs }: Definitions): boolean {
   return Object.values($defs).some((schema) =>
     someWithin(schema, ({ properties = {} }) => Object.keys(properties).some((name) => name in {})),
   );

@@ -1,0 +1,65 @@
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { cached, type Step } from "./cache.ts";
+
+/** Returns a repository with a step whose result is the number of its runs. */
+async function repository() {
+  const root = await temporaryFolder();
+  const write = (path: string, content: string) => {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), content);
+  };
+  for (const path of ["node_modules/.package-lock.json", "code/step.ts", "spec/read.tsp", "spec/other.tsp"]) write(path, "before");
+  let runs = 0;
+  const run = (changes: Partial<Step<number>> = {}) =>
+    cached(root)({
+      name: "step",
+      code: ["code"],
+      inputs: { limit: 1 },
+      run(dependOn) {
+        dependOn("spec/read.tsp");
+        return ++runs;
+      },
+      ...changes,
+    });
+  await run();
+  return { root, write, run };
+}
+
+test("a step does not run again while its inputs have the same contents", async () => {
+  const { write, run } = await repository();
+  write("spec/read.tsp", "before");
+  write("spec/other.tsp", "after");
+  write("code/step.test.ts", "after");
+  expect(await run()).toBe(1);
+});
+
+test.each([
+  ["a file that it has read", "spec/read.tsp"],
+  ["its code", "code/step.ts"],
+  ["the files of its code", "code/new.ts"],
+  ["the installed packages", "node_modules/.package-lock.json"],
+  ["its entry in the cache", "node_modules/.cache/generate/step"],
+])("a step runs once more after a change of %s", async (_, path) => {
+  const { write, run } = await repository();
+  write(path, "after");
+  expect([await run(), await run()]).toEqual([2, 2]);
+});
+
+test("a step runs again with other inputs, with a newer file in memory, and after its file was deleted", async () => {
+  const { root, run } = await repository();
+  expect(await run({ overlay: new Map([["spec/read.tsp", "after"]]) })).toBe(2);
+  expect(await run()).toBe(3);
+  rmSync(join(root, "spec/read.tsp"));
+  expect(await run()).toBe(4);
+  expect(await run({ inputs: { limit: 2 } })).toBe(5);
+});
+
+test("a cache that cannot be written only costs time", async () => {
+  const { root, write, run } = await repository();
+  rmSync(join(root, "node_modules/.cache"), { recursive: true });
+  write("node_modules/.cache", "not a folder");
+  expect([await run(), await run()]).toEqual([2, 3]);
+});

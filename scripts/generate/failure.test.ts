@@ -1,0 +1,56 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { expect, test } from "vitest";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { schemasOf } from "../../spec/protocol/src/emit/validators.ts";
+import { uncached } from "./cache.ts";
+import { readExamples } from "./examples.ts";
+import { describeFailure } from "./failure.ts";
+import { operationError, SpecError } from "./spec-error.ts";
+import { validatorCode } from "./validators.ts";
+
+const SPEC = `namespace Shop;
+
+/** Mentions model Pet. */
+model Owner { list: Pet[] }
+model Pet { name: string }
+interface Pets {
+  @get
+  list(): Pet[];
+}
+`;
+
+async function described(error: unknown): Promise<string> {
+  const root = await temporaryFolder();
+  mkdirSync(join(root, "spec"));
+  writeFileSync(join(root, "spec/pets.tsp"), SPEC);
+  return describeFailure(root, error);
+}
+
+test.each([
+  [new SpecError("Pet", "Pet is wrong."), "spec/pets.tsp:5:7 - error: Pet is wrong."],
+  [operationError({ resource: "Pets", name: "list" }, "is wrong."), "spec/pets.tsp:8:3 - error: Pets.list is wrong."],
+  [new SpecError("Toy", "Toy is missing."), "Toy is missing."],
+  [new Error("The spec lacks a limit."), "The spec lacks a limit."],
+])("%s is reported at its declaration if there is one, and without a stack trace", async (error, expected) => {
+  expect(await described(error)).toBe(expected);
+});
+
+test("a defect of the generator keeps its stack trace", async () => {
+  expect(await described(new TypeError("x is not a function"))).toContain("failure.test.ts");
+});
+
+test("a schema that Ajv rejects is reported at the type that has it, not at those that contain it", async () => {
+  const $defs = { Owner: { type: "object", properties: { pet: { $ref: "#/$defs/Pet" } } }, Pet: { type: "string", "x-unknown": 1 } };
+  const protocol = { name: "shop", $defs } as unknown as ProtocolModel;
+  const error = await validatorCode(uncached, "validators", protocol, schemasOf(protocol, ["Owner"]), {}).catch((thrown) => thrown);
+  expect(await described(error)).toMatch(/^spec\/pets\.tsp:5:7 - error: Pet cannot be validated: .*x-unknown"$/);
+});
+
+test("an example that is not JSON is reported with its file and line", async () => {
+  const folder = await temporaryFolder();
+  mkdirSync(join(folder, "Pet"));
+  writeFileSync(join(folder, "Pet/valid-full.json"), '{\n  "name": "Rex",\n}\n');
+  expect(() => readExamples(folder, "valid-full")).toThrow(/Pet\/valid-full\.json:3:1 - error: /);
+});
