@@ -140,7 +140,7 @@ export class Conversation {
   }
 
   #show(event: SessionItem): void {
-    if (this.#isOver) return;
+    if (this.#isOver || event.type === "queue") return;
     const { text, state } = render(this.#renderState, event, {
       style: this.#style,
       isTyped: (clientTurnId) => this.#screen.interactive && clientTurnId !== undefined && this.#typed.has(clientTurnId),

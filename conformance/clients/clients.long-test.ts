@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { programFile } from "../../scripts/test/program.ts";
 import { readScenarios } from "./scenario.ts";
 import { runSuite } from "./testing/run-suite.ts";
+import { readFailures } from "./transport/failure-table.ts";
 
 /** Commands that start the driver of each SDK. */
 const DRIVERS = [["the TypeScript SDK", `${process.execPath} ${programFile("clients/typescript/conformance/driver.ts")}`]] as const;
@@ -15,7 +16,7 @@ test.each(DRIVERS)(
   async (_, client) => {
     const { report, exitCode } = await runSuite(client, "--timeout-ms", "120000");
     expect(report.scenarios.filter(({ ok }) => !ok)).toEqual([]);
-    expect(report.passed).toBe(readdirSync(new URL("./scenarios/", import.meta.url)).length);
+    expect(report.passed).toBe(readdirSync(new URL("./scenarios/", import.meta.url)).length + readFailures([]).length);
     expect(exitCode).toBe(0);
   },
   TIMEOUT_MS,

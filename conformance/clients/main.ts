@@ -1,6 +1,9 @@
 import { parseArgs } from "node:util";
 import { runScenario } from "./run-scenario.ts";
 import { readScenarios, type Scenario } from "./scenario.ts";
+import { readFailures, type TransportFailure } from "./transport/failure-table.ts";
+import { RealGateway } from "./transport/real-gateway.ts";
+import { runFailure } from "./transport/run-failure.ts";
 
 /** Result of a scenario. */
 interface ScenarioResult {
@@ -16,21 +19,22 @@ process.exitCode = await main(process.argv.slice(2));
 
 async function main(parameters: string[]): Promise<number> {
   const options = read(parameters);
-  const scenarios = options === null ? [] : readScenarios(options.only);
+  const scenarios = options === null ? [] : [...readFailures(options.only), ...readScenarios(options.only)];
   if (options === null || scenarios.length === 0) {
     process.stderr.write(options === null ? `Usage: ${USAGE}\n` : "No scenario matches --only.\n");
     return 2;
   }
   const verdicts: ScenarioResult[] = [];
   const remaining = [...scenarios];
+  const gateway = new RealGateway();
   const work = async () => {
     for (let scenario = remaining.shift(); scenario !== undefined; scenario = remaining.shift()) {
-      const verdict = await judge(scenario, options.client, options.timeoutMs);
+      const verdict = await judge(scenario, gateway, options.client, options.timeoutMs);
       verdicts.push(verdict);
       if (options.report === "text") process.stdout.write(lineOf(verdict));
     }
   };
-  await Promise.all(Array.from({ length: options.jobs }, work));
+  await Promise.all(Array.from({ length: options.jobs }, work)).finally(() => gateway.stop());
   const failed = verdicts.filter(({ ok }) => !ok).length;
   const passed = verdicts.length - failed;
   verdicts.sort((one, other) => one.name.localeCompare(other.name));
@@ -39,8 +43,14 @@ async function main(parameters: string[]): Promise<number> {
   return failed === 0 ? 0 : 1;
 }
 
-async function judge(scenario: Scenario, client: readonly string[], timeoutMs: number): Promise<ScenarioResult> {
-  const failure = await runScenario(scenario, client, timeoutMs);
+async function judge(
+  scenario: Scenario | TransportFailure,
+  gateway: RealGateway,
+  client: readonly string[],
+  timeoutMs: number,
+): Promise<ScenarioResult> {
+  const failure =
+    "steps" in scenario ? await runScenario(scenario, client, timeoutMs) : await runFailure(scenario, gateway, client, timeoutMs);
   const { name, title } = scenario;
   return { name, title, ok: failure === null, ...(failure === null ? {} : { failure }) };
 }

@@ -8,6 +8,8 @@ import sys
 from collections.abc import AsyncIterator, Callable, Mapping
 from typing import Any, get_args
 
+from application import Application
+
 from diminuendo import Backoff, Cursor, Ended, GatewayClient, GatewayError, JoinedSession, RestClient, StateChange, Turn
 from diminuendo._generated.gateway.calls import DurableEventType
 
@@ -22,6 +24,7 @@ class User:
         self._client: GatewayClient | None = None
         self._rest: RestClient | None = None
         self._sessions: dict[str, JoinedSession] = {}
+        self._applications: dict[str, Application] = {}
         self._turns: dict[str, Turn] = {}
         self._loops: set[asyncio.Task[None]] = set()
 
@@ -53,6 +56,11 @@ class User:
                 return {"afterSeq": cursor.after_seq, "epoch": cursor.epoch}
             case "leave":
                 return await self._sessions[command["session"]].leave()
+            case "application":
+                self._applications[command["as"]] = Application(command)
+                return None
+            case "use":
+                return await self._applications[command["application"]].use(command)
             case "state":
                 return self._connected.state
             case "settle":
@@ -63,6 +71,8 @@ class User:
                 raise ValueError(f"There is no command {unknown}.")
 
     async def close(self) -> None:
+        for application in self._applications.values():
+            await application.close()
         if self._client is not None:
             await self._client.close()
         if self._rest is not None:

@@ -34,6 +34,10 @@ CALLS: dict[str, Call] = {
 }
 
 
+def problem(status: int, code: str) -> httpx.Response:
+    return httpx.Response(status, json={"code": code, "detail": code}, headers={"content-type": "application/problem+json"})
+
+
 async def failure(call: Call, answer: Callable[[httpx.Request], httpx.Response], *, follow_redirects: bool = False) -> RestError:
     """Returns the error of a call, which must send one request."""
     requests: list[httpx.Request] = []
@@ -117,12 +121,12 @@ async def test_a_success_that_the_operation_does_not_document_is_an_error(name: 
 
 @pytest.mark.parametrize("name", WRITES)
 async def test_a_write_that_may_have_been_applied_is_not_repeated(name: str) -> None:
-    error = await failure(WRITES[name], lambda _: httpx.Response(503, json={"code": "CONFIG_UNAVAILABLE"}))
+    error = await failure(WRITES[name], lambda _: problem(503, "CONFIG_UNAVAILABLE"))
     assert error.code == "CONFIG_UNAVAILABLE"
 
 
 async def test_a_write_that_was_not_processed_is_repeated() -> None:
-    answers = [httpx.Response(204), httpx.Response(429, json={"code": "RATE_LIMITED"}), httpx.Response(503, json={"code": "SHUTTING_DOWN"})]
+    answers = [httpx.Response(204), problem(429, "RATE_LIMITED"), problem(503, "SHUTTING_DOWN")]
     async with httpx.AsyncClient(transport=httpx.MockTransport(lambda _: answers.pop())) as http:
         await RestClient(URL, http=http, retry=SOON).api_keys.delete(api_key_id="k")
     assert answers == []

@@ -14,6 +14,7 @@ from .testing.processes import ROOT, node
 DRIVER = Path(__file__).resolve().parents[1] / "conformance/driver.py"
 TESTING = Path(__file__).resolve().parent / "testing"
 SCENARIOS = sorted(path.stem for path in (ROOT / "conformance/clients/scenarios").glob("*.json"))
+FAILURES = [f"transport-{name}" for name in json.loads((ROOT / "conformance/clients/transport/failures.json").read_text())]
 
 
 @pytest.fixture(scope="module")
@@ -41,7 +42,7 @@ def test_there_are_scenarios() -> None:
     assert len(SCENARIOS) > 40
 
 
-@pytest.mark.parametrize("scenario", SCENARIOS)
+@pytest.mark.parametrize("scenario", SCENARIOS + FAILURES)
 def test_the_user_sees_what_they_must(scenario: str, verdicts: dict[str, dict[str, object]]) -> None:
     assert verdicts[scenario].get("failure") is None
     assert verdicts[scenario]["ok"] is True

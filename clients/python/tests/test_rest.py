@@ -224,3 +224,17 @@ async def test_a_log_that_cannot_be_read_is_asked_for_at_growing_intervals() -> 
                 async for event in rest.sessions.events_stream(session_id="s", after_seq=0):
                     assert event.event == "state_snapshot"
     assert 2 <= asked <= 12
+
+
+async def test_a_stream_that_has_started_outlasts_a_long_outage_and_warns_of_it_once(caplog: pytest.LogCaptureFixture) -> None:
+    statuses = iter([200, *[502] * 12, 200])
+
+    def answer(_: httpx.Request) -> httpx.Response:
+        return httpx.Response(next(statuses), text="event: session_synced\ndata: {}\n\n", headers={"content-type": "text/event-stream"})
+
+    async with httpx.AsyncClient(transport=httpx.MockTransport(answer)) as http:
+        rest = RestClient("http://gateway.example", http=http, retry=Backoff(0.04, 0.04), request_timeout=0.15)
+        events = rest.sessions.events_stream(session_id="s")
+        assert [(await anext(events)).event for _ in range(2)] == ["session_synced"] * 2
+        await rest.close()
+    assert len([record for record in caplog.records if record.name == "diminuendo"]) == 1

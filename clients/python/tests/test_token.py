@@ -62,7 +62,9 @@ async def test_a_token_is_renewed_before_it_expires_and_again_when_that_fails(mo
             done.set()
 
     monkeypatch.setattr("diminuendo._token.time", SimpleNamespace(time=lambda: now))
-    monkeypatch.setattr("diminuendo._token.asyncio", SimpleNamespace(sleep=sleep, ensure_future=asyncio.ensure_future))
+    monkeypatch.setattr(
+        "diminuendo._token.asyncio", SimpleNamespace(sleep=sleep, ensure_future=asyncio.ensure_future, timeout=asyncio.timeout)
+    )
     tokens = iter([token({"exp": 200}), token({"exp": 200}), token({})])
     TokenRenewal(lambda: next(tokens), authenticate).start(token({"exp": 100}))
     async with asyncio.timeout(60):

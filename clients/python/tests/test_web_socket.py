@@ -75,3 +75,21 @@ async def test_after_something_that_cannot_be_taken_there_is_another_connection(
         await client.close()
     assert connections >= 2
     assert all(isinstance(failure, KeyError) for failure in failures) and len(failures) >= 2
+
+
+async def test_a_token_that_comes_after_its_time_limit_connects_at_once() -> None:
+    signed_in = asyncio.Event()
+
+    async def token() -> str:
+        await signed_in.wait()
+        return "late"
+
+    async with serve(lambda connection: connection.wait_closed(), "127.0.0.1", 0) as server:
+        port = next(iter(server.sockets)).getsockname()[1]
+        client = GatewayClient(f"http://127.0.0.1:{port}", token=token, handshake_timeout=0.05, reconnect=Backoff(600, 600))
+        connecting = asyncio.create_task(client.connect())
+        assert "token function" in str((await next_state(client, "waiting")).error)
+        signed_in.set()
+        assert (await next_state(client, "connecting")).previous == "waiting"
+        connecting.cancel()
+        await client.close()

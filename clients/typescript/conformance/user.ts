@@ -12,6 +12,7 @@ import {
   type Turn,
   type TurnOptions,
 } from "../src/index.ts";
+import { Application, type ApplicationParameters, type UseParameters } from "./application.ts";
 import { describeError } from "./describe-error.ts";
 
 type Parameters = Readonly<Record<string, never>>;
@@ -61,6 +62,7 @@ export class User {
   readonly #write: (report: object) => void;
   readonly #sessions = new Map<string, JoinedSession>();
   readonly #turns = new Map<string, Turn>();
+  readonly #applications = new Map<string, Application>();
   #client: DiminuendoClient | null = null;
   #rest: RestClient | null = null;
   readonly #closing = new AbortController();
@@ -94,6 +96,10 @@ export class User {
         return this.#sessions.get(parameters["session"] ?? "")?.cursor;
       case "leave":
         return this.#sessions.get(parameters["session"] ?? "")?.leave();
+      case "application":
+        return void this.#applications.set(parameters["as"] ?? "", new Application(parameters as unknown as ApplicationParameters));
+      case "use":
+        return this.#applications.get(parameters["application"] ?? "")?.use(parameters as unknown as UseParameters);
       case "state":
         return this.#connected.state;
       case "settle":
@@ -108,6 +114,7 @@ export class User {
   close(): void {
     this.#client?.close();
     this.#closing.abort();
+    for (const application of this.#applications.values()) application.close();
   }
 
   get #connected(): DiminuendoClient {
@@ -140,7 +147,7 @@ export class User {
     this.#sessions.set(as, session);
     if (!reads) return session.snapshot;
     for (const type of [...DURABLE_EVENTS, ...also, "reset"]) {
-      session.on(type as SessionItem["type"], (item) => this.#receive(as, "listener", itemOf(item)));
+      session.on(type as Exclude<SessionItem["type"], "queue">, (item) => this.#receive(as, "listener", itemOf(item)));
     }
     session.on("ended", ({ error }) => this.#receive(as, "listener", { type: "ended", error: describeError(error) }));
     for (const type of ["session_synced", "session_deleted"] as const) {

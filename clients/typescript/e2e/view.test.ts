@@ -16,7 +16,7 @@ async function record(agentType: string, text: string): Promise<{ log: DurableEv
   let live = advance(EMPTY_VIEW, [session.snapshot]);
   await session.runTurn(text);
   for await (const event of session.events()) {
-    if (event.type === "reset") continue;
+    if (event.type === "reset" || event.type === "queue") continue;
     log.push(event);
     live = advance(live, [event]);
     if (event.type === "permission_requested") void session.answer(event.requestId, { optionId: event.options[0]?.optionId ?? "" });

@@ -10,6 +10,7 @@ export { ConfigError, ConfigOutcomeUnknownError } from "./config/config-errors.t
 export type { ConfigSubscription, OnUpdate } from "./config/config-subscription.ts";
 export { ActivityWatch, type ActivityWatchOptions } from "./gateway/activity-watch.ts";
 export { type ClientEventMap, type ClientOptions, DiminuendoClient } from "./gateway/client.ts";
+export type { QueueChange } from "./gateway/known-queue.ts";
 export type { Answer, JoinedSession, TurnOptions } from "./gateway/session.ts";
 export type { Reset, SessionItem } from "./gateway/session-log.ts";
 export type { Ended, SessionEventMap } from "./gateway/session-stream.ts";
@@ -24,8 +25,8 @@ export type { ActivityItem, StreamItem } from "./rest/event-stream.ts";
 export type { AuditItem, FollowAuditInput, FollowJournalInput, JournalItem } from "./rest/journal-stream.ts";
 export type { Answer as RestAnswer, RequestOptions, RestFiles, RestPages } from "./rest/rest-caller.ts";
 export { RestClient } from "./rest/rest-client.ts";
-export { RestError, UnexpectedAnswerError } from "./rest/rest-errors.ts";
-export type { RestOptions } from "./rest/rest-transport.ts";
+export { RestError } from "./rest/rest-errors.ts";
+export type { RestOptions, Retry } from "./rest/rest-transport.ts";
 export type { UploadOptions, UploadSource } from "./rest/upload-file.ts";
 export { JoinedRoom, type JoinRoomOptions, type TriggerOptions } from "./rooms/joined-room.ts";
 export type { RoomEnded, RoomEventMap, RoomItem, RoomReset } from "./rooms/room-stream.ts";

@@ -254,7 +254,8 @@ test("nesting as deep as is allowed is taken, and one level more is rejected", a
     `{"jsonrpc":"2.0","id":1,"method":"session/list","params":{"pad":${"[".repeat(depth - 2)}${"]".repeat(depth - 2)}}}`;
   client.send(nested(LIMITS.jsonDepth));
   await client.next(({ id }) => id === 1);
-  expect((await answerTo(client, nested(LIMITS.jsonDepth + 1))).error?.data.code).toBe("INVALID_JSON");
+  client.send(nested(LIMITS.jsonDepth + 1));
+  expect(await client.next(({ error }) => error !== undefined)).toMatchObject({ id: 1, error: { data: { code: "INVALID_JSON" } } });
 });
 
 test("the calls that make agents work are limited, and others are not", async () => {

@@ -1,7 +1,7 @@
 import type { CallId } from "../../../generated/runtime/rpc.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { parseJson } from "../pipeline/decode.ts";
+import { isLegible, parseJson, salvage } from "../pipeline/decode.ts";
 
 /** A JSON-RPC 2.0 message from a client. */
 export type RpcMessage =
@@ -31,7 +31,7 @@ const ID_LENGTH = 1024;
 /** Parses a JSON-RPC message. Pure. */
 export function readRpcMessage(frame: Buffer): RpcMessage {
   const value = parseJson(frame);
-  if (value instanceof GatewayError) return { kind: "refused", id: null, rejection: value };
+  if (value instanceof GatewayError) return { kind: "refused", id: salvagedId(frame), rejection: value };
   if (Array.isArray(value)) return rejected(null, "Batches are not supported. Send one message at a time.");
   if (!isRecord(value)) return rejected(null, "The message must be a JSON object.");
   const { jsonrpc, id, method } = value;
@@ -42,6 +42,13 @@ export function readRpcMessage(frame: Buffer): RpcMessage {
   const params = value["params"] ?? {};
   if (!isRecord(params)) return rejected(id ?? null, "The parameters must be an object.");
   return id === undefined ? { kind: "notification", method, params } : { kind: "request", id, method, params };
+}
+
+/** Returns the ID of a request that is not valid JSON, so that its caller does not wait in vain; null if it cannot be read. */
+function salvagedId(frame: Buffer): CallId {
+  const { id, method } = salvage(frame);
+  // The ID of a response is one of the gateway's. The client would take it for one of its own.
+  return method !== undefined && isCallId(id) && (typeof id !== "string" || isLegible(id)) ? id : null;
 }
 
 function responseOf(value: Record<string, unknown>, id: CallId | undefined): RpcMessage {

@@ -33,7 +33,7 @@ const ECHOED_TYPE_LENGTH = 64;
 export function decode(frame: Buffer, isBinary: boolean): DecodedMessage | Undecodable {
   if (isBinary) return { refusal: new GatewayError("INVALID_MESSAGE", "Binary frames are not supported. Send messages as text frames.") };
   const value = parseJson(frame);
-  if (value instanceof GatewayError) return { refusal: value, ...salvage(frame) };
+  if (value instanceof GatewayError) return { refusal: value, ...echo(salvage(frame)) };
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
     return { refusal: new GatewayError("INVALID_MESSAGE", "A message must be a JSON object.") };
   }
@@ -79,11 +79,11 @@ function check(value: Record<string, unknown>): DecodedMessage | Undecodable {
   return { row, message: value as DecodedMessage["message"] };
 }
 
-/** Returns the fields to echo for a text that was rejected as a whole because of its nesting depth or invalid UTF-8. */
-function salvage(frame: Buffer): ReturnType<typeof echo> {
+/** Returns what can be read of an object that `parseJson` has rejected because of its nesting depth or invalid Unicode. Unchecked. */
+export function salvage(frame: Buffer): Record<string, unknown> {
   try {
     const value: unknown = JSON.parse(frame.toString("utf8").replace(BYTE_ORDER_MARK, ""));
-    return typeof value === "object" && value !== null ? echo(value as Record<string, unknown>) : {};
+    return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
   } catch {
     return {};
   }
@@ -100,7 +100,7 @@ function echo(value: Record<string, unknown>): Pick<Undecodable, "ref" | "messag
 }
 
 /** Whether a text was valid UTF-8: invalid bytes were decoded as replacement characters. */
-function isLegible(text: string): boolean {
+export function isLegible(text: string): boolean {
   return text.isWellFormed() && !text.includes("\ufffd");
 }
 

@@ -4,7 +4,7 @@ import { advance, EMPTY_VIEW, keepLatest, prepend, type SessionView, type ViewEv
 import { oncePerFrame } from "../page/frames.ts";
 import { showProblem } from "../page/problems.ts";
 import { text } from "../texts/en.ts";
-import { client, closedBy, identity } from "./client.ts";
+import { client, closedBy } from "./client.ts";
 import { type EarlierEvents, withEarlier, withoutFirstItems, withoutFirstTurn } from "./earlier-events.ts";
 import { connected, isInterruption, untilAnswered } from "./patience.ts";
 import { runTurn } from "./run-turn.ts";
@@ -71,12 +71,7 @@ export class OpenSession {
 
   /** Runs a turn, after the running one if there is any. */
   async run(text: string, attachments: readonly Attachment[] = []): Promise<void> {
-    const { turnId, position } = await runTurn(this.id, text, attachments);
-    const userId = identity.peek()?.userId ?? "";
-    // Only the others are notified of it.
-    if (turnId !== undefined && position !== undefined) {
-      this.#receive({ type: "turn_queued", sessionId: this.id, turn: { turnId, text, userId }, position });
-    }
+    await runTurn(this.id, text, attachments);
   }
 
   /** Loads what happened before the first event, and shows why it cannot. */
@@ -150,7 +145,6 @@ export class OpenSession {
     if (!sessions.peek()?.has(this.id)) put(joined.snapshot.session);
     this.#earlier.value = { ...this.#earlier.peek(), requests: joined.snapshot.pendingRequests };
     this.#receive(joined.snapshot);
-    this.#followQueue(joined);
     for await (const item of joined.events()) {
       if (item.type === "reset") {
         this.#syncedAt = item.snapshot.lastSeq;
@@ -159,21 +153,6 @@ export class OpenSession {
       }
       this.#receive(item);
     }
-  }
-
-  /** Follows the changes of the turn queue that are not in the log. After a reconnect it may be another one. */
-  #followQueue(joined: JoinedSession): void {
-    let { snapshot } = joined;
-    const renew = () => {
-      if (joined.snapshot === snapshot) return;
-      snapshot = joined.snapshot;
-      this.#receive({ type: "queue", turns: snapshot.queuedTurns });
-    };
-    joined.on("session_synced", renew);
-    joined.on("turn_queued", (event) => {
-      renew();
-      this.#receive(event);
-    });
   }
 
   #receive(event: ViewEvent): void {

@@ -32,7 +32,8 @@ from .gateway.session_cursor import Cursor
 from .gateway.session_log import Ended, Reset, SessionItem
 from .gateway.turn import Turn, TurnEnd
 from .rest.client import RestClient
-from .rest.errors import RestError
+from .rest.errors import RestError, UnexpectedAnswerError
+from .rest.retry import Retry
 from .sync.client import SyncRestClient
 
 __all__ = [
@@ -68,6 +69,8 @@ __all__ = [
     "Reset",
     "RestClient",
     "RestError",
+    "Retry",
+    "UnexpectedAnswerError",
     "RoomEndedError",
     "RoomItem",
     "RoomReset",

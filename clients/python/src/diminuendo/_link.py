@@ -7,8 +7,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Generic, Literal, Protocol, TypeAlias, TypeVar
 
+from ._outage import Outage
 from ._reconnect import Backoff, Disconnect, reconnect_delay
-from ._token import TokenSource, token_of
+from ._token import NoTokenError, TokenSource, token_of
 from .errors import ClosedError
 
 ClientState: TypeAlias = Literal["connecting", "authenticating", "open", "waiting", "closed"]
@@ -16,6 +17,8 @@ ClientState: TypeAlias = Literal["connecting", "authenticating", "open", "waitin
 
 LASTING = 5.0
 """Duration after which a connection counts as stable, in seconds. Its loss resets the delay between attempts."""
+MAX_TOKEN_CALLS = 8
+"""Maximum number of calls of the token function that are awaited together. Another one cancels the oldest."""
 
 
 @dataclass(frozen=True)
@@ -63,6 +66,10 @@ class LinkOwner(Protocol[C_contra]):
 
     def link_changed(self, change: StateChange) -> None: ...
 
+    def link_is_observed(self) -> bool:
+        """Whether anybody listens to the changes."""
+        ...
+
     def link_connected(self, connection: C_contra, token: str | None) -> None:
         """A connection is open. `token` is the one that it was authenticated with."""
         ...
@@ -85,14 +92,22 @@ class Link(Generic[C]):
         connect: Callable[[str | None, ConnectionOwner], C],
         token: TokenSource | None,
         limits: Backoff,
+        token_timeout: float,
+        timeout: float,
     ) -> None:
+        """After `timeout` seconds, a link that only reaches another server gives up, and one without observers logs a warning."""
+        self._token_timeout = token_timeout
+        self._outage = Outage(timeout)
+        self._has_opened = False
+        """Whether a connection was open since the link was opened."""
         self._owner = owner
         self._connect_to = connect
         self._token = token
         self._limits = limits
         self._state: ClientState = "closed"
         self._connection: C | None = None
-        self._connecting: asyncio.Task[None] | None = None
+        self._asking: list[asyncio.Task[None]] = []
+        """Attempts that wait for the token function. The last one is the current one, unless the link is waiting."""
         self._attempt = 0
         """Number of consecutive connections that were lost before they were stable."""
         self._open_since: float | None = None
@@ -107,6 +122,9 @@ class Link(Generic[C]):
         """Connects if the link is closed."""
         if self._state == "closed":
             self._attempt = 0
+            self._has_opened = False
+            self._outage.end()
+            self._outage.start()
             self._connect()
 
     async def open(self) -> None:
@@ -129,6 +147,7 @@ class Link(Generic[C]):
         opening, self._opening = self._opening, None
         previous = self._state
         self._drop()
+        self._stop_asking()
         self._state = "closed"
         if opening is not None and not opening.done():
             opening.set_exception(reason.again())
@@ -136,8 +155,12 @@ class Link(Generic[C]):
         self._owner.link_changed(StateChange("closed", previous, error))
 
     def _connect(self) -> None:
-        # Create the task first, as a listener of the change may close the link.
-        self._connecting = asyncio.ensure_future(self._begin_connection())
+        self._asking = [task for task in self._asking if not task.done()]
+        if len(self._asking) == MAX_TOKEN_CALLS:
+            self._asking.pop(0).cancel()
+        # Create the task and the timer first, as a listener of the change may close the link.
+        self._asking.append(asyncio.ensure_future(self._begin_connection()))
+        self._timer = asyncio.get_running_loop().call_later(self._token_timeout, self._lost, Disconnect(NoTokenError(), "soon"))
         self._change("connecting")
 
     async def _begin_connection(self) -> None:
@@ -145,13 +168,29 @@ class Link(Generic[C]):
             # Get the token first, because the gateway allows little time for authentication.
             token = await token_of(self._token)
         except Exception as error:
-            self._lost(Disconnect(error, "soon"))
+            if self._state == "connecting" and self._asking[-1:] == [_current_task()]:
+                self._lost(Disconnect(error, "soon"))
             return
+        # A late token is as good as any, for example if the function has waited for a person to sign in.
+        if self._state == "waiting" and _current_task() in self._asking:
+            self._change("connecting")
+        if _current_task() not in self._asking:
+            return
+        self._stop_asking()
+        self._drop()
         owner = _Owner(self, token)
         owner.connection = self._connection = self._connect_to(token, owner)
 
+    def _stop_asking(self) -> None:
+        asking, self._asking = self._asking, []
+        for task in asking:
+            if task is not _current_task():
+                task.cancel()
+
     def opened(self, connection: C | None, token: str | None) -> None:
         self._open_since = time.monotonic()
+        self._has_opened = True
+        self._outage.end()
         self._change("open")
         opening, self._opening = self._opening, None
         if opening is not None and not opening.done():
@@ -172,11 +211,13 @@ class Link(Generic[C]):
             self._attempt = 0
         delay = reconnect_delay(loss, self._attempt, self._limits, random.random())
         self._attempt += 1
-        if delay is None:
+        if delay is None or (loss.is_misdirected and not self._has_opened and delay >= self._outage.left):
             self.close(loss.error)
             return
         self._drop()
         self._timer = asyncio.get_running_loop().call_later(delay, self._connect)
+        if not self._owner.link_is_observed():
+            self._outage.warn(loss.error)
         if was_open:
             self._owner.link_disconnected()
         self._change("waiting", loss.error, delay)
@@ -184,9 +225,6 @@ class Link(Generic[C]):
     def _drop(self) -> None:
         if self._timer is not None:
             self._timer.cancel()
-        if self._connecting is not None and self._connecting is not _current_task():
-            self._connecting.cancel()
-        self._connecting = None
         self._open_since = None
         connection, self._connection = self._connection, None
         if connection is not None:

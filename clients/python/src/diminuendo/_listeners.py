@@ -26,6 +26,9 @@ class Listeners:
 
         return end
 
+    def has(self, type: str) -> bool:
+        return bool(self._by_type.get(type))
+
     def emit(self, type: str, event: Any) -> None:
         """Calls the listeners of a type. If one raises, the others are still called, and the event loop's exception handler gets
         the error.

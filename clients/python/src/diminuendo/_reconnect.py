@@ -30,6 +30,8 @@ class Disconnect:
     reconnect: Reconnect
     retry_after: float = 0.0
     """Minimum delay requested by the gateway, in seconds."""
+    is_misdirected: bool = False
+    """Whether another server has answered, and not just to say that the gateway is away. The URL may be wrong."""
 
 
 def reconnect_after(code: int) -> Reconnect:

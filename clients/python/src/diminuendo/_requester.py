@@ -1,6 +1,7 @@
 """Requests and responses of the generated HTTP operations."""
 
 import json
+import re
 from collections.abc import AsyncIterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from http import HTTPStatus
@@ -8,7 +9,10 @@ from io import SEEK_END
 from typing import IO, Any, Generic, Protocol, TypeVar
 from urllib.parse import quote
 
+from ._json_text import json_text
+
 T = TypeVar("T")
+_SURROGATE = re.compile(r"[\ud800-\udfff]")
 
 
 @dataclass(frozen=True)
@@ -86,13 +90,18 @@ class Request:
 
     @property
     def target(self) -> str:
-        """The path with its parameters inserted. Raises ValueError if one cannot be a segment of a path."""
+        """The path with its parameters inserted. Raises ValueError if one cannot be a segment of a path, or if a URL cannot contain a
+        parameter of the path or the query.
+        """
+        for name, value in (*self.path_parameters.items(), *self.query.items()):
+            if _SURROGATE.search(str(value)):
+                raise ValueError(f"{name} is not valid Unicode.")
         return self.path.format_map({name: _segment(name, value) for name, value in self.path_parameters.items()})
 
     @property
     def content(self) -> bytes | None:
         """The body, unless it is a form."""
-        return self.data if self.body is None else json.dumps(self.body, ensure_ascii=False, allow_nan=False).encode()
+        return self.data if self.body is None else json_text(self.body).encode()
 
     @property
     def size(self) -> int:

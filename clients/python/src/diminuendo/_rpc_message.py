@@ -4,11 +4,12 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from ._json_text import json_text
+
 
 def call_text(id: int | str, method: str, params: Mapping[str, Any]) -> str:
     """Returns the JSON of a call."""
-    message = {"jsonrpc": "2.0", "id": id, "method": method, "params": params}
-    return json.dumps(message, ensure_ascii=False, separators=(",", ":"), allow_nan=False)
+    return json_text({"jsonrpc": "2.0", "id": id, "method": method, "params": params})
 
 
 def read_rpc_message(data: str | bytes) -> dict[str, Any] | None:

@@ -18,7 +18,7 @@ class EventParser:
         # Only these end a line. Python's `splitlines` also splits at characters that may occur within a line.
         *lines, self._rest = (self._rest + piece).split(b"\n")
         for raw in lines:
-            line = raw.removesuffix(b"\r").decode()
+            line = raw.removesuffix(b"\r").decode(errors="replace")
             if line == "":
                 self.last_id = self._id
                 if self._data:

@@ -16,6 +16,13 @@ LEAD = 30.0
 """Time before a token's expiry at which the connection authenticates again, in seconds."""
 
 
+class NoTokenError(TimeoutError):
+    """The token function did not return in time."""
+
+    def __init__(self) -> None:
+        super().__init__("The token function did not return.")
+
+
 async def token_of(source: TokenSource | None) -> str | None:
     """Returns a token from a source; None if there is no source."""
     if source is None or isinstance(source, str):
@@ -65,7 +72,9 @@ class TokenRenewal:
                 return
             await asyncio.sleep(delay)
             try:
-                fresh = await token_of(self._source)
+                # If the function hangs, it is called again.
+                async with asyncio.timeout((left - delay) / 2):
+                    fresh = await token_of(self._source)
                 if fresh is None:
                     return
                 await self._authenticate(fresh)

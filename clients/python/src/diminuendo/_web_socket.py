@@ -48,7 +48,11 @@ class _Connect(connect):
     """Follows only redirects within the server, because a client sends its credentials to whoever accepts the connection."""
 
     def process_redirect(self, exc: Exception) -> Exception | str:
-        target = super().process_redirect(exc)
+        try:
+            target = super().process_redirect(exc)
+        except WebSocketException:
+            # The target is not a WebSocket, for example a page for signing in.
+            return exc
         return exc if isinstance(target, str) and not is_same_server(self.uri, target) else target
 
 

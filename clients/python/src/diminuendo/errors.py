@@ -48,6 +48,13 @@ class ConnectionLostError(DiminuendoError):
 class RequestTimeoutError(DiminuendoError, TimeoutError):
     """The call was not answered in time. If it was sent, whether it took effect is unknown."""
 
+    @classmethod
+    def after(cls, message: str, cause: BaseException | None) -> "RequestTimeoutError":
+        """`cause` is what prevented the call, if that is known. Its message is appended."""
+        error = cls(message if cause is None else f"{message} {str(cause) or type(cause).__name__}")
+        error.__cause__ = cause
+        return error
+
 
 class QueueFullError(DiminuendoError):
     """The call was not sent because there is no connection and the queue of waiting calls is full. See `max_queued_calls`."""

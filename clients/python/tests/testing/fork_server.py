@@ -25,6 +25,7 @@ class Handler(socketserver.BaseRequestHandler):
         self.request.sendall(b"ok")
 
 
+sys.path.insert(0, os.path.dirname(sys.argv[2]))
 importlib.import_module("diminuendo")
 with Server(sys.argv[1], Handler) as server:
     print("listening", flush=True)

@@ -30,6 +30,8 @@ export interface CallSender {
 
 /** Calls without a response yet. They wait for a connection, and are matched to their responses by `id`. */
 export class ConfigCalls {
+  /** The error that ended the last attempt to connect; null while there is a connection. */
+  obstacle: Error | null = null;
   readonly #timeoutMs: number;
   readonly #maxQueued: number;
   /** In the order of the calls. */
@@ -77,6 +79,7 @@ export class ConfigCalls {
 
   /** A connection is open: sends the waiting calls. */
   connected(sender: CallSender): void {
+    this.obstacle = null;
     this.#sender = sender;
     for (const call of this.#calls.values()) this.#send(sender, call);
   }
@@ -122,7 +125,7 @@ export class ConfigCalls {
   #expire(call: PendingCall): void {
     const { method, sentAt } = call;
     const how = sentAt === null ? `could not be sent within ${this.#timeoutMs} ms` : `was not answered within ${this.#timeoutMs} ms`;
-    const error = new RequestTimeoutError(`${method} ${how}.`);
+    const error = RequestTimeoutError.after(`${method} ${how}.`, this.obstacle);
     this.#fail(call, this.#mayHaveEffect(call) ? unknownOutcome(call, error) : error);
     if (sentAt !== null) this.#sender?.unanswered(sentAt);
   }

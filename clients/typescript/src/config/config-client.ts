@@ -86,12 +86,15 @@ export class ConfigClient {
     this.#renewal = new TokenRenewal(source, async (token) => this.#connection?.authenticate(token));
     this.#link = new Link(
       {
-        token: source,
-        backoff: delays,
+        ...settings,
         connect: (token, owner) => new ConfigConnection({ ...settings, token, probe, isAwaited }, owner),
       },
       {
-        changed: (change) => this.#listeners.emit("state", change),
+        changed: (change) => {
+          if (change.error !== null) this.#calls.obstacle = change.error;
+          this.#listeners.emit("state", change);
+        },
+        isObserved: () => this.#listeners.has("state"),
         connected: (connection, token) => {
           this.#connection = connection;
           this.#calls.connected(connection);

@@ -25,6 +25,8 @@ export interface Probe {
 export interface ConfigConnectionOptions {
   readonly url: string;
   readonly WebSocket: typeof globalThis.WebSocket;
+  /** Finds out why the WebSocket could not be opened. */
+  readonly explain: () => Promise<Disconnect | null>;
   readonly token: string | null;
   /** Time limit for opening the connection, in ms. */
   readonly handshakeTimeoutMs: number;
@@ -65,9 +67,17 @@ export class ConfigConnection implements LinkedConnection, CallSender {
       ask: () => this.#socket.send(encodeCall(PING, PING, {})),
       died: (error) => this.#disconnect(error, "at-once"),
     });
-    this.#socket.onopen = () => void this.#authenticateFirst();
+    let isUpgraded = false;
+    this.#socket.onopen = () => {
+      isUpgraded = true;
+      void this.#authenticateFirst();
+    };
     this.#socket.onmessage = ({ data }) => this.#receive(data);
-    this.#socket.onclose = ({ code, reason }) => this.#closed(code, reason);
+    this.#socket.onclose = async ({ code, reason }) => {
+      const loss = isUpgraded || this.#isClosed ? null : await options.explain();
+      if (loss === null) this.#closed(code, reason);
+      else this.#lose(loss);
+    };
     // A close event follows every error. Some implementations throw if no error listener is set.
     this.#socket.onerror = () => undefined;
     this.#timer = setTimeout(() => {
@@ -182,8 +192,12 @@ export class ConfigConnection implements LinkedConnection, CallSender {
   }
 
   #disconnect(error: Error, reconnect: Disconnect["reconnect"], retryAfterMs = 0): void {
+    this.#lose({ error, reconnect, retryAfterMs });
+  }
+
+  #lose(loss: Disconnect): void {
     if (this.#isClosed) return;
     this.close();
-    this.#owner.lost({ error, reconnect, retryAfterMs });
+    this.#owner.lost(loss);
   }
 }

@@ -2,6 +2,7 @@ import type { Fields, MessageType, ReplyTo } from "../generated/calls.ts";
 import type { EventMap, ServerEvent } from "../generated/events.ts";
 import { GatewayMethods } from "../generated/gateway-methods.ts";
 import { SOCKETS } from "../generated/sockets.ts";
+import type { Ack } from "../generated/types.ts";
 import { type ConnectingOptions, resolveConnectionOptions } from "../shared/connection-options.ts";
 import { ClosedError } from "../shared/errors.ts";
 import { type ClientState, Link, type StateChange } from "../shared/link.ts";
@@ -35,6 +36,7 @@ export class DiminuendoClient extends GatewayMethods {
   readonly #sessions = new JoinedSessions();
   readonly #listeners = new Listeners<ClientEventMap>();
   readonly #renewal: TokenRenewal;
+  #userId = "";
   /** For joined sessions and rooms. */
   readonly forHandles: SessionClient;
 
@@ -59,12 +61,15 @@ export class DiminuendoClient extends GatewayMethods {
     };
     this.#link = new Link(
       {
-        token: source,
-        backoff: delays,
+        ...settings,
         connect: (token, owner) => new Connection({ ...settings, token, isAwaited: () => this.#calls.isAwaited }, owner),
       },
       {
-        changed: (change) => this.#listeners.emit("state", change),
+        changed: (change) => {
+          if (change.error !== null) this.#calls.obstacle = change.error;
+          this.#listeners.emit("state", change);
+        },
+        isObserved: () => this.#listeners.has("state"),
         connected: (connection, token) => {
           // Sessions first, so that their join requests are sent before the waiting calls.
           this.#sessions.connected();
@@ -139,14 +144,28 @@ export class DiminuendoClient extends GatewayMethods {
 
   #call<Type extends MessageType>(type: Type, fields: Fields<Type>, options?: CallOptions<ReplyTo<Type>>): Promise<ReplyTo<Type>> {
     if (this.state === "closed") return Promise.reject(new ClosedError("The client is closed. Call connect()."));
-    return this.#calls.add(type, fields, options);
+    if (type !== "run_turn") return this.#calls.add(type, fields, options);
+    const onReply = (reply: ReplyTo<Type>) => {
+      options?.onReply?.(reply);
+      this.#onAccepted(fields as Fields<"run_turn">, reply as Ack);
+    };
+    return this.#calls.add(type, fields, { ...options, onReply });
+  }
+
+  #onAccepted({ sessionId, text, clientTurnId, attachments = [] }: Fields<"run_turn">, { turnId, position }: Ack): void {
+    if (turnId === undefined || position === undefined) return;
+    const turn = { turnId, text, userId: this.#userId, ...(clientTurnId === undefined ? {} : { clientTurnId }) };
+    // Only a snapshot tells how the gateway has stored the files.
+    if (attachments.length > 0) this.#sessions.rejoin(sessionId);
+    else this.#sessions.queued({ sessionId, turn, position });
   }
 
   #receive(event: ServerEvent, size: number): void {
+    if (event.type === "authenticated") this.#userId = event.identity?.userId ?? "";
     // Settle the call first, so that a session joined by this reply receives all later events.
     this.#calls.receive(event);
     if (this.#sessions.receive(event, size)) this.#listeners.emit(event.type, event);
     const left: MessageType = "leave_session";
-    if (event.type === "ack" && event.messageType === left && event.sessionId !== undefined) this.#sessions.left(event.sessionId);
+    if (event.type === "ack" && event.messageType === left && event.sessionId !== undefined) this.#sessions.rejoin(event.sessionId);
   }
 }

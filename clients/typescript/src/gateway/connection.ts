@@ -15,6 +15,8 @@ const HANDSHAKE_REF = "authenticate";
 export interface ConnectionOptions {
   readonly url: string;
   readonly WebSocket: typeof globalThis.WebSocket;
+  /** Finds out why the WebSocket could not be opened. */
+  readonly explain: () => Promise<Disconnect | null>;
   readonly token: string | null;
   /** Time limit for opening the connection, in ms. */
   readonly handshakeTimeoutMs: number;
@@ -58,7 +60,15 @@ export class Connection implements LinkedConnection {
       died: (error) => this.#disconnect({ error, reconnect: "at-once", retryAfterMs: 0 }),
     });
     this.#socket.onmessage = ({ data }) => this.#receive(data);
-    this.#socket.onclose = ({ code, reason }) => this.#closed(code, reason);
+    let isUpgraded = false;
+    this.#socket.onopen = () => {
+      isUpgraded = true;
+    };
+    this.#socket.onclose = async ({ code, reason }) => {
+      const loss = isUpgraded || this.#isClosed ? null : await options.explain();
+      if (loss === null) this.#closed(code, reason);
+      else this.#disconnect(loss);
+    };
     // A close event follows every error. Some implementations throw if no error listener is set.
     this.#socket.onerror = () => undefined;
     this.#timer = setTimeout(() => {

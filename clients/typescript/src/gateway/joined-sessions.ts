@@ -1,5 +1,5 @@
 import type { ServerEvent } from "../generated/events.ts";
-import type { StateSnapshot } from "../generated/types.ts";
+import type { StateSnapshot, TurnQueued } from "../generated/types.ts";
 import { isDurable } from "../shared/session-cursor.ts";
 import type { SessionHandle } from "./session.ts";
 
@@ -34,13 +34,18 @@ export class JoinedSessions {
     return isNews;
   }
 
+  /** This client has queued a turn. The gateway notifies only the others. */
+  queued(event: Omit<TurnQueued, "type">): void {
+    for (const handle of this.#byId.get(event.sessionId) ?? []) handle.queued(event);
+  }
+
   /** A new connection is open: rejoins all sessions. */
   connected(): void {
     for (const handle of this.#all()) handle.rejoin();
   }
 
-  /** The connection has left a session: handles that remain join it again. */
-  left(sessionId: string): void {
+  /** Joins a session again for each of its handles, for example after the connection has left it. */
+  rejoin(sessionId: string): void {
     for (const handle of this.#byId.get(sessionId) ?? []) handle.rejoin();
   }
 

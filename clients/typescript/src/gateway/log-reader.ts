@@ -1,11 +1,11 @@
-import { after, type Position, type SessionItem, type SessionLog } from "./session-log.ts";
+import { after, type LogItem, type Position, type SessionLog } from "./session-log.ts";
 
 /** A reader that takes the items of a session in order, starting at any position. */
 export class LogReader {
   readonly #log: SessionLog;
   #position: Position;
   /** Items read again from the gateway. */
-  #fetched: readonly SessionItem[] = [];
+  #fetched: readonly LogItem[] = [];
   /** Number of the first item in `#fetched`. */
   #fetchedFrom = 0;
 
@@ -20,7 +20,7 @@ export class LogReader {
   }
 
   /** Takes the next item; undefined if there is none yet or it must be fetched. */
-  take(): SessionItem | undefined {
+  take(): LogItem | undefined {
     const item = this.#fetched[this.#position.index - this.#fetchedFrom] ?? this.#log.at(this.#position);
     if (item !== undefined) this.#position = after(this.#position, item);
     return item;

@@ -39,6 +39,8 @@ interface PendingCall {
  * responses by `ref`.
  */
 export class PendingCalls {
+  /** The error that ended the last attempt to connect; null while there is a connection. */
+  obstacle: Error | null = null;
   readonly #timeoutMs: number;
   readonly #maxQueued: number;
   /** In the order of the calls. */
@@ -102,6 +104,7 @@ export class PendingCalls {
 
   /** A connection is open: sends the waiting calls. @param pacer rate limit of the connection */
   connected(send: (json: string) => void, pacer: Pacer): void {
+    this.obstacle = null;
     this.#send = send;
     this.#pacer = pacer;
     const inputs = new Pacer(LIMITS.processInputsPerWindow);
@@ -180,7 +183,7 @@ export class PendingCalls {
       ? `${call.type} was not answered within ${this.#timeoutMs} ms. Whether it took effect is unknown.`
       : `${call.type} could not be sent within ${this.#timeoutMs} ms.`;
     this.#waiting = this.#waiting.filter((waiting) => waiting !== call);
-    this.#settle(call, () => call.reject(new RequestTimeoutError(message)));
+    this.#settle(call, () => call.reject(RequestTimeoutError.after(message, this.obstacle)));
   }
 
   #settle(call: PendingCall, settle: () => void): void {

@@ -2,6 +2,7 @@ import type { DurableEvent, StateSnapshot } from "../generated/types.ts";
 import { SessionResetError } from "../shared/errors.ts";
 import type { Cursor } from "../shared/session-cursor.ts";
 import { EventWindow } from "./event-window.ts";
+import type { QueueChange } from "./known-queue.ts";
 
 /** A notice that the session's log was replaced, for instance by a backup. Discard everything received from the previous log. */
 export interface Reset {
@@ -10,8 +11,11 @@ export interface Reset {
   readonly snapshot: StateSnapshot;
 }
 
+/** An item with a position in the log. */
+export type LogItem = DurableEvent | Reset;
+
 /** An item that a loop over a session yields. */
-export type SessionItem = DurableEvent | Reset;
+export type SessionItem = LogItem | QueueChange;
 
 /** Reads consecutive events of a session from the gateway. @throws GatewayError, ClosedError if they can no longer be read */
 export type ReadEvents = (afterSeq: number, limit: number) => Promise<readonly DurableEvent[]>;
@@ -31,7 +35,7 @@ const PAGE = 1000;
 
 /** The events of a session since it was joined. The newest ones are in memory, older ones are read again from the gateway. */
 export class SessionLog {
-  readonly #window = new EventWindow<SessionItem>(MAX_KEPT);
+  readonly #window = new EventWindow<LogItem>(MAX_KEPT);
   readonly #read: ReadEvents;
   #end: Position;
   /** The last reset with its number. Events before it can no longer be read from the gateway. */
@@ -49,7 +53,7 @@ export class SessionLog {
   }
 
   /** @param size length of the item's JSON, in characters */
-  push(item: SessionItem, size: number): void {
+  push(item: LogItem, size: number): void {
     if (item.type === "reset") this.#reset = { item, index: this.#end.index };
     this.#window.push(item, size);
     this.#end = after(this.#end, item);
@@ -62,7 +66,7 @@ export class SessionLog {
   }
 
   /** Returns the item after a position if it is in memory. */
-  at({ index }: Position): SessionItem | undefined {
+  at({ index }: Position): LogItem | undefined {
     return this.#window.at(index);
   }
 
@@ -76,7 +80,7 @@ export class SessionLog {
    *
    * @throws GatewayError, ClosedError, SessionResetError if the events can no longer be read
    */
-  async fetch(position: Position): Promise<{ readonly from: Position; readonly items: readonly SessionItem[] }> {
+  async fetch(position: Position): Promise<{ readonly from: Position; readonly items: readonly LogItem[] }> {
     const count = Math.min(this.#window.first - position.index, PAGE);
     const items = this.#isOfOldLog(position) ? [] : await this.#read(position.cursor.afterSeq, count);
     // The log may have been replaced during the request.
@@ -96,7 +100,7 @@ export class SessionLog {
 }
 
 /** Returns the position after an item. */
-export function after({ index, cursor }: Position, item: SessionItem): Position {
+export function after({ index, cursor }: Position, item: LogItem): Position {
   const next = item.type === "reset" ? { afterSeq: 0, epoch: item.snapshot.epoch } : { ...cursor, afterSeq: item.seq };
   return { index: index + 1, cursor: next };
 }

@@ -16,6 +16,8 @@ export interface LoopSource {
 export interface Selection<Item extends SessionItem> {
   /** Whether the loop yields an item. An exception ends the loop. */
   readonly includes: (item: SessionItem) => item is Item;
+  /** Returns an item that is not in the log, and is due at a position. */
+  readonly between?: (position: Position) => Item | undefined;
   /** Called with each yielded item. Returns whether it is the last one. */
   readonly taken: (item: Item) => boolean;
   /** Returns the error to throw when the session ends; null to end without one. */
@@ -79,7 +81,7 @@ export class SessionLoop<Item extends SessionItem> implements AsyncIterableItera
   /** @throws the error that ended the session */
   async #next(): Promise<IteratorResult<Item>> {
     while (!this.#isOver) {
-      const value = this.#reader.take();
+      const value = this.#selection.between?.(this.#reader.position) ?? this.#reader.take();
       if (value === undefined) {
         await this.#wait();
       } else if (this.#includes(value)) {

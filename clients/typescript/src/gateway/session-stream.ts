@@ -2,8 +2,9 @@ import type { DurableEventMap } from "../generated/events.ts";
 import type { SessionDeleted, SessionSynced, TurnQueued } from "../generated/types.ts";
 import { type Listener, Listeners } from "../shared/listeners.ts";
 import type { Cursor } from "../shared/session-cursor.ts";
+import type { QueueChange } from "./known-queue.ts";
 import { LogReader } from "./log-reader.ts";
-import { type Position, type ReadEvents, type Reset, type SessionItem, SessionLog } from "./session-log.ts";
+import { type LogItem, type Position, type ReadEvents, type Reset, type SessionItem, SessionLog } from "./session-log.ts";
 import { EVERYTHING, type LoopSource, SessionLoop } from "./session-loop.ts";
 
 /** The session has ended. No further events follow. */
@@ -34,6 +35,10 @@ export class SessionStream implements LoopSource {
   readonly #loops = new Set<SessionLoop<SessionItem>>();
   /** Start of the next loop: the join, or the position at which the last loop was left. Null while a loop uses it. */
   #resume: Position | null;
+  /** The last change of the queue, with the number of the item that follows it. It makes earlier ones obsolete. */
+  #queue: { readonly change: QueueChange; readonly index: number } | null = null;
+  /** The last change of the queue that the last loop yielded before it was left. */
+  #resumedQueue: QueueChange | undefined;
   #hadLoops = false;
   #hadTurns = false;
   /** The reader for the listeners. */
@@ -79,7 +84,14 @@ export class SessionStream implements LoopSource {
   loop(): SessionLoop<SessionItem> {
     this.#release();
     const start = this.#resume ?? this.#loopAt(Math.max) ?? this.log.end;
-    const loop: SessionLoop<SessionItem> = new SessionLoop(this, start, EVERYTHING, () => {
+    let yielded = this.#resumedQueue;
+    const between = ({ index }: Position) => {
+      if (this.#queue?.index !== index || this.#queue.change === yielded) return undefined;
+      yielded = this.#queue.change;
+      return yielded;
+    };
+    const loop: SessionLoop<SessionItem> = new SessionLoop(this, start, { ...EVERYTHING, between }, () => {
+      this.#resumedQueue = yielded;
       this.#loops.delete(loop);
       this.#resume = loop.position;
     });
@@ -95,9 +107,15 @@ export class SessionStream implements LoopSource {
   }
 
   /** @param size length of the item's JSON, in characters */
-  push(item: SessionItem, size: number): void {
+  push(item: LogItem, size: number): void {
     if (this.#end !== null) return;
     this.log.push(item, size);
+    this.wake();
+  }
+
+  /** The queue has changed after the last item. */
+  pushQueue(change: QueueChange): void {
+    this.#queue = { change, index: this.log.end.index };
     this.wake();
   }
 
@@ -152,7 +170,7 @@ export class SessionStream implements LoopSource {
     this.#reader = new LogReader(this.log, this.log.end);
   }
 
-  #emit(event: SessionItem | Notice): void {
+  #emit(event: LogItem | Notice): void {
     this.#isEmitting = true;
     this.#listeners.emit(event.type, event);
     this.#isEmitting = false;

@@ -1,11 +1,12 @@
 import type { Fields, MessageType, ReplyTo } from "../generated/calls.ts";
 import type { ServerEvent } from "../generated/events.ts";
 import type { GatewayMethods } from "../generated/gateway-methods.ts";
-import type { Ack, StateSnapshot } from "../generated/types.ts";
+import type { Ack, StateSnapshot, TurnQueued } from "../generated/types.ts";
 import { ClosedError, ConnectionLostError, GatewayError, SessionEndedError, SessionResetError } from "../shared/errors.ts";
 import type { Listener } from "../shared/listeners.ts";
 import { randomId } from "../shared/random-id.ts";
 import { type Cursor, compareSeq, isDurable } from "../shared/session-cursor.ts";
+import { KnownQueue } from "./known-queue.ts";
 import { LogPages } from "./log-pages.ts";
 import type { CallOptions } from "./pending-calls.ts";
 import type { SessionItem } from "./session-log.ts";
@@ -36,7 +37,8 @@ export interface JoinedSession {
   on<Type extends keyof SessionEventMap>(type: Type, listener: Listener<SessionEventMap[Type]>): () => void;
   /**
    * Returns a loop over all events since the join. After a loop was left, the next one resumes after the last event that it
-   * yielded. A loop that is started while another one runs starts at that loop's position.
+   * yielded. A loop that is started while another one runs starts at that loop's position. It also yields `queue`, for changes of the
+   * turn queue that are not in the log.
    *
    * The loop ends when the session is left or deleted. It throws if the session cannot be rejoined, or if the gateway closes the
    * client. A slow loop loses nothing: events that exceed the memory limit are read again from the gateway.
@@ -74,6 +76,7 @@ export class SessionHandle implements JoinedSession {
   readonly id: string;
   readonly #client: SessionClient;
   readonly #stream: SessionStream;
+  readonly #queue: KnownQueue;
   readonly #turns = new Set<FollowedTurn>();
   #snapshot: StateSnapshot;
   /** `seq` of the last event received; the cursor may be behind it. */
@@ -91,6 +94,7 @@ export class SessionHandle implements JoinedSession {
     this.#client = client;
     this.#snapshot = snapshot;
     this.#received = snapshot.replayFrom - 1;
+    this.#queue = new KnownQueue(snapshot);
     const pages = new LogPages(client, this.id, () => this.#ended);
     this.#stream = new SessionStream({ afterSeq: this.#received, epoch: snapshot.epoch }, (afterSeq, limit) => pages.read(afterSeq, limit));
     if (snapshot.resume === "reset") this.#stream.push({ type: "reset", snapshot }, 0);
@@ -189,12 +193,21 @@ export class SessionHandle implements JoinedSession {
       this.#failures = 0;
       this.#stream.notify(event);
     }
-    if (event.type === "turn_queued") this.#stream.notify(event);
+    if (event.type === "turn_queued") {
+      this.#stream.notify(event);
+      this.queued(event);
+    }
     if (isBrokenReplay(event)) {
       this.disconnected();
       this.#onJoinFailed(new GatewayError(event));
     }
     return true;
+  }
+
+  /** For the client: a turn was queued. */
+  queued(event: Pick<TurnQueued, "turn" | "position">): void {
+    this.#queue.queued(event);
+    this.#tellQueue();
   }
 
   /** For the client: ends the session. @param error the reason; null if it was left or deleted, or the caller closed the client */
@@ -220,7 +233,14 @@ export class SessionHandle implements JoinedSession {
       }
     }
     this.#stream.push(event, size);
+    this.#queue.receive(event);
+    this.#tellQueue();
     return true;
+  }
+
+  #tellQueue(): void {
+    const change = this.#joined && !this.#ended ? this.#queue.takeChange(this.#received) : null;
+    if (change !== null) this.#stream.pushQueue(change);
   }
 
   #onAccepted(turn: FollowedTurn, ack: Ack, options: TurnOptions): void {
@@ -250,7 +270,12 @@ export class SessionHandle implements JoinedSession {
     this.#joined = true;
     this.#snapshot = snapshot;
     this.#received = snapshot.replayFrom - 1;
-    if (snapshot.resume !== "reset") return;
+    if (snapshot.resume === "reset") this.#onReset(snapshot);
+    this.#queue.rejoined(snapshot);
+    this.#tellQueue();
+  }
+
+  #onReset(snapshot: StateSnapshot): void {
     // Only accepted turns belong to the old log. Others are sent again after the join request, and run in the new log.
     for (const turn of this.#turns) {
       if (!turn.isAccepted) continue;

@@ -12,14 +12,14 @@ import type {
   SessionUpdated,
   StateSnapshot,
 } from "../generated/types.ts";
-import { ConnectionLostError, GatewayError } from "../shared/errors.ts";
+import { ConnectionLostError, GatewayError, RequestTimeoutError } from "../shared/errors.ts";
+import { Outage } from "../shared/outage.ts";
 import { backoff } from "../shared/reconnect.ts";
 import { type Cursor, compareSeq } from "../shared/session-cursor.ts";
 import type { RequestOptions, Route } from "./rest-caller.ts";
-import { type Expectation, pause, type RestTransport } from "./rest-transport.ts";
+import { NoTokenError, pause, type RestTransport } from "./rest-transport.ts";
 import { askedDelay, mayRetry } from "./retries.ts";
-import { SseParser } from "./sse-parser.ts";
-import { StreamWatch } from "./stream-watch.ts";
+import { readStream } from "./stream-connection.ts";
 
 /** An item of a session's event stream. After a `state_snapshot` with `resume: "reset"`, all events of the new log follow. */
 export type StreamItem = StateSnapshot | DurableEvent | SessionSynced | SessionDeleted;
@@ -34,7 +34,8 @@ export type ActivityItem =
   | SessionUnarchived
   | SessionDeleted;
 
-const SSE_TYPE = "text/event-stream";
+const SILENT = "The event stream has gone silent.";
+const NEVER_HEARD = "Nothing was received. A proxy or a `fetch` may buffer the response, or all connections are in use.";
 
 /**
  * Follows a session over server-sent events. Yields each event exactly once and in order, including across reconnects. Ends when
@@ -88,28 +89,47 @@ interface StreamSource<Item> {
   readonly signal: AbortSignal | undefined;
 }
 
-/** Yields the new items of a stream, and reconnects whenever it is lost. */
+/**
+ * Yields the new items of a stream, and reconnects whenever it is lost. Only its start has a time limit.
+ *
+ * @throws RequestTimeoutError with the last failure as its cause, if it does not start in time
+ */
 export async function* followStream<Item extends { readonly type: string }>(
   transport: RestTransport,
   route: Route,
   { input, compare, onReached, signal }: StreamSource<Item>,
 ): AsyncGenerator<Item, void, void> {
+  const endpoint = `${route.method} ${route.path}`;
+  const outage = new Outage(transport.timeoutMs);
   let failures = 0;
+  let hasStarted = false;
+  let failure: Error | null = null;
+  const works = () => {
+    failures = 0;
+    outage.end();
+  };
   const reached = (id: string) => {
     // The stream works, even if it has nothing to send.
-    failures = 0;
+    works();
     onReached?.(id);
   };
   for (; ; failures++) {
     const ended = new AbortController();
     const either = signal === undefined ? ended.signal : AbortSignal.any([signal, ended.signal]);
+    const late = hasStarted ? undefined : setTimeout(() => ended.abort(), outage.leftMs);
+    const onData = () => {
+      hasStarted = true;
+      clearTimeout(late);
+    };
     let waitMs = 0;
     try {
-      for await (const message of readStream(transport, route, input(), ended, either, reached)) {
+      let reason: Error = new ConnectionLostError("The event stream was closed.");
+      for await (const message of readStream(transport, route, input(), { ended, signal: either, onData, onReached: reached })) {
         if (isOfType<ErrorEvent>(message, "error")) {
+          reason = new GatewayError(message);
           // It ends with the takeover of the gateway that does not answer.
           if (message.code === "OWNER_UNAVAILABLE") break;
-          throw new GatewayError(message);
+          throw reason;
         }
         if (isOfType<ServerShutdown>(message, "server_shutdown")) {
           waitMs = message.reconnectAfterMs;
@@ -119,17 +139,30 @@ export async function* followStream<Item extends { readonly type: string }>(
         // An event is missing: reconnect and resume after the last one received.
         if (where === "gap") break;
         if (where === "known") continue;
-        failures = 0;
+        works();
         yield message as Item;
       }
+      failure = reason;
     } catch (error) {
       signal?.throwIfAborted();
-      if (!mayRetry(error, "read", false) && !ended.signal.aborted) throw error;
+      if (!ended.signal.aborted) {
+        if (!mayRetry(error, "read", false)) throw error;
+        failure = error as Error;
+      } else if (error instanceof NoTokenError) failure = error;
+      // An attempt that the time limit has cut short tells less than the one before.
+      else if (hasStarted || failure === null) failure = new ConnectionLostError(hasStarted ? SILENT : NEVER_HEARD);
       waitMs = askedDelay(error);
     } finally {
+      clearTimeout(late);
       ended.abort();
     }
-    await pause(Math.max(waitMs, backoff(failures, transport.delays, Math.random())), signal);
+    const retryInMs = Math.max(waitMs, backoff(failures, transport.delays, Math.random()));
+    if (!hasStarted && retryInMs >= outage.leftMs) {
+      throw RequestTimeoutError.after(`${endpoint} could not be started within ${transport.timeoutMs} ms.`, failure);
+    }
+    if (transport.onRetry === undefined) outage.warn(failure);
+    else transport.onRetry({ endpoint, error: failure, retryInMs });
+    await pause(retryInMs, signal);
   }
 }
 
@@ -161,47 +194,5 @@ function advance(message: StreamItem, position: Position): void {
     position.afterSeq = message.replayFrom - 1;
   } else if ("seq" in message && message.type !== "session_synced") {
     position.afterSeq = message.seq;
-  }
-}
-
-/** Reads one connection of a stream until it ends, is lost or is considered dead. */
-async function* readStream(
-  transport: RestTransport,
-  route: Route,
-  input: { readonly sessionId?: string },
-  ended: AbortController,
-  signal: AbortSignal,
-  onReached: (id: string) => void,
-): AsyncGenerator<{ readonly type: string }, void, void> {
-  const watch = new StreamWatch(() => ended.abort(), transport.probeAfterMs);
-  const expect: Expectation = (sessionId, sentAt) => {
-    if (sessionId === null || sessionId === input.sessionId) watch.expect(sentAt);
-  };
-  transport.streams.add(expect);
-  try {
-    const response = await transport.open(route, input, SSE_TYPE, signal);
-    const parser = new SseParser();
-    const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-    for (;;) {
-      watch.reading();
-      const piece = await read(reader, signal);
-      watch.onReceived();
-      if (piece === null) return;
-      for (const { data } of parser.push(piece)) yield JSON.parse(data) as { type: string };
-      if (parser.lastId !== "") onReached(parser.lastId);
-    }
-  } finally {
-    watch.stop();
-    transport.streams.delete(expect);
-  }
-}
-
-async function read(reader: ReadableStreamDefaultReader<string> | undefined, signal: AbortSignal): Promise<string | null> {
-  try {
-    const { done = true, value = "" } = (await reader?.read()) ?? {};
-    return done ? null : value;
-  } catch (error) {
-    if (signal.aborted) throw error;
-    throw new ConnectionLostError("The connection of the event stream was lost.", { cause: error });
   }
 }

@@ -1,9 +1,7 @@
-import type { ProblemDetails } from "../generated/types.ts";
-import { ConnectionLostError } from "../shared/errors.ts";
+import { ConnectionLostError, UnexpectedAnswerError } from "../shared/errors.ts";
+import { discard, foreignAnswer, isProblem, PROBLEM_TYPE, retryAfterOf } from "../shared/foreign-answer.ts";
 import type { Answer, Route } from "./rest-caller.ts";
-import { RestError, UnexpectedAnswerError } from "./rest-errors.ts";
-
-const PROBLEM_TYPE = "application/problem+json";
+import { RestError } from "./rest-errors.ts";
 
 /**
  * Reads the result of a request. Accepts only the statuses of its endpoint: any other success is from another server or endpoint.
@@ -24,17 +22,14 @@ export async function readAnswer(response: Response, { body: kind, statuses = [2
 
 /** Reads the error from a response. */
 export async function readError(response: Response): Promise<Error> {
-  const { status, headers } = response;
+  const { headers } = response;
   const problem = headers.get("content-type")?.startsWith(PROBLEM_TYPE) === true ? await jsonOf(response) : null;
   if (isProblem(problem)) {
-    const seconds = Number(headers.get("retry-after") ?? Number.NaN);
-    const retryAfterMs = problem.retryAfterMs ?? (Number.isFinite(seconds) ? seconds * 1000 : undefined);
+    const retryAfterMs = problem.retryAfterMs ?? retryAfterOf(headers);
     return new RestError(retryAfterMs === undefined ? problem : { ...problem, retryAfterMs });
   }
-  // An unread body would keep its connection busy.
-  if (!response.bodyUsed) await response.body?.cancel().catch(() => undefined);
-  const reason = response.ok ? "is not an answer of this endpoint. Check the URL of the gateway" : "without an error of the gateway";
-  return new UnexpectedAnswerError(status, `Unexpected response: HTTP ${status} ${reason}.`);
+  await discard(response);
+  return foreignAnswer(response);
 }
 
 /** Whether a response is a web page of another server, such as the sign-in page of a proxy, and not a file of the gateway. */
@@ -60,9 +55,4 @@ async function jsonOf(response: Response): Promise<unknown> {
   } catch {
     throw new UnexpectedAnswerError(response.status, `Unexpected response: HTTP ${response.status} with a body that is not JSON.`);
   }
-}
-
-function isProblem(value: unknown): value is ProblemDetails {
-  const { code, detail } = (value ?? {}) as Partial<ProblemDetails>;
-  return typeof code === "string" && typeof detail === "string";
 }

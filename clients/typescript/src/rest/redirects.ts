@@ -1,4 +1,4 @@
-import { UnexpectedAnswerError } from "./rest-errors.ts";
+import { discard, foreignAnswer } from "../shared/foreign-answer.ts";
 
 const MAX_REDIRECTS = 5;
 /** Statuses of redirects that keep the method and the body. After the others, a request continues as a GET. */
@@ -27,14 +27,10 @@ export async function fetchEndpoint(fetch: typeof globalThis.fetch, request: End
     const response = await fetch(url, { ...request.init, redirect: "manual" });
     const { status } = response;
     if (!REDIRECTS.includes(status) && response.type !== "opaqueredirect") return response;
-    // An unread body would keep its connection busy.
-    await response.body?.cancel().catch(() => undefined);
+    await discard(response);
     const location = response.headers.get("location");
     const target = location !== null && URL.canParse(location, url) ? new URL(location, url) : null;
-    if (target === null || redirects === MAX_REDIRECTS || !mayFollow(request, status, target)) {
-      const where = target === null ? "" : ` to ${target.origin}${target.pathname}`;
-      throw new UnexpectedAnswerError(status, `Unexpected response: a redirect${where}. Check the URL of the gateway.`);
-    }
+    if (target === null || redirects === MAX_REDIRECTS || !mayFollow(request, status, target)) throw foreignAnswer(response, url);
     url = target.href;
   }
 }

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ScriptedHttpGateway } from "../../../testing/scripted-http-gateway.ts";
-import { ConnectionLostError, RequestTimeoutError } from "../shared/errors.ts";
+import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
 import { all, rejection } from "../testing/test-client.ts";
 import { RestClient } from "./rest-client.ts";
-import { RestError, UnexpectedAnswerError } from "./rest-errors.ts";
+import { RestError } from "./rest-errors.ts";
 import type { RestOptions } from "./rest-transport.ts";
 
 const SESSION = "11111111-1111-4111-8111-111111111111";

@@ -19,14 +19,3 @@ export class RestError extends GatewayError {
     this.requestId = instance;
   }
 }
-
-/** The response is not from the gateway, for example from a proxy, or is not in the expected format. */
-export class UnexpectedAnswerError extends Error {
-  override readonly name = "UnexpectedAnswerError";
-  readonly status: number;
-
-  constructor(status: number, message: string) {
-    super(message);
-    this.status = status;
-  }
-}

@@ -1,7 +1,7 @@
-import { ConnectionLostError, RequestTimeoutError } from "../shared/errors.ts";
+import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
 import { randomId } from "../shared/random-id.ts";
 import { type Backoff, backoff, resolveBackoff } from "../shared/reconnect.ts";
-import { MAX_TIMER_MS, timeLimit } from "../shared/time-limit.ts";
+import { MAX_TIMER_MS, timeLimit, untilAborted } from "../shared/time-limit.ts";
 import type { TokenSource } from "../shared/token.ts";
 import { firstAnswer } from "./first-answer.ts";
 import { type HttpRequest, httpRequest, httpUrl, sizeOf } from "./http-request.ts";
@@ -9,7 +9,6 @@ import { readAnswer, readError } from "./http-response.ts";
 import { PageLoop } from "./page-loop.ts";
 import { fetchEndpoint } from "./redirects.ts";
 import type { Answer, RequestOptions, RestCaller, RestPages, Route } from "./rest-caller.ts";
-import { UnexpectedAnswerError } from "./rest-errors.ts";
 import { askedDelay, mayRetry, type RetryPolicy } from "./retries.ts";
 
 export interface RestOptions {
@@ -17,7 +16,10 @@ export interface RestOptions {
   readonly url: string;
   /** Bearer token, if the gateway requires one. A function is called for every request. */
   readonly token?: TokenSource;
-  /** Time limit for one attempt, in ms. 30,000 by default. Uploads have more time, depending on their size. */
+  /**
+   * Time limit for one attempt including the token function, and for the start of a stream, in ms. 30,000 by default. Uploads have more
+   * time, depending on their size.
+   */
   readonly requestTimeoutMs?: number;
   /**
    * Time in which response headers must arrive before a repeatable request is sent again on another connection, in ms. 5,000 by
@@ -27,12 +29,30 @@ export interface RestOptions {
   /** Maximum number of retries of a request that may be repeated. 3 by default. */
   readonly maxRetries?: number;
   /**
-   * Delays between attempts. From 250 to 30,000 ms by default. If the gateway requests a longer delay, the request fails without a
-   * retry.
+   * Delays between attempts. From 250 to 30,000 ms by default. If a response requests a longer delay, or one beyond
+   * `requestTimeoutMs`, the request fails without a retry.
    */
   readonly retry?: Partial<Backoff>;
   /** `fetch` implementation. The global one by default. */
   readonly fetch?: typeof globalThis.fetch;
+  /** Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost writes a warning. */
+  readonly onRetry?: (retry: Retry) => void;
+}
+
+/** A failed attempt after which another one follows. */
+export interface Retry {
+  /** Method and path of the endpoint, for example `GET /api/v1/sessions/{sessionId}`. */
+  readonly endpoint: string;
+  readonly error: Error;
+  /** Delay before the next attempt, in ms. */
+  readonly retryInMs: number;
+}
+
+/** The token function did not return before a request was given up. */
+export class NoTokenError extends Error {
+  constructor() {
+    super("The token function did not return.");
+  }
 }
 
 /** Parameter with the `Idempotency-Key`, which makes a request safe to retry. */
@@ -48,11 +68,12 @@ export type Expectation = (sessionId: string | null, sentAt: number) => void;
 export class RestTransport implements RestCaller {
   readonly delays: Backoff;
   readonly probeAfterMs: number;
+  readonly timeoutMs: number;
+  readonly onRetry: RestOptions["onRetry"];
   /** Callbacks of the open streams. */
   readonly streams = new Set<Expectation>();
   readonly #base: string;
   readonly #token: TokenSource | undefined;
-  readonly #timeoutMs: number;
   readonly #maxRetries: number;
   readonly #fetch: typeof globalThis.fetch;
 
@@ -60,7 +81,8 @@ export class RestTransport implements RestCaller {
   constructor(options: RestOptions) {
     this.#base = httpUrl(options.url);
     this.#token = options.token;
-    this.#timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);
+    this.onRetry = options.onRetry;
+    this.timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);
     this.probeAfterMs = options.probeAfterMs ?? 5000;
     this.#maxRetries = options.maxRetries ?? 3;
     this.delays = resolveBackoff(options.retry);
@@ -85,9 +107,12 @@ export class RestTransport implements RestCaller {
         return answer;
       } catch (error) {
         const asked = askedDelay(error);
-        const isOver = !(attempt < this.#maxRetries) || asked > this.delays.maxDelayMs || options.signal?.aborted === true;
+        const isOver =
+          !(attempt < this.#maxRetries) || asked > Math.min(this.delays.maxDelayMs, this.timeoutMs) || options.signal?.aborted === true;
         if (isOver || !mayRetry(error, retryPolicy, attempt > 0)) throw error;
-        await pause(Math.max(asked, backoff(attempt, this.delays, Math.random())), options.signal);
+        const retryInMs = Math.max(asked, backoff(attempt, this.delays, Math.random()));
+        this.onRetry?.({ endpoint: `${route.method} ${route.path}`, error: error as Error, retryInMs });
+        await pause(retryInMs, options.signal);
       }
     }
   }
@@ -99,7 +124,7 @@ export class RestTransport implements RestCaller {
   /**
    * Opens a stream without retries; its reader reconnects.
    *
-   * @throws RestError, UnexpectedAnswerError, ConnectionLostError, or the signal's reason
+   * @throws RestError, UnexpectedAnswerError, ConnectionLostError; after an abort NoTokenError or the signal's reason
    */
   async open(route: Route, input: object, accept: string, signal: AbortSignal): Promise<Response> {
     const request = httpRequest(this.#base, route, input);
@@ -111,7 +136,7 @@ export class RestTransport implements RestCaller {
   async #attempt(request: HttpRequest, route: Route, { signal }: RequestOptions, retryPolicy: RetryPolicy): Promise<Answer<unknown>> {
     // The time limit does not apply to reading a streamed body.
     const late = new AbortController();
-    const timeoutMs = this.#timeoutMs + (route.takesFiles || route.takesBytes ? sizeOf(request) / SLOWEST_UPLINK : 0);
+    const timeoutMs = this.timeoutMs + (route.takesFiles || route.takesBytes ? sizeOf(request) / SLOWEST_UPLINK : 0);
     const timer = setTimeout(() => late.abort(), Math.min(timeoutMs, MAX_TIMER_MS));
     try {
       const response = await this.#respond(
@@ -123,6 +148,9 @@ export class RestTransport implements RestCaller {
     } catch (error) {
       signal?.throwIfAborted();
       if (!late.signal.aborted) throw error;
+      if (error instanceof NoTokenError) {
+        throw RequestTimeoutError.after(`${request.method} ${route.path} timed out after ${Math.round(timeoutMs)} ms.`, error);
+      }
       const message = `${request.method} ${route.path} was not answered within ${Math.round(timeoutMs)} ms. Whether it took effect is unknown.`;
       throw new RequestTimeoutError(message, { cause: error });
     } finally {
@@ -142,11 +170,12 @@ export class RestTransport implements RestCaller {
 
   async #send({ url, ...request }: HttpRequest, signal: AbortSignal): Promise<Response> {
     const headers = new Headers(request.headers);
-    const token = typeof this.#token === "function" ? await this.#token() : this.#token;
+    const token = await this.#tokenWithin(signal);
     if (token !== undefined) authorize(headers, token);
     try {
       const init = { ...request, headers, signal };
-      return await fetchEndpoint(this.#fetch, { base: this.#base, url, init, hasCredentials: token !== undefined });
+      // Not every `fetch` heeds the signal.
+      return await untilAborted(fetchEndpoint(this.#fetch, { base: this.#base, url, init, hasCredentials: token !== undefined }), signal);
     } catch (error) {
       if (signal.aborted || error instanceof UnexpectedAnswerError) throw error;
       throw new ConnectionLostError(
@@ -155,6 +184,15 @@ export class RestTransport implements RestCaller {
           cause: error,
         },
       );
+    }
+  }
+
+  async #tokenWithin(signal: AbortSignal): Promise<string | undefined> {
+    if (typeof this.#token !== "function") return this.#token;
+    try {
+      return await untilAborted(this.#token(), signal);
+    } catch (error) {
+      throw signal.aborted ? new NoTokenError() : error;
     }
   }
 }
@@ -176,10 +214,13 @@ export function pause(ms: number, signal: AbortSignal | undefined): Promise<void
       clearTimeout(timer);
       reject(signal?.reason);
     };
-    const timer = setTimeout(() => {
-      signal?.removeEventListener("abort", stop);
-      resolve();
-    }, ms);
+    const timer = setTimeout(
+      () => {
+        signal?.removeEventListener("abort", stop);
+        resolve();
+      },
+      Math.min(ms, MAX_TIMER_MS),
+    );
     signal?.addEventListener("abort", stop, { once: true });
   });
 }

@@ -1,6 +1,7 @@
 import type { ErrorCode } from "../generated/types.ts";
-import { ConnectionLostError, GatewayError } from "../shared/errors.ts";
-import { RestError, UnexpectedAnswerError } from "./rest-errors.ts";
+import { ConnectionLostError, GatewayError, UnexpectedAnswerError } from "../shared/errors.ts";
+import { isTemporaryStatus, TOO_MANY } from "../shared/foreign-answer.ts";
+import { RestError } from "./rest-errors.ts";
 
 /**
  * Whether a request may be repeated: it has no side effects (`read`), the gateway executes it once by its key (`keyed`), or it may
@@ -8,9 +9,8 @@ import { RestError, UnexpectedAnswerError } from "./rest-errors.ts";
  */
 export type RetryPolicy = "read" | "keyed" | "never";
 
-/** Statuses of temporary failures. */
+/** Statuses of the gateway's temporary failures. */
 const TRANSIENT: readonly number[] = [502, 503, 504];
-const TOO_MANY = 429;
 /** Codes of requests that a gateway has not processed, and that another one may. */
 const NOT_PROCESSED: readonly string[] = ["SHUTTING_DOWN", "OWNER_UNAVAILABLE"] satisfies ErrorCode[];
 
@@ -21,7 +21,7 @@ const NOT_PROCESSED: readonly string[] = ["SHUTTING_DOWN", "OWNER_UNAVAILABLE"] 
  */
 export function mayRetry(error: unknown, retryPolicy: RetryPolicy, isAgain: boolean): boolean {
   if (error instanceof ConnectionLostError) return retryPolicy !== "never";
-  if (error instanceof UnexpectedAnswerError) return retryPolicy !== "never" && TRANSIENT.includes(error.status);
+  if (error instanceof UnexpectedAnswerError) return retryPolicy === "never" ? error.status === TOO_MANY : isTemporaryStatus(error.status);
   if (!(error instanceof RestError)) return false;
   // The request was rejected before it was processed.
   if (error.status === TOO_MANY) return true;
@@ -36,7 +36,7 @@ export function isBeingHandled(error: Error): boolean {
   return error instanceof RestError && error.code === ("CONFLICT" satisfies ErrorCode);
 }
 
-/** Returns the delay requested by the gateway, in ms. */
+/** Returns the delay requested by the gateway or a proxy, in ms. */
 export function askedDelay(error: unknown): number {
-  return error instanceof GatewayError ? (error.retryAfterMs ?? 0) : 0;
+  return error instanceof GatewayError || error instanceof UnexpectedAnswerError ? (error.retryAfterMs ?? 0) : 0;
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { ScriptedHttpGateway } from "../../../testing/scripted-http-gateway.ts";
+import { UnexpectedAnswerError } from "../shared/errors.ts";
 import { rejection } from "../testing/test-client.ts";
 import { RestClient } from "./rest-client.ts";
-import { UnexpectedAnswerError } from "./rest-errors.ts";
 
 type Call = (rest: RestClient) => PromiseLike<unknown>;
 

@@ -1,9 +1,9 @@
 import type { RestResources } from "../generated/rest-resources.ts";
 import type { ErrorCode, ResumableUpload, UploadedFile } from "../generated/types.ts";
-import { ConnectionLostError, RequestTimeoutError } from "../shared/errors.ts";
+import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
 import { type Backoff, backoff } from "../shared/reconnect.ts";
 import type { RequestOptions } from "./rest-caller.ts";
-import { RestError, UnexpectedAnswerError } from "./rest-errors.ts";
+import { RestError } from "./rest-errors.ts";
 import { pause } from "./rest-transport.ts";
 import { askedDelay } from "./retries.ts";
 

@@ -1,4 +1,5 @@
-import { type Backoff, resolveBackoff } from "./reconnect.ts";
+import { explainFailedUpgrade } from "./failed-upgrade.ts";
+import { type Backoff, type Disconnect, resolveBackoff } from "./reconnect.ts";
 import { SilenceLimits } from "./silence-limits.ts";
 import { timeLimit } from "./time-limit.ts";
 import type { TokenSource } from "./token.ts";
@@ -12,7 +13,7 @@ export interface ConnectingOptions {
   readonly token?: TokenSource;
   /** Time limit for a call, including the wait for a connection, in ms. 30,000 by default. */
   readonly requestTimeoutMs?: number;
-  /** Time limit for opening a connection, in ms. 10,000 by default. */
+  /** Time limit for the token function, and for opening a connection, in ms. 10,000 by default. */
   readonly handshakeTimeoutMs?: number;
   /**
    * Time that a call waits without receiving anything before the client pings the gateway, in ms. 5,000 by default; `Infinity`
@@ -43,6 +44,8 @@ export interface ConnectionSettings {
   readonly backoff: Backoff;
   readonly maxQueuedCalls: number;
   readonly WebSocket: typeof globalThis.WebSocket;
+  /** Finds out why the WebSocket could not be opened; null if that is not possible. */
+  readonly explain: () => Promise<Disconnect | null>;
 }
 
 /**
@@ -54,8 +57,9 @@ export interface ConnectionSettings {
 export function resolveConnectionOptions(options: ConnectingOptions, path: string): ConnectionSettings {
   const { WebSocket = globalThis.WebSocket, probeAfterMs = 5000, silenceGraceMs = 5000 } = options;
   if (WebSocket === undefined) throw new TypeError("There is no global WebSocket. Set the `WebSocket` option.");
+  const url = webSocketUrl(options.url, path);
   return {
-    url: webSocketUrl(options.url, path),
+    url,
     token: options.token,
     requestTimeoutMs: timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000),
     handshakeTimeoutMs: timeLimit("handshakeTimeoutMs", options.handshakeTimeoutMs ?? 10_000),
@@ -64,5 +68,7 @@ export function resolveConnectionOptions(options: ConnectingOptions, path: strin
     backoff: resolveBackoff(options.reconnect),
     maxQueuedCalls: options.maxQueuedCalls ?? 1000,
     WebSocket,
+    // Another implementation may take a route that `fetch` does not know.
+    explain: async () => (WebSocket === globalThis.WebSocket ? explainFailedUpgrade(url) : null),
   };
 }

@@ -33,6 +33,20 @@ export class ConnectionLostError extends Error {
   override readonly name = "ConnectionLostError";
 }
 
+/** The response is not from the gateway, for example from a proxy, or is not in the expected format. */
+export class UnexpectedAnswerError extends Error {
+  override readonly name = "UnexpectedAnswerError";
+  readonly status: number;
+  /** Delay requested by `Retry-After`, in ms. */
+  readonly retryAfterMs: number | undefined;
+
+  constructor(status: number, message: string, retryAfterMs?: number) {
+    super(message);
+    this.status = status;
+    this.retryAfterMs = retryAfterMs;
+  }
+}
+
 /** The call was not sent because there is no connection and the queue of waiting calls is full. See `maxQueuedCalls`. */
 export class QueueFullError extends Error {
   override readonly name = "QueueFullError";
@@ -53,6 +67,11 @@ export class ClosedError extends Error {
 /** The call was not answered in time. If it was sent, whether it took effect is unknown. */
 export class RequestTimeoutError extends Error {
   override readonly name = "RequestTimeoutError";
+
+  /** @param cause what prevented the call, if that is known. Its message is appended. */
+  static after(message: string, cause: Error | null): RequestTimeoutError {
+    return cause === null ? new RequestTimeoutError(message) : new RequestTimeoutError(`${message} ${cause.message}`, { cause });
+  }
 }
 
 /** The gateway does not support this client's protocol version. */

@@ -1,6 +1,8 @@
 import { ClosedError } from "./errors.ts";
 import type { ConnectionOwner, LinkedConnection } from "./linked-connection.ts";
+import { Outage } from "./outage.ts";
 import { type Backoff, type Disconnect, reconnectDelay } from "./reconnect.ts";
+import { MAX_TIMER_MS } from "./time-limit.ts";
 import type { TokenSource } from "./token.ts";
 
 /** Connection state of a client. */
@@ -19,6 +21,10 @@ export interface StateChange {
 export interface LinkOptions<Received, Connection extends LinkedConnection> {
   readonly token: TokenSource | undefined;
   readonly backoff: Backoff;
+  /** Time limit for the token function, in ms. */
+  readonly handshakeTimeoutMs: number;
+  /** Time after which a link that only reaches another server gives up, and one without observers writes a warning, in ms. */
+  readonly requestTimeoutMs: number;
   /** Opens a connection. It must not call its owner before this function returns. */
   readonly connect: (token: string | null, owner: ConnectionOwner<Received>) => Connection;
 }
@@ -26,6 +32,8 @@ export interface LinkOptions<Received, Connection extends LinkedConnection> {
 /** Receives the events of a link. */
 export interface LinkOwner<Received, Connection extends LinkedConnection> {
   changed(change: StateChange): void;
+  /** Whether anybody listens to the changes. */
+  isObserved(): boolean;
   /** A connection is open. @param token the token that it was authenticated with */
   connected(connection: Connection, token: string | null): void;
   /** The open connection was lost. */
@@ -45,8 +53,13 @@ export class Link<Received, Connection extends LinkedConnection> {
   readonly #owner: LinkOwner<Received, Connection>;
   #state: ClientState = "closed";
   #connection: Connection | null = null;
-  /** Number of the current attempt to connect. A token obtained for an older one is discarded. */
+  /** Number of the current attempt to connect. */
   #generation = 0;
+  /** Incremented when a token is used, and when the link is closed. A token that was requested before is discarded. */
+  #round = 0;
+  /** Whether a connection was open since the link was opened. */
+  #hasOpened = false;
+  readonly #outage: Outage;
   /** Number of consecutive connections that were lost before they were stable. */
   #attempt = 0;
   #openSince: number | null = null;
@@ -56,6 +69,7 @@ export class Link<Received, Connection extends LinkedConnection> {
   constructor(options: LinkOptions<Received, Connection>, owner: LinkOwner<Received, Connection>) {
     this.#options = options;
     this.#owner = owner;
+    this.#outage = new Outage(options.requestTimeoutMs);
   }
 
   get state(): ClientState {
@@ -72,6 +86,9 @@ export class Link<Received, Connection extends LinkedConnection> {
     if (this.#state === "closed") {
       globalThis.addEventListener?.("online", this.#online);
       this.#attempt = 0;
+      this.#hasOpened = false;
+      this.#outage.end();
+      this.#outage.start();
       void this.#connect();
     }
     return promise;
@@ -85,6 +102,7 @@ export class Link<Received, Connection extends LinkedConnection> {
     const opening = this.#opening;
     const previous = this.#state;
     this.#drop();
+    this.#round++;
     this.#opening = null;
     this.#state = "closed";
     opening?.reject(reason);
@@ -94,19 +112,39 @@ export class Link<Received, Connection extends LinkedConnection> {
 
   async #connect(): Promise<void> {
     const generation = ++this.#generation;
-    const { token: source } = this.#options;
+    const round = this.#round;
+    const { token: source, handshakeTimeoutMs } = this.#options;
+    const fail = (error: Error) => {
+      if (generation === this.#generation) this.#lost({ error, reconnect: "soon", retryAfterMs: 0 });
+    };
+    this.#timer = setTimeout(
+      () => fail(new Error(`The token function did not return within ${handshakeTimeoutMs} ms.`)),
+      handshakeTimeoutMs,
+    );
     this.#change("connecting");
     try {
       // Get the token first, because the gateway allows little time for authentication.
       const token = typeof source === "function" ? await source() : (source ?? null);
-      if (generation !== this.#generation) return;
+      // A late token is as good as any, for example if the function has waited for a person to sign in.
+      if (round === this.#round && this.#state === "waiting") this.#change("connecting");
+      if (round === this.#round) this.#connectWith(token);
+    } catch (error) {
+      fail(error as Error);
+    }
+  }
+
+  #connectWith(token: string | null): void {
+    clearTimeout(this.#timer);
+    this.#round++;
+    this.#generation++;
+    try {
       const connection: Connection = this.#options.connect(
         token,
         this.#ownerOf(() => connection, token),
       );
       this.#connection = connection;
     } catch (error) {
-      if (generation === this.#generation) this.#lost({ error: error as Error, reconnect: "soon", retryAfterMs: 0 });
+      this.#lost({ error: error as Error, reconnect: "soon", retryAfterMs: 0 });
     }
   }
 
@@ -115,6 +153,8 @@ export class Link<Received, Connection extends LinkedConnection> {
       authenticating: () => this.#change("authenticating"),
       opened: () => {
         this.#openSince = performance.now();
+        this.#hasOpened = true;
+        this.#outage.end();
         this.#change("open");
         this.#opening?.resolve();
         this.#opening = null;
@@ -130,12 +170,13 @@ export class Link<Received, Connection extends LinkedConnection> {
     const wasOpen = this.#openSince !== null;
     if (this.#openSince !== null && performance.now() - this.#openSince >= LASTING_MS) this.#attempt = 0;
     const delay = reconnectDelay(loss, this.#attempt++, this.#options.backoff, Math.random());
-    if (delay === null) {
+    if (delay === null || (loss.isMisdirected === true && !this.#hasOpened && delay >= this.#outage.leftMs)) {
       this.close(loss.error);
       return;
     }
     this.#drop();
-    this.#timer = setTimeout(() => void this.#connect(), delay);
+    this.#timer = setTimeout(() => void this.#connect(), Math.min(delay, MAX_TIMER_MS));
+    if (!this.#owner.isObserved()) this.#outage.warn(loss.error);
     if (wasOpen) this.#owner.disconnected();
     this.#change("waiting", loss.error, delay);
   }

@@ -12,6 +12,10 @@ export class Listeners<Events> {
     return () => void listeners.delete(listener);
   }
 
+  has(type: keyof Events & string): boolean {
+    return (this.#byType.get(type)?.size ?? 0) > 0;
+  }
+
   /** Calls the listeners of a type. If one throws, the others are still called and its error is reported as uncaught. */
   emit(type: string, event: unknown): void {
     const listeners = this.#byType.get(type);

@@ -7,6 +7,8 @@ export interface Disconnect {
   readonly reconnect: Reconnect | "soon";
   /** Minimum delay requested by the gateway, in ms. */
   readonly retryAfterMs: number;
+  /** Whether another server has answered, and not just to say that the gateway is away. The URL may be wrong. */
+  readonly isMisdirected?: boolean;
 }
 
 /** Limits of the delay between attempts, in ms. */

@@ -10,3 +10,15 @@ export function timeLimit(option: string, ms: number): number {
   if (!(ms > 0)) throw new TypeError(`${option} must be a positive number.`);
   return Math.min(ms, MAX_TIMER_MS);
 }
+
+/** Waits for a value. @throws the signal's reason as soon as it aborts */
+export function untilAborted<Value>(value: Value | Promise<Value>, signal: AbortSignal): Promise<Value> {
+  return new Promise((resolve, reject) => {
+    const stop = () => reject(signal.reason);
+    if (signal.aborted) stop();
+    signal.addEventListener("abort", stop, { once: true });
+    void Promise.resolve(value)
+      .then(resolve, reject)
+      .finally(() => signal.removeEventListener("abort", stop));
+  });
+}

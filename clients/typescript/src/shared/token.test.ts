@@ -81,3 +81,12 @@ test("a renewal that was stopped while its token was on the way does not use it"
   await vi.advanceTimersByTimeAsync(3_600_000);
   expect(used).toBe(0);
 });
+
+test("a token function that hangs is called again before the token expires", async () => {
+  const used: string[] = [];
+  let asked = 0;
+  const source = () => (++asked === 1 ? new Promise<string>(() => undefined) : "fresh");
+  new TokenRenewal(source, async (token) => used.push(token)).start(tokenFor({ exp: inSeconds(100) }));
+  await vi.advanceTimersByTimeAsync(99_000);
+  expect(used).toEqual(["fresh"]);
+});

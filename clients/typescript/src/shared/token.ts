@@ -1,10 +1,10 @@
+import { MAX_TIMER_MS } from "./time-limit.ts";
+
 /** A bearer token, or a function that returns a fresh one. */
 export type TokenSource = string | (() => string | Promise<string>);
 
 /** Time before a token's expiry at which the connection authenticates again, in ms. */
 const LEAD_MS = 30_000;
-/** Maximum delay of a timer, in ms. */
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Keeps an open connection authenticated: gets a fresh token before the current one expires. */
 export class TokenRenewal {
@@ -23,7 +23,10 @@ export class TokenRenewal {
   /** Schedules the renewal of the token that the connection was authenticated with. */
   start(token: string | null): void {
     this.stop();
-    if (token === null || typeof this.#source !== "function") return;
+    if (token !== null && typeof this.#source === "function") this.#schedule(token);
+  }
+
+  #schedule(token: string): void {
     const expiresAt = expiryOf(token);
     if (expiresAt === null) return;
     const left = expiresAt - Date.now();
@@ -41,9 +44,12 @@ export class TokenRenewal {
     const generation = this.#generation;
     const isCurrent = () => generation === this.#generation;
     let next = last;
+    // If the function hangs, it is called again. Whichever call returns first is used.
+    this.#schedule(last);
     try {
       const token = typeof this.#source === "function" ? await this.#source() : last;
       if (!isCurrent()) return;
+      clearTimeout(this.#timer);
       await this.#authenticate(token);
       next = token;
     } catch {

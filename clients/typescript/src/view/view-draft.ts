@@ -7,13 +7,13 @@ import type {
   StateSnapshot,
   TurnQueued,
 } from "../generated/types.ts";
+import { withChange, withoutTurn, withQueued } from "../shared/turn-queue.ts";
 import { itemsOf } from "./event-items.ts";
 import { FileList } from "./file-list.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { type ChangedFile, EMPTY_VIEW, type SessionView, type TurnView, type WorkspaceEvent } from "./session-view.ts";
 import { turnChangeOf } from "./turn-change.ts";
 import { TurnDraft } from "./turn-draft.ts";
-import { withChange, withoutTurn, withQueued } from "./turn-queue.ts";
 import { addUsage } from "./usage.ts";
 
 /** A view while a batch of events changes it. Copies each of its parts once. */

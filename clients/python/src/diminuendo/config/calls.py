@@ -48,6 +48,8 @@ class ConfigCalls:
     """Calls without a response yet. They wait for a connection, and are matched to their responses by `id`."""
 
     def __init__(self, timeout: float, max_queued: int) -> None:
+        self.obstacle: Exception | None = None
+        """The error that ended the last attempt to connect; None while there is a connection."""
         self._timeout = timeout
         self._max_queued = max_queued
         self._calls: dict[int, _PendingCall] = {}
@@ -88,6 +90,7 @@ class ConfigCalls:
 
     def connected(self, sender: CallSender) -> None:
         """A connection is open: sends the waiting calls."""
+        self.obstacle = None
         self._sender = sender
         for call in list(self._calls.values()):
             self._send(sender, call)
@@ -139,7 +142,7 @@ class ConfigCalls:
             return
         sent_at = call.sent_at
         how = "could not be sent" if sent_at is None else "was not answered"
-        error = RequestTimeoutError(f"{call.method} {how} within {self._timeout:g} s.")
+        error = RequestTimeoutError.after(f"{call.method} {how} within {self._timeout:g} s.", self.obstacle)
         self._fail(call, ConfigOutcomeUnknownError(call.method, error) if call.may_have_effect else error)
         if sent_at is not None and self._sender is not None:
             self._sender.unanswered(sent_at)

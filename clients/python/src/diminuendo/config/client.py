@@ -78,7 +78,7 @@ class ConfigClient(ConfigMethods):
         def connect(token: str | None, owner: ConnectionOwner) -> ConfigConnection:
             return ConfigConnection(options, token, owner, self._receive, self._probe, lambda: self._calls.is_awaited)
 
-        self._link: Link[ConfigConnection] = Link(self, connect, token, self._backoff)
+        self._link: Link[ConfigConnection] = Link(self, connect, token, self._backoff, handshake_timeout, request_timeout)
 
     @property
     def state(self) -> ClientState:
@@ -242,7 +242,12 @@ class ConfigClient(ConfigMethods):
         self._feeds.pop(target.key, None)
 
     def link_changed(self, change: StateChange) -> None:
+        if change.error is not None:
+            self._calls.obstacle = change.error
         self._listeners.emit("state", change)
+
+    def link_is_observed(self) -> bool:
+        return self._listeners.has("state")
 
     def link_connected(self, connection: ConfigConnection, token: str | None) -> None:
         self._connection = connection

@@ -9,6 +9,7 @@ from typing import Any
 from websockets.http11 import Response
 
 from .._answer_watch import AnswerWatch, SilenceLimits
+from .._failed_upgrade import failed_upgrade
 from .._generated.gateway.limits import HEARTBEAT_INTERVAL
 from .._link import ConnectionOwner
 from .._reconnect import Disconnect, Reconnect, reconnect_after
@@ -142,7 +143,9 @@ class ConfigConnection:
         self._lose(ConnectionError(message), reconnect_after(code))
 
     def socket_rejected(self, problem: str, response: Response | None) -> None:
-        self._lose(ConnectionError(f"The gateway cannot be reached: {problem}."), "soon")
+        if not self._is_over:
+            self.close()
+            self._owner.lost(failed_upgrade(problem, response))
 
     async def _begin(self) -> None:
         if self._token is not None:

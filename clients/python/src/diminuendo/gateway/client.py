@@ -51,7 +51,7 @@ class GatewayClient(GatewayMethods):
         - url: URL of the gateway, for example `https://gateway.example`.
         - token: Bearer token, if the gateway requires one. A function is called for every connection and before a token expires.
         - request_timeout: Time limit for a call, including the wait for a connection.
-        - handshake_timeout: Time limit for opening a connection.
+        - handshake_timeout: Time limit for the token function, and for opening a connection.
         - probe_after: Time that a call waits without receiving anything before the client pings the gateway; `math.inf` disables
           the ping. If the gateway does not answer within `silence_grace`, the client reconnects and repeats the calls that are safe
           to repeat.
@@ -77,7 +77,7 @@ class GatewayClient(GatewayMethods):
         def connect(token: str | None, owner: ConnectionOwner) -> Connection:
             return Connection(options, token, owner, self._receive, lambda: self._calls.is_awaited)
 
-        self._link: Link[Connection] = Link(self, connect, token, self._backoff)
+        self._link: Link[Connection] = Link(self, connect, token, self._backoff, handshake_timeout, request_timeout)
 
     @property
     def state(self) -> ClientState:
@@ -165,7 +165,12 @@ class GatewayClient(GatewayMethods):
         return self._sessions.remove(session)
 
     def link_changed(self, change: StateChange) -> None:
+        if change.error is not None:
+            self._calls.obstacle = change.error
         self._listeners.emit("state", change)
+
+    def link_is_observed(self) -> bool:
+        return self._listeners.has("state")
 
     def link_connected(self, connection: Connection, token: str | None) -> None:
         # Sessions first, so that their join requests are sent before the waiting calls.

@@ -10,7 +10,7 @@ from typing import Any
 from websockets.http11 import Response
 
 from .._answer_watch import AnswerWatch, SilenceLimits
-from .._generated.gateway.error_codes import ERROR_CODES
+from .._failed_upgrade import failed_upgrade
 from .._generated.gateway.sockets import PROTOCOL_VERSION, SUBPROTOCOL_PREFIX
 from .._link import ConnectionOwner
 from .._reconnect import Disconnect, Reconnect, reconnect_after
@@ -117,12 +117,9 @@ class Connection:
         self._lose(meant or ConnectionError(message), reconnect, self._shutdown_delay)
 
     def socket_rejected(self, problem: str, response: Response | None) -> None:
-        error = _rejection(response)
-        if error is None:
-            self._lose(ConnectionError(f"The gateway cannot be reached: {problem}."), "soon")
-        else:
-            facts = ERROR_CODES.get(error.code)
-            self._lose(error, "never" if facts is not None and not facts.retryable else "soon", error.retry_after or 0.0)
+        if not self._is_over:
+            self.close()
+            self._owner.lost(failed_upgrade(problem, response))
 
     def _take(self, event: Mapping[str, Any]) -> None:
         kind = event.get("type")
@@ -191,16 +188,3 @@ def _parse(data: str | bytes) -> Mapping[str, Any] | None:
     except ValueError:
         return None
     return event if isinstance(event, dict) else None
-
-
-def _rejection(response: Response | None) -> GatewayError | None:
-    """Reads the error with which the gateway rejected the upgrade; None if the response is not from the gateway."""
-    if response is None:
-        return None
-    try:
-        problem = json.loads(response.body or b"")
-    except ValueError:
-        return None
-    if not isinstance(problem, dict) or problem.get("code") not in ERROR_CODES:
-        return None
-    return GatewayError({**problem, "message": problem.get("detail", "")})

@@ -1,7 +1,6 @@
 """Pending calls."""
 
 import asyncio
-import json
 import time
 from collections import deque
 from collections.abc import Callable, Mapping
@@ -10,6 +9,7 @@ from typing import Any
 
 from .._generated.gateway.calls import READS, MessageType
 from .._generated.gateway.limits import FRAME_BYTES, TRIGGERS_PER_WINDOW
+from .._json_text import json_text
 from ..errors import ClosedError, ConnectionLostError, DiminuendoError, GatewayError, QueueFullError, RequestTimeoutError
 from .pacer import Pacer
 
@@ -35,6 +35,8 @@ class PendingCalls:
     """
 
     def __init__(self, timeout: float, max_queued: int) -> None:
+        self.obstacle: Exception | None = None
+        """The error that ended the last attempt to connect; None while there is a connection."""
         self._timeout = timeout
         self._max_queued = max_queued
         self._calls: dict[str, _PendingCall] = {}
@@ -76,8 +78,8 @@ class PendingCalls:
         answer: asyncio.Future[Any] = loop.create_future()
         self._last_ref += 1
         ref = str(self._last_ref)
-        text = json.dumps({**fields, "type": type, "ref": ref}, ensure_ascii=False, separators=(",", ":"), allow_nan=False)
-        problem = self._obstacle(type, text, is_urgent)
+        text = json_text({**fields, "type": type, "ref": ref})
+        problem = self._refusal(type, text, is_urgent)
         if problem is not None:
             answer.set_exception(problem)
             return answer
@@ -103,6 +105,7 @@ class PendingCalls:
 
     def connected(self, send: Callable[[str], None], pacer: Pacer) -> None:
         """A connection is open: sends the waiting calls. `pacer` is the rate limit of the connection."""
+        self.obstacle = None
         self._send = send
         self._pacer = pacer
         self._trigger_pacer = Pacer(TRIGGERS_PER_WINDOW)
@@ -156,7 +159,7 @@ class PendingCalls:
             return
         call.answer.set_result(event)
 
-    def _obstacle(self, type: MessageType, text: str, is_urgent: bool) -> DiminuendoError | None:
+    def _refusal(self, type: MessageType, text: str, is_urgent: bool) -> DiminuendoError | None:
         # Check the size here, as the gateway closes the connection after a message that is too large. A code point takes at most
         # four bytes.
         if len(text) * 4 > FRAME_BYTES and len(text.encode()) > FRAME_BYTES:
@@ -190,7 +193,7 @@ class PendingCalls:
             message = f"{call.type} was not answered within {self._timeout:g} s. Whether it took effect is unknown."
         else:
             message = f"{call.type} could not be sent within {self._timeout:g} s."
-        self._fail(call, RequestTimeoutError(message))
+        self._fail(call, RequestTimeoutError.after(message, self.obstacle))
 
     def _fail(self, call: _PendingCall, error: Exception) -> None:
         self._remove(call)

@@ -12,6 +12,7 @@ from .._reconnect import Backoff
 from .._token import TokenSource
 from .._url import http_url
 from .requester import RestRequester
+from .retry import OnRetry
 
 
 class RestClient(GatewayOperations):
@@ -33,25 +34,28 @@ class RestClient(GatewayOperations):
         probe_after: float = 5.0,
         retry: Backoff | None = None,
         http: httpx.AsyncClient | None = None,
+        on_retry: OnRetry | None = None,
     ) -> None:
         """All times are in seconds.
 
         - url: URL of the gateway, for example `https://gateway.example`.
         - token: Bearer token, if the gateway requires one. A function is called again before a token expires.
-        - request_timeout: Time limit for a request including all attempts.
+        - request_timeout: Time limit for a request including the token function and all attempts, and for the start of a stream.
         - probe_after: Time in which response data must arrive before a repeatable request is sent again on another connection. It
           doubles with each attempt; `math.inf` disables it. Silent event streams are then reopened as well, and so are those that
           receive nothing for that long after a change to their session.
         - retry: Delays between attempts.
         - http: The httpx client to use, for example with proxies or certificates. The caller closes it. With `follow_redirects`, it
           follows the redirects that keep the method, the endpoint and the query.
+        - on_retry: Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost logs a warning.
 
         Raises ValueError if `url` is invalid.
         """
         base = http_url(url)
-        client = http or httpx.AsyncClient()
+        # Each stream needs its own connection, so that a limit would make further streams and all requests wait.
+        client = http or httpx.AsyncClient(limits=httpx.Limits(max_connections=None, max_keepalive_connections=20))
         self._own = client if http is None else None
-        self._requester = RestRequester(client, base, token, request_timeout, retry or Backoff(), probe_after)
+        self._requester = RestRequester(client, base, token, request_timeout, retry or Backoff(), probe_after, on_retry)
         super().__init__(self._requester)
 
     async def follow_journal(

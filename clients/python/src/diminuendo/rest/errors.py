@@ -1,14 +1,16 @@
 """Errors of the gateway's REST API."""
 
 import json
+import time
+from email.utils import mktime_tz, parsedate_tz
 from typing import Any
 
 import httpx
 
-from .._generated.gateway.error_codes import ERROR_CODES
 from .._requester import json_of
-from ..errors import GatewayError
+from ..errors import ConnectionLostError, GatewayError
 
+PROBLEM_TYPE = "application/problem+json"
 NOT_PROCESSED = frozenset({"SHUTTING_DOWN", "OWNER_UNAVAILABLE"})
 """Codes of requests that a gateway has not processed, and that another one may."""
 
@@ -24,26 +26,49 @@ class RestError(GatewayError):
         """ID of the request in the gateway's log."""
 
 
+class UnexpectedAnswerError(RestError):
+    """The response is not from the gateway, for example from a proxy, or is not in the expected format. Its `code` is `INTERNAL`. Whether
+    the request took effect is unknown.
+    """
+
+    def __init__(self, status: int, message: str, retry_after_ms: float | None = None) -> None:
+        super().__init__(status, {"code": "INTERNAL", "detail": message, "retryAfterMs": retry_after_ms})
+
+
 def error_of(response: httpx.Response, body: bytes) -> RestError:
-    """Reads the error from a response. Without an error code it is `INTERNAL`: the gateway failed, or a proxy before it."""
+    """Reads the error from a response."""
     try:
-        problem = json.loads(body)
+        problem = json.loads(body) if response.headers.get("content-type", "").startswith(PROBLEM_TYPE) else None
     except ValueError:
         problem = None
-    if not isinstance(problem, dict) or "code" not in problem:
-        problem = {"code": "INTERNAL", "detail": _unexpected(response)}
-    retry_after = response.headers.get("retry-after", "")
-    if "retryAfterMs" not in problem and retry_after.isdigit():
-        problem["retryAfterMs"] = int(retry_after) * 1000
-    return RestError(response.status_code, problem)
+    retry_after_ms = _retry_after_ms(response.headers.get("retry-after", ""))
+    if isinstance(problem, dict) and isinstance(problem.get("code"), str) and isinstance(problem.get("detail"), str):
+        return RestError(response.status_code, {"retryAfterMs": retry_after_ms, **problem})
+    return UnexpectedAnswerError(response.status_code, _unexpected(response), retry_after_ms)
+
+
+def _retry_after_ms(header: str) -> float | None:
+    """Reads `Retry-After`, which has seconds or a date."""
+    if header.isdecimal():
+        return float(header) * 1000
+    try:
+        date = parsedate_tz(header)
+        return None if date is None else max(0.0, mktime_tz(date) - time.time()) * 1000
+    except (ValueError, OverflowError):
+        return None
 
 
 def _unexpected(response: httpx.Response) -> str:
     status = f"Unexpected response: HTTP {response.status_code} {response.reason_phrase}"
-    if response.is_error:
+    if _is_temporary(response.status_code):
         return f"{status}."
-    where = f" to {response.headers['location'].partition('?')[0]}" if response.has_redirect_location else ""
+    where = f", a redirect to {response.headers['location'].partition('?')[0]}" if response.has_redirect_location else ""
     return f"{status}{where}. Check the URL of the gateway."
+
+
+def _is_temporary(status: int) -> bool:
+    """Whether a proxy that answers with this status may pass on a later request."""
+    return status == httpx.codes.TOO_MANY_REQUESTS or status >= httpx.codes.BAD_GATEWAY
 
 
 def body_of(response: httpx.Response) -> Any:
@@ -52,7 +77,15 @@ def body_of(response: httpx.Response) -> Any:
         return json_of(response.status_code, response.content)
     except ValueError as error:
         detail = f"Unexpected response: HTTP {response.status_code} with a body that is not JSON."
-        raise RestError(response.status_code, {"code": "INTERNAL", "detail": detail}) from error
+        raise UnexpectedAnswerError(response.status_code, detail) from error
+
+
+def connection_error(error: httpx.RequestError) -> ConnectionLostError:
+    """Describes an error of httpx, whose own message may be empty."""
+    reason = f"{type(error).__name__}: {error}" if str(error) else type(error).__name__
+    described = ConnectionLostError(f"The gateway cannot be reached, or the connection was lost ({reason}).")
+    described.__cause__ = error
+    return described
 
 
 def is_foreign_page(response: httpx.Response) -> bool:
@@ -62,8 +95,9 @@ def is_foreign_page(response: httpx.Response) -> bool:
 
 def is_passing(error: RestError) -> bool:
     """Whether the same request may be repeated soon: the gateway was overloaded or unavailable."""
-    facts = ERROR_CODES.get(error.code)
-    return error.status in (429, 503) and facts is not None and facts.retryable
+    if isinstance(error, UnexpectedAnswerError):
+        return _is_temporary(error.status)
+    return error.status in (429, 503) and error.retryable
 
 
 def is_unprocessed(error: RestError) -> bool:

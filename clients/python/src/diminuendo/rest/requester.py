@@ -16,10 +16,11 @@ import httpx
 from .._reconnect import Backoff, backoff
 from .._redirects import repeats
 from .._requester import Answer, Request, ServerSentEvent
-from .._token import LEAD, TokenSource, bearer_of, expiry_of, token_of
+from .._token import LEAD, NoTokenError, TokenSource, bearer_of, expiry_of, token_of
 from ..errors import ConnectionLostError, RequestTimeoutError
-from .errors import RestError, body_of, error_of, is_foreign_page, is_passing, is_unprocessed
+from .errors import RestError, UnexpectedAnswerError, body_of, connection_error, error_of, is_foreign_page, is_passing, is_unprocessed
 from .event_stream import CONNECT_TIMEOUT, EventStream
+from .retry import OnRetry, Retry
 
 IDEMPOTENCY_KEY = "idempotency-key"
 REPEATABLE = frozenset({"GET", "HEAD"})
@@ -34,8 +35,16 @@ class RestRequester:
     """
 
     def __init__(
-        self, http: httpx.AsyncClient, url: str, token: TokenSource | None, timeout: float, limits: Backoff, probe_after: float
+        self,
+        http: httpx.AsyncClient,
+        url: str,
+        token: TokenSource | None,
+        timeout: float,
+        limits: Backoff,
+        probe_after: float,
+        on_retry: OnRetry | None = None,
     ) -> None:
+        self._on_retry = on_retry
         self._http = http
         self._url = url
         self._source = token
@@ -53,18 +62,25 @@ class RestRequester:
         request = replace(request, headers=given)
         is_upload = request.files is not None or request.data is not None
         deadline = time.monotonic() + self._timeout + (request.size / SLOWEST_UPLINK if is_upload else 0.0)
+        late = f"{request.name} was not answered within {self._timeout:g} s."
         attempt = 0
         is_uncertain = False
+        failure: Exception | None = None
         while True:
             # The time limit doubles with each attempt, as the gateway may be slow and the connection alive.
-            time_limit = self._probe_after * 2**attempt if is_repeatable else math.inf
+            time_limit = self._probe_after * 2 ** min(attempt, 64) if is_repeatable else math.inf
             sent_at = asyncio.get_running_loop().time()
             try:
                 answer = await self._attempt(request, deadline, time_limit)
             except (httpx.LocalProtocolError, httpx.UnsupportedProtocol):
                 # The request itself is invalid.
                 raise
-            except httpx.TransportError as error:
+            except NoTokenError as error:
+                raise RequestTimeoutError.after(f"{request.name} timed out after {self._timeout:g} s.", error) from error
+            except TimeoutError as error:
+                # An attempt that the time limit has cut short tells less than the one before.
+                raise RequestTimeoutError.after(late, failure) from (failure or error)
+            except httpx.RequestError as error:
                 was_sent = not isinstance(error, httpx.ConnectError | httpx.ConnectTimeout | httpx.PoolTimeout)
                 is_uncertain = is_uncertain or was_sent
                 if isinstance(error, httpx.ReadTimeout):
@@ -74,34 +90,45 @@ class RestRequester:
                     message = f"The connection was lost before {request.name} was answered. Whether it took effect is unknown."
                     raise ConnectionLostError(message) from error
                 delay = backoff(attempt, self._limits, random.random())
+                failure = connection_error(error)
                 if time.monotonic() + delay >= deadline:
-                    raise RequestTimeoutError(f"{request.name} was not answered within {self._timeout:g} s.") from error
+                    raise RequestTimeoutError.after(late, failure) from error
             except RestError as rejection:
+                failure = rejection
+                # A proxy may have passed the request on before it failed.
+                is_foreign = isinstance(rejection, UnexpectedAnswerError)
+                is_uncertain = is_uncertain or is_foreign
                 delay = max(rejection.retry_after or 0.0, backoff(attempt, self._limits, random.random()))
                 # The first attempt may still be in progress. Its response is available afterwards.
                 is_handled = is_uncertain and rejection.code == "CONFLICT"
-                is_deferred = is_passing(rejection) and (request.method in REPEATABLE or is_unprocessed(rejection))
+                is_deferred = is_passing(rejection) and (
+                    request.method in REPEATABLE or is_unprocessed(rejection) or (is_foreign and is_repeatable)
+                )
                 if not (is_deferred or is_handled) or time.monotonic() + delay >= deadline:
                     raise
             else:
                 self._expect_events(request, sent_at)
                 return answer
             attempt += 1
+            if self._on_retry is not None:
+                self._on_retry(Retry(request.name, failure, delay))
             await asyncio.sleep(delay)
 
     async def read(self, request: Request) -> AsyncIterator[bytes]:
-        headers = await self.authorized(request.headers)
         try:
+            headers = await self.authorized(request.headers, self._timeout)
             async with self.open(request.method, self._url_of(request), request.query, headers) as response:
                 if response.status_code not in request.statuses or is_foreign_page(response):
                     raise self.rejection_of(response, await response.aread())
                 async for piece in response.aiter_bytes():
                     yield piece
-        except httpx.TransportError as error:
+        except NoTokenError as error:
+            raise RequestTimeoutError.after(f"{request.name} timed out after {self._timeout:g} s.", error) from error
+        except httpx.RequestError as error:
             raise ConnectionLostError(f"The connection was lost while the response to {request.name} was read.") from error
 
     def events(self, request: Request) -> AsyncIterator[ServerSentEvent]:
-        stream = EventStream(self, request, self._url_of(request), self._limits, self._probe_after)
+        stream = EventStream(self, request, self._url_of(request), self._limits, self._probe_after, self._timeout, self._on_retry)
         self._streams.add(stream)
         return stream.events()
 
@@ -124,10 +151,14 @@ class RestRequester:
         async with aclosing(await self._send(request, stream=True)) as response:
             yield response
 
-    async def authorized(self, headers: Mapping[str, Any] | None) -> dict[str, str]:
-        """Returns the headers of a request, including the token if there is one."""
+    async def authorized(self, headers: Mapping[str, Any] | None, seconds: float) -> dict[str, str]:
+        """Returns the headers of a request, including the token if there is one. Raises NoTokenError if that takes longer."""
         if self._token is None or _expires_soon(self._token):
-            self._token = await token_of(self._source)
+            try:
+                async with asyncio.timeout(seconds):
+                    self._token = await token_of(self._source)
+            except TimeoutError as error:
+                raise NoTokenError from error
         given = {name: str(value) for name, value in (headers or {}).items()}
         return given if self._token is None else {**given, "authorization": bearer_of(self._token)}
 
@@ -146,18 +177,22 @@ class RestRequester:
                     stream.expect(sent_at)
 
     async def _attempt(self, request: Request, deadline: float, time_limit: float) -> Answer:
-        sent = await self.authorized(request.headers)
+        sent = await self.authorized(request.headers, deadline - time.monotonic())
         content = request.content
         if content is not None:
             sent["content-type"] = request.media_type
         left = max(deadline - time.monotonic(), 0.001)
         arrival = request.size / SLOWEST_UPLINK
         files = None if request.files is None else [("file", (file.name, file.content, file.mime_type)) for file in request.files]
-        timeout = httpx.Timeout(left, connect=min(left, CONNECT_TIMEOUT), read=min(left, time_limit + arrival))
+        timeout = httpx.Timeout(
+            None, connect=CONNECT_TIMEOUT, pool=CONNECT_TIMEOUT, read=None if math.isinf(time_limit) else time_limit + arrival
+        )
         built = self._http.build_request(
             request.method, self._url_of(request), params=request.query, headers=sent, content=content, files=files, timeout=timeout
         )
-        response = await self._send(built, stream=False)
+        # The limits of httpx apply to each piece, not to the whole response.
+        async with asyncio.timeout(left):
+            response = await self._send(built, stream=False)
         if response.status_code not in request.statuses:
             raise self.rejection_of(response, response.content)
         return Answer(response.status_code, body_of(response), response.headers)

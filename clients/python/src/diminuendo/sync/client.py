@@ -13,6 +13,7 @@ from .._generated.gateway.types import AuditEntry, JournalEntry
 from .._reconnect import Backoff
 from .._token import TokenSource
 from ..rest.client import RestClient
+from ..rest.retry import OnRetry
 from .requester import ProcessClient, SyncRequester
 
 
@@ -32,12 +33,14 @@ class SyncRestClient(SyncGatewayOperations):
         probe_after: float = 5.0,
         retry: Backoff | None = None,
         http: Callable[[], httpx.AsyncClient] | None = None,
+        on_retry: OnRetry | None = None,
     ) -> None:
         """The arguments are those of `RestClient`, except for:
 
         - token: A function may block. It is called in another thread, with the caller's context variables.
         - http: A function that creates the httpx client, for example with proxies or certificates. It is called again in a forked
           process, which needs its own connections. `close` closes its result.
+        - on_retry: It is called in the client's own thread, and must neither block nor use the client.
 
         Raises ValueError if `url` is invalid, and TypeError if `http` does not create an `httpx.AsyncClient`.
         """
@@ -47,7 +50,9 @@ class SyncRestClient(SyncGatewayOperations):
             client = http() if callable(http) else None
             if http is not None and not isinstance(client, httpx.AsyncClient):
                 raise TypeError("http must be a function that returns an httpx.AsyncClient, for example `lambda: httpx.AsyncClient()`.")
-            rest = RestClient(url, token=source, request_timeout=request_timeout, probe_after=probe_after, retry=retry, http=client)
+            rest = RestClient(
+                url, token=source, request_timeout=request_timeout, probe_after=probe_after, retry=retry, http=client, on_retry=on_retry
+            )
             return ProcessClient(rest, client)
 
         self._requester = SyncRequester(create)

@@ -1,0 +1,74 @@
+import { ConnectionLostError, UnexpectedAnswerError } from "../shared/errors.ts";
+import { untilAborted } from "../shared/time-limit.ts";
+import type { Route } from "./rest-caller.ts";
+import type { Expectation, RestTransport } from "./rest-transport.ts";
+import { SseParser } from "./sse-parser.ts";
+import { StreamWatch } from "./stream-watch.ts";
+
+const SSE_TYPE = "text/event-stream";
+
+/** The stream that a connection belongs to. */
+export interface StreamOwner {
+  /** Aborted when the connection is considered dead. */
+  readonly ended: AbortController;
+  /** Aborts the connection. It includes `ended`. */
+  readonly signal: AbortSignal;
+  /** Called whenever bytes arrive. */
+  readonly onData: () => void;
+  /** Called with the ID from which the stream can resume, after the items up to there were yielded. */
+  readonly onReached: (id: string) => void;
+}
+
+/** Reads one connection of a stream until it ends, is lost or is considered dead. */
+export async function* readStream(
+  transport: RestTransport,
+  route: Route,
+  input: { readonly sessionId?: string },
+  { ended, signal, onData, onReached }: StreamOwner,
+): AsyncGenerator<{ readonly type: string }, void, void> {
+  const watch = new StreamWatch(() => ended.abort(), transport.probeAfterMs);
+  const expect: Expectation = (sessionId, sentAt) => {
+    if (sessionId === null || sessionId === input.sessionId) watch.expect(sentAt);
+  };
+  transport.streams.add(expect);
+  try {
+    const response = await transport.open(route, input, SSE_TYPE, signal);
+    const next = readerOf(response);
+    const parser = new SseParser();
+    const decoder = new TextDecoder();
+    for (;;) {
+      watch.reading();
+      const { done, value } = await untilAborted(next(), signal).catch((cause: unknown) => {
+        throw new ConnectionLostError("The connection of the event stream was lost.", { cause });
+      });
+      watch.onReceived();
+      if (done) return;
+      onData();
+      for (const { data } of parser.push(decoder.decode(value, { stream: true }))) yield parse(data, response.status);
+      if (parser.lastId !== "") onReached(parser.lastId);
+    }
+  } finally {
+    watch.stop();
+    transport.streams.delete(expect);
+  }
+}
+
+/** Returns a function that reads the next piece of a body: a web stream, or a stream of Node. @throws TypeError if it is neither */
+function readerOf(response: Response): () => Promise<{ readonly done?: boolean; readonly value?: Uint8Array | undefined }> {
+  const body = response.body as Partial<Pick<ReadableStream<Uint8Array>, "getReader"> & AsyncIterable<Uint8Array>> | null | undefined;
+  const reader = body?.getReader?.();
+  if (reader !== undefined) return () => reader.read();
+  const pieces = body?.[Symbol.asyncIterator]?.();
+  if (pieces !== undefined) return () => pieces.next();
+  throw new TypeError("This `fetch` has no streaming body. Set the `fetch` option to one that has, or use a DiminuendoClient.");
+}
+
+function parse(data: string, status: number): { readonly type: string } {
+  try {
+    const event: unknown = JSON.parse(data);
+    if (typeof event === "object" && event !== null) return event as { readonly type: string };
+  } catch {
+    // Reported below.
+  }
+  throw new UnexpectedAnswerError(status, "Unexpected response: an event that is not a JSON object.");
+}
