@@ -77,7 +77,10 @@ function breakingTexts(schema: JsonSchema): Trial[] {
     ...trials("too-long", maxLength === undefined ? [] : textsOfLength(schema, maxLength + 1)),
     ...trials("too-many-bytes", bytes === undefined ? [] : textsOfBytes(schema, bytes + 1)),
     ...trials("wrong-form", textsOfWrongForm(schema)),
-    ...trials("not-in-enum", typeof first === "string" ? ["nonsense", otherCase(first), ` ${first}`, ""] : []),
+    ...trials(
+      "not-in-enum",
+      typeof first === "string" ? ["nonsense", otherCase(first), ` ${first}`, ""].filter((text) => text !== first) : [],
+    ),
   ];
 }
 
