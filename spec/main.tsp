@@ -120,6 +120,7 @@ import "./requirements/checkpoints.tsp";
 import "./requirements/identity.tsp";
 import "./requirements/activity.tsp";
 import "./requirements/queue.tsp";
+import "./requirements/turn-calls.tsp";
 import "./requirements/settings.tsp";
 import "./requirements/names.tsp";
 import "./requirements/rewinds.tsp";

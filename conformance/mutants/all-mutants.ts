@@ -30,6 +30,7 @@ import { SESSION_MUTANTS } from "./session-mutants.ts";
 import { TENANT_AGENT_MUTANTS } from "./tenant-agent-mutants.ts";
 import { TENANT_MUTANTS } from "./tenant-mutants.ts";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.ts";
+import { TURN_CALL_MUTANTS } from "./turn-call-mutants.ts";
 import { TURN_MUTANTS } from "./turn-mutants.ts";
 import { TURN_SNAPSHOT_MUTANTS } from "./turn-snapshot-mutants.ts";
 import { UPLOAD_MUTANTS } from "./upload-mutants.ts";
@@ -51,6 +52,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...CHECKPOINT_MUTANTS,
   ...ACTIVITY_MUTANTS,
   ...FRONT_END_MUTANTS,
+  ...TURN_CALL_MUTANTS,
   ...PROCESS_MUTANTS,
   ...UPLOAD_MUTANTS,
   ...ACCESS_MUTANTS,

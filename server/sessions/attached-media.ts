@@ -52,11 +52,8 @@ async function attachInline(recorded: InlineAttachment, room: number, store: Att
   return { recorded, shown: url === null ? head : { ...head, url } };
 }
 
-async function attachUpload(
-  { fileId, ...given }: Exclude<Attachment, InlineAttachment>,
-  room: number,
-  store: AttachmentStore,
-): Promise<Attached> {
+async function attachUpload(given: Exclude<Attachment, InlineAttachment>, room: number, store: AttachmentStore): Promise<Attached> {
+  const { fileId } = given;
   const file = await store.useUpload(fileId);
   if (file === null) throw new GatewayError("FILE_NOT_FOUND", `There is no uploaded file with the ID ${fileId}.`);
   const { size, hash } = file;

@@ -9,7 +9,7 @@ import type { SessionRuntime } from "./session-runtime.ts";
 import { SEPARATORS } from "./state/turn-text.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
-const REQUEST = /^\{"type":"(?:permission|question)_requested"/;
+const CHANGE = /^\{"type":"(?:permission_requested|question_requested|queue\.updated)"/;
 const SEPARATOR = new RegExp(`^\\{"type":"(?:${SEPARATORS.join("|")})"`);
 
 export interface TurnFollowerOptions {
@@ -18,8 +18,8 @@ export interface TurnFollowerOptions {
   readonly storage: Pick<Storage, "applyWal" | "query">;
   /** Receives the credits that a turn has cost so far, whether or not they are charged. */
   readonly onSpent?: (turnId: string, credits: string) => void;
-  /** Called after the agent has asked a question or for a permission. */
-  readonly onRequest?: () => void;
+  /** Called after the agent has asked a question or for a permission, and after a change of the queue. */
+  readonly onChange?: () => void;
 }
 
 /** Waits for the end of a session's turns. Create it before the turn begins, and call `close` at the end. */
@@ -73,7 +73,7 @@ export class TurnFollower implements Subscriber {
       if (OF_INTEREST.test(json)) this.#apply(JSON.parse(json) as DurableEvent);
       else this.#hasSeparators ||= SEPARATOR.test(json);
       // Not during the delivery, because the callback may append events.
-      if (this.#options.onRequest !== undefined && REQUEST.test(json)) queueMicrotask(this.#options.onRequest);
+      if (this.#options.onChange !== undefined && CHANGE.test(json)) queueMicrotask(this.#options.onChange);
     }
   }
 

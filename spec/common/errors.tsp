@@ -122,7 +122,7 @@ enum ErrorCode {
   @httpStatus(409) @rpcCode(-32027) TURN_STOPPED,
 
   /** The turn was stopped because it exceeded its `timeLimitMs`. Only over REST. */
-  @httpStatus(504) @rpcCode(-32028) TURN_TIMED_OUT,
+  @httpStatus(504) @rpcCode(-32028) @retryable TURN_TIMED_OUT,
 
   /** The agent's answer does not match `outputSchema`, even after its corrections. Only over REST. */
   @httpStatus(422) @rpcCode(-32029) OUTPUT_INVALID,

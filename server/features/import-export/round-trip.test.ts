@@ -47,7 +47,12 @@ test("a tenant moves to another gateway with everything, where its export has th
   const fileId = await ada.upload(picture, "note.txt");
   await ada.upload(picture, "same content.txt");
 
-  const coding = await socket.createSession("scripted", { name: "Größe 🙂", projectId: project.id, metadata: { ticket: 7 } });
+  const coding = await socket.createSession("scripted", {
+    name: "Größe 🙂",
+    projectId: project.id,
+    metadata: { ticket: 7 },
+    instructions: "Be brief.",
+  });
   const file = (path: string) => workspaceOf(gateway, coding, path);
   await ada.call("POST", `skills/${skill.id}/disable`, { sessionId: coding });
   await write(file("before.txt"), "from the start");

@@ -42,6 +42,8 @@ export class TurnCall {
   /** Unix milliseconds. */
   readonly #deadline: number;
   readonly #late = new AbortController();
+  /** Aborted with the error of the call if its turn is withdrawn, whose end the log gets only after the running turn. */
+  readonly #withdrawn = new AbortController();
   readonly #reports: TurnReport[] = [];
   /** The turn or correction that has not ended. */
   #turnId: string;
@@ -62,7 +64,7 @@ export class TurnCall {
    */
   async run(interrupted: AbortSignal): Promise<TurnResult> {
     const { broadcaster, storage, now } = this.#options;
-    const follower = new TurnFollower({ session: this.#call.session, broadcaster, storage, onRequest: () => this.#answerRequests() });
+    const follower = new TurnFollower({ session: this.#call.session, broadcaster, storage, onChange: () => this.#react() });
     const cancel = startTimeout(this.#deadline - now() + 1, () => this.#late.abort());
     try {
       return await this.#runTurns(follower, interrupted);
@@ -80,12 +82,12 @@ export class TurnCall {
     const { storage, checker } = this.#options;
     const { schema, maxCorrections } = this.#terms;
     for (let corrections = 0; ; corrections++) {
-      this.#answerRequests();
+      this.#react();
       const end = await this.#end(follower, interrupted);
       const report = await readTurnReport(await upToDateQuery(storage, this.#start.sessionId), end);
       this.#reports.push(report);
       if (end.type === "turn_error") throw new GatewayError(finalCode(end.code), end.message);
-      if (end.type === "turn_stopped") throw end.ts >= this.#deadline ? this.#timedOut() : stopped();
+      if (end.type === "turn_stopped") throw this.#stoppedAt(end.ts);
       const result = turnResult(this.#start, "completed", this.#reports);
       if (schema === null) return result;
       const checked = await checker.check(this.#call.membership.tenantId, schema, report.lastMessage);
@@ -99,10 +101,11 @@ export class TurnCall {
 
   /** Waits for the end of the current turn, and stops it at the deadline. */
   async #end(follower: TurnFollower, interrupted: AbortSignal): Promise<TurnEnd> {
-    const end = await follower.end(this.#turnId, true, AbortSignal.any([interrupted, this.#late.signal])).catch(async (error: unknown) => {
-      if (interrupted.aborted || !this.#late.signal.aborted) throw error;
+    const over = AbortSignal.any([interrupted, this.#withdrawn.signal]);
+    const end = await follower.end(this.#turnId, true, AbortSignal.any([over, this.#late.signal])).catch(async (error: unknown) => {
+      if (over.aborted || !this.#late.signal.aborted) throw error;
       await stopTurn(this.#call.session, this.#turnId, this.#call.membership.userId);
-      return follower.end(this.#turnId, false, interrupted);
+      return follower.end(this.#turnId, false, over);
     });
     if (end === null) throw sessionNotFound(this.#start.sessionId);
     return end;
@@ -121,9 +124,10 @@ export class TurnCall {
     this.#call.replied();
   }
 
-  /** Answers the open requests of the current turn, as far as the policy does. */
-  #answerRequests(): void {
+  /** Answers the open requests of the current turn, as far as the policy does, and notices if the turn was withdrawn. */
+  #react(): void {
     const { session, membership } = this.#call;
+    if (session.state.withdrawn.some(({ turnId }) => turnId === this.#turnId)) this.#withdrawn.abort(this.#stoppedAt(this.#options.now()));
     for (const request of session.state.requests.values()) {
       const answer = request.turnId === this.#turnId ? answerByPolicy(request, this.#terms) : null;
       if (answer === null) continue;
@@ -134,6 +138,11 @@ export class TurnCall {
     }
   }
 
+  /** @param time Unix milliseconds */
+  #stoppedAt(time: number): GatewayError {
+    return time >= this.#deadline ? this.#timedOut() : new GatewayError("TURN_STOPPED", "The turn was stopped before it had a result.");
+  }
+
   #timedOut(): GatewayError {
     return new GatewayError("TURN_TIMED_OUT", `The turn exceeded its time limit of ${this.#terms.timeLimitMs} ms. Raise timeLimitMs.`);
   }
@@ -142,10 +151,6 @@ export class TurnCall {
 /** Clients take `SHUTTING_DOWN` to mean that nothing has run, and would repeat the request. */
 function finalCode(code: ErrorCode): ErrorCode {
   return code === "SHUTTING_DOWN" ? "GATEWAY_RESTARTED" : code;
-}
-
-function stopped(): GatewayError {
-  return new GatewayError("TURN_STOPPED", "The turn was stopped before it had a result.");
 }
 
 function invalidOutput(corrections: number, problems: readonly string[]): GatewayError {

@@ -94,7 +94,7 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   /** The turn was stopped or withdrawn before it had a result. Only over REST. */
   TURN_STOPPED: { status: 409, retryable: false },
   /** The turn was stopped because it exceeded its `timeLimitMs`. Only over REST. */
-  TURN_TIMED_OUT: { status: 504, retryable: false },
+  TURN_TIMED_OUT: { status: 504, retryable: true },
   /** The agent's answer does not match `outputSchema`, even after its corrections. Only over REST. */
   OUTPUT_INVALID: { status: 422, retryable: false },
   /** The agent catalogue does not contain this agent type. */

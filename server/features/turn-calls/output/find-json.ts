@@ -1,6 +1,6 @@
 /* Finds the JSON in a message. Agents add explanations and code fences to what they were asked for. Pure. */
 
-const FENCE = /^[ \t]*```[ \t]*(?:json)?[ \t]*\r?\n([\s\S]*?)^[ \t]*```/gim;
+const FENCE = /^[ \t]*```[ \t]*[\w+-]*[ \t]*\r?\n([\s\S]*?)^[ \t]*```/gm;
 
 /**
  * Returns the text that is meant as the answer: the whole message if it is JSON, else the last code block with JSON, else the longest text
@@ -28,7 +28,7 @@ function normalized(text: string): string | null {
 /** Returns the outermost texts in brackets that begin like JSON. The last one may lack its end. */
 function bracketed(message: string): string[] {
   const found: string[] = [];
-  const opening = /\{\s*["}]|\[\s*(?:[-\d"[\]{]|true|false|null)/g;
+  const opening = /\{\s*(?:["'}]|\w+\s*:|\/\/)|\[\s*(?:[-\d"[\]{]|true|false|null)/g;
   for (let match = opening.exec(message); match !== null; match = opening.exec(message)) {
     opening.lastIndex = endOfBrackets(message, match.index);
     found.push(message.slice(match.index, opening.lastIndex));

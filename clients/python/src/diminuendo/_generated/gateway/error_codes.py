@@ -130,7 +130,7 @@ ERROR_CODES: Mapping[str, ErrorCodeFacts] = {
     "QUEUE_FULL": ErrorCodeFacts(409, -32025, True, False),
     "TURN_NOT_QUEUED": ErrorCodeFacts(409, -32026, False, False),
     "TURN_STOPPED": ErrorCodeFacts(409, -32027, False, False),
-    "TURN_TIMED_OUT": ErrorCodeFacts(504, -32028, False, False),
+    "TURN_TIMED_OUT": ErrorCodeFacts(504, -32028, True, False),
     "OUTPUT_INVALID": ErrorCodeFacts(422, -32029, False, False),
     "AGENT_NOT_FOUND": ErrorCodeFacts(404, -32002, False, False),
     "AGENT_UNAVAILABLE": ErrorCodeFacts(503, -32030, True, False),

@@ -1,0 +1,79 @@
+import { expect, onTestFinished, test } from "vitest";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { checkOutput, compileSchema } from "./check-output.ts";
+import { OutputChecker } from "./output-checker.ts";
+
+const COUNT = { type: "object", properties: { count: { type: "integer" } } };
+const check = (schema: object, message: string) => checkOutput(JSON.stringify(schema), message);
+
+test.each([
+  ['{"count":1}', { count: 1 }],
+  ['For example:\n```json\n{"count":0}\n```\nThe answer:\n```\n{"count":1}\n```\nDone.', { count: 1 }],
+  ['See [1] and {braces}: {"count":1,"note":"a } and a \\" and ```"} [2]', { count: 1, note: 'a } and a " and ```' }],
+  ['```sh\nls\n```\nSo:\n```json\n{"count":1}\n```\nIn short: {"count":1,"unsure":true}', { count: 1 }],
+  [`{"count":1} matches ${JSON.stringify(COUNT, null, 2)}`, { count: 1 }],
+])("finds the JSON in %j", (message, output) => {
+  expect(check(COUNT, message)).toEqual({ output });
+});
+
+test.each([
+  ["", "no JSON"],
+  [JSON.stringify(COUNT), "no JSON"],
+  ['{"items":[{"count":1},{"count"', "JSON is invalid"],
+  ["{'outer': {\"count\":1}}", "JSON is invalid"],
+  ['{"count":9007199254740993}', "too large"],
+  ['{"size":1e999}', "too large"],
+  [`{"a":${"[".repeat(64)}${"]".repeat(64)}}`, "64 levels"],
+])("takes no part of %j for the answer", (message, problem) => {
+  expect(check(COUNT, message)).toEqual({ problems: [expect.stringContaining(problem)] });
+});
+
+test.each([null, false, 0, "", []])("%j is an answer", (output) => {
+  expect(check({}, JSON.stringify(output))).toEqual({ output });
+});
+
+test("schemas as Pydantic and Zod write them are enforced", () => {
+  const node = {
+    type: "object",
+    properties: {
+      id: { type: "string", pattern: "^\\w+\\-\\d$" },
+      day: { type: "string", format: "date" },
+      kind: { enum: ["a", "b"] },
+      next: { anyOf: [{ $ref: "#/$defs/Node" }, { type: "null" }], default: null },
+    },
+    additionalProperties: false,
+  };
+  const schema = { $defs: { Node: node }, $ref: "#/$defs/Node" };
+  expect(check(schema, '{"id":"a-1","next":{"day":"2030-01-02"}}')).toHaveProperty("output");
+  expect(check(schema, '{"id":"a","day":"today","kind":"c","other":1}')).toEqual({
+    problems: [
+      'The value must NOT have additional properties: "other"',
+      '/id must match pattern "^\\w+\\-\\d$"',
+      '/day must match format "date"',
+      '/kind must be equal to one of the allowed values: ["a","b"]',
+    ],
+  });
+  const tuple = { $schema: "http://json-schema.org/draft-07/schema#", items: [{ type: "string" }] };
+  expect(check(tuple, "[1]")).toEqual({ problems: ["/0 must be string"] });
+  expect(check({ required: ["constructor"] }, "{}")).toHaveProperty("problems");
+  expect(() => compileSchema('{"$schema":"http://json-schema.org/draft-04/schema#"}')).toThrow("draft-07");
+  expect(() => compileSchema('{"$async":true}')).toThrow("$async");
+});
+
+test("a schema that needs too much time or memory fails alone, while the event loop runs", async () => {
+  const checker = new OutputChecker(await temporaryFolder());
+  onTestFinished(() => checker.close());
+  const levels = Array.from({ length: 40 }, (_, level) => [level, { anyOf: Array(2).fill({ $ref: `#/$defs/${level + 1}` }) }]);
+  const doubling = JSON.stringify({ $defs: { ...Object.fromEntries(levels), 40: { type: "string" } }, $ref: "#/$defs/0" });
+  const outcomes = Promise.allSettled([
+    checker.check("a", JSON.stringify({ pattern: "^(a+)+$" }), `"${"a".repeat(60)}!"`),
+    checker.checkSchema("a", doubling),
+  ]);
+  const ofOther = checker.check("b", "{}", "1");
+  expect(await Promise.race([ofOther, outcomes])).toEqual({ output: 1 });
+  expect(await outcomes).toMatchObject([
+    { reason: { code: "OUTPUT_INVALID", message: expect.stringContaining("takes longer than") } },
+    { reason: { code: "INVALID_MESSAGE", message: expect.stringMatching(/memory|takes longer than/) } },
+  ]);
+  expect(await checker.check("a", "{}", "2")).toEqual({ output: 2 });
+});

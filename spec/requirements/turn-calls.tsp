@@ -1,0 +1,19 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** A turn as a function call. */
+@requirements("rest-v2")
+enum TurnCallRules {
+  /** `POST /api/v1/turns` runs a turn in a new or given session, and responds at its end with the agent's last message and the changed files. */
+  `REST-TURN-CALL-1`,
+
+  /** With `outputSchema`, a successful response has an `output` that matches it. Otherwise the request fails with `OUTPUT_INVALID`. */
+  `REST-TURN-CALL-2`,
+
+  /**
+   * With `Prefer: wait`, a turn that has not ended in time is answered with status 202. A request that is repeated with the same
+   * `Idempotency-Key` refers to the same turn.
+   */
+  `REST-TURN-CALL-3`,
+}
