@@ -1,5 +1,5 @@
 """Drives the SDK for the client conformance suite: reads commands from stdin and writes observations to stdout, one JSON object per
-line.
+line. With `--sync`, the table of transport failures uses the synchronous REST client.
 """
 
 import asyncio
@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator, Callable, Mapping
 from typing import Any, get_args
 
 from application import Application
+from sync_application import SyncApplication
 
 from diminuendo import Backoff, Cursor, Ended, GatewayClient, GatewayError, JoinedSession, RestClient, StateChange, Turn
 from diminuendo._generated.gateway.calls import DurableEventType
@@ -57,7 +58,7 @@ class User:
             case "leave":
                 return await self._sessions[command["session"]].leave()
             case "application":
-                self._applications[command["as"]] = Application(command)
+                self._applications[command["as"]] = (SyncApplication if "--sync" in sys.argv else Application)(command)
                 return None
             case "use":
                 return await self._applications[command["application"]].use(command)

@@ -1,6 +1,6 @@
 """Runs a script in a new process for each `fork_client.py`. Imports the SDK only once, because that takes longer than most scripts.
 
-Usage: fork_server.py SOCKET SCRIPT. It prints a line when it listens, and ends with its standard input.
+Usage: fork_server.py SOCKET SCRIPT [OPTION]…. It prints a line when it listens, and ends with its standard input.
 """
 
 import importlib
