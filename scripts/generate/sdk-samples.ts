@@ -5,7 +5,7 @@ import type { OpenApi } from "./openapi.ts";
 import type { ExampleSource } from "./openapi-details.ts";
 import { sampleOf } from "./samples.ts";
 
-/** How a language writes values. */
+/** Syntax of values in a language. */
 interface Notation {
   readonly indent: string;
   /** Between the braces of an object on one line and its members. */

@@ -59,6 +59,11 @@ test("the runtime imports nothing from outside the package, so that it runs wher
   expect(files.length).toBeGreaterThan(20);
   for (const name of files) {
     const imports = [...readFileSync(new URL(name, folder), "utf8").matchAll(/ from "([^"]+)"/g)].map(([, path]) => path ?? "");
-    for (const path of imports) expect(path, name).toMatch(/^\.\.?\/([a-z-]+\/)*[a-z-]+\.ts$/);
+    // Only the entries for front ends may use the optional peers, and no other entry may use them.
+    const isFrontEnd = /^(ai-sdk|chat|react)\//.test(name);
+    for (const path of imports.filter((path) => !(isFrontEnd && ["ai", "react"].includes(path)))) {
+      expect(path, name).toMatch(/^\.\.?\/([a-z-]+\/)*[a-z-]+\.ts$/);
+      if (!isFrontEnd) expect(path, name).not.toMatch(/\/(ai-sdk|chat|react)\//);
+    }
   }
 });
