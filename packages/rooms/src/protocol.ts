@@ -90,3 +90,6 @@ export interface Presence {
  * only as acknowledgements.
  */
 export const EXTENSIONS = "extensions";
+
+/** Query parameter that states whether `dialogue:event` has its cursor as a second argument: `1` or `0`. */
+export const CURSORS = "cursors";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { payloads } from "../../event-log/text-frame.ts";
 import { enter, testRooms } from "./core/testing/test-rooms.ts";
-import { PLAIN_WIRE } from "./socket-io/packets.ts";
+import { wireOf } from "./socket-io/packets.ts";
 
 const ROOMS = 1000;
 const PEOPLE = 100;
@@ -13,7 +13,12 @@ test("1,000 rooms with 100 people each send each event to their own people, once
   const ids = Array.from({ length: ROOMS }, (_, room) => rooms.define({ id: `room-${room}`, name: "Room", events: [{ name: "*" }] }).id);
   const users = Array.from({ length: USERS }, (_, user) => {
     const received: Buffer[] = [];
-    const transport = { wire: PLAIN_WIRE, write: (bytes: Buffer) => void received.push(bytes), flush() {}, async drained() {} };
+    const transport = {
+      wire: wireOf({ isExtended: false, hasCursors: true }),
+      write: (bytes: Buffer) => void received.push(bytes),
+      flush() {},
+      async drained() {},
+    };
     const own = ids.filter((_id, room) => (room + user) % (USERS / PEOPLE) === 0);
     return { client: rooms.connect(transport, { id: `user-${user}` }), own, received };
   });

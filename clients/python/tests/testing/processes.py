@@ -159,3 +159,13 @@ class ConcordanceProcess(ServerProcess):
             "warn",
             *self._arguments,
         ]
+
+
+class RoomsProcess(ServerProcess):
+    """A server of `@diminuendo/rooms` with the room `chat`."""
+
+    def command(self) -> list[str]:
+        return [node(), str(Path(__file__).with_name("rooms-server.mjs"))]
+
+    def environment(self) -> dict[str, str]:
+        return {"PORT": str(self.port)}

@@ -5,8 +5,8 @@ import { type DisconnectReason, Server, type Socket } from "socket.io";
 import { NO_CURSOR } from "../core/cursor.ts";
 import { HOOK_MS } from "../core/limits.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
-import { EXTENSIONS } from "../protocol.ts";
 import { Connection, type IncomingClient } from "./connection.ts";
+import { dialectOf } from "./dialect.ts";
 import { ConnectionRejected, ConnectionTaken, type SocketIoHost } from "./host.ts";
 import { RoomAnnouncer } from "./room-announcer.ts";
 import { Sessions } from "./sessions.ts";
@@ -114,6 +114,7 @@ export class SocketIoBinding {
     socket.handshake.auth = credentials;
     const earlierId = typeof pid === "string" ? pid : "";
     try {
+      const dialect = dialectOf(query);
       const admitting = this.#host.authenticate(socket, this.#sessions.ownerOf(earlierId)?.user);
       const admission = await withTimeLimit(admitting, this.#host.authenticateMs ?? HOOK_MS.authenticate);
       const owner = this.#sessions.ownerOf(earlierId);
@@ -122,7 +123,7 @@ export class SocketIoBinding {
       // Socket.IO sends `pid` to the client. Its own recovery would choose it before the user is known, and store every packet.
       Object.assign(socket, { pid: sessionId, recovered });
       const cursor = typeof offset === "string" && offset.length <= CURSOR_LENGTH ? offset : NO_CURSOR;
-      this.#arrivals.set(socket, { admission, sessionId, isExtended: query[EXTENSIONS] !== undefined, cursor });
+      this.#arrivals.set(socket, { admission, sessionId, cursor, ...dialect });
     } catch (error) {
       if (error instanceof ConnectionTaken) {
         // Removes the listeners and the time limit of Socket.IO, which forgets the socket when this method has ended.

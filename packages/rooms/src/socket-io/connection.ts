@@ -9,9 +9,10 @@ import type { Rooms } from "../core/rooms.ts";
 import type { Transport, Wire } from "../core/wire.ts";
 import type { Acknowledgement, ExtendedJoinReply, Failure, JoinReply } from "../protocol.ts";
 import { CatchUp } from "./catch-up.ts";
+import type { Dialect } from "./dialect.ts";
 import { type Admission, failureOf, type SocketIoHost } from "./host.ts";
 import { PacketWriter } from "./packet-writer.ts";
-import { EXTENDED_WIRE, messageOf, numberedMessageOf, PLAIN_WIRE } from "./packets.ts";
+import { messageOf, numberedMessageOf, wireOf } from "./packets.ts";
 import { RequestQueue } from "./request-queue.ts";
 import { isPayload, MalformedRequest, type Payload, REQUESTS, type RequestKind } from "./requests.ts";
 
@@ -23,12 +24,10 @@ const CLOSE_MS = 2000;
 type Acknowledge = (acknowledgement: Acknowledgement) => void;
 
 /** An authenticated client that is about to connect. */
-export interface IncomingClient {
+export interface IncomingClient extends Dialect {
   readonly admission: Admission;
   /** Secret with which the client resumes the connection. */
   readonly sessionId: string;
-  /** Whether the client has asked for extensions. */
-  readonly isExtended: boolean;
   /** Cursor of the last event that the client has received. */
   readonly cursor: string;
 }
@@ -43,6 +42,9 @@ export class Connection implements Transport {
   client!: Client;
   /** The host's check of the latest request, if that is asynchronous. For the binding. */
   declare checking?: Promise<void>;
+  readonly #isExtended: boolean;
+  /** Whether the client returns its last cursor when it reconnects, and is then put back into its rooms. */
+  readonly #resumesByItself: boolean;
   readonly #host: SocketIoHost;
   readonly #outlet: PacketWriter;
   readonly #queue = new RequestQueue();
@@ -51,10 +53,12 @@ export class Connection implements Transport {
   #outbox: Buffer | Buffer[] | null = null;
   #catchUp: CatchUp | null = null;
 
-  constructor(socket: Socket, { admission, sessionId, isExtended }: IncomingClient, host: SocketIoHost) {
+  constructor(socket: Socket, { admission, sessionId, isExtended, hasCursors }: IncomingClient, host: SocketIoHost) {
     this.socket = socket;
     this.sessionId = sessionId;
-    this.wire = isExtended ? EXTENDED_WIRE : PLAIN_WIRE;
+    this.wire = wireOf({ isExtended, hasCursors });
+    this.#isExtended = isExtended;
+    this.#resumesByItself = hasCursors && !isExtended;
     this.admission = admission;
     this.#host = host;
     this.#outlet = PacketWriter.of(socket.conn, host.sendBufferBytes ?? SEND_BUFFER_BYTES);
@@ -82,9 +86,9 @@ export class Connection implements Transport {
     this.client = client;
     const connected = { clientId: client.id, userId: client.user.id };
     // When a Socket.IO client reconnects, it returns the last string that it has received as a last argument.
-    if (suspended === undefined) this.socket.emit("dialogue:connected", connected, NO_CURSOR);
+    if (suspended === undefined && this.#resumesByItself) this.socket.emit("dialogue:connected", connected, NO_CURSOR);
     else this.socket.emit("dialogue:connected", connected);
-    if (suspended !== undefined && this.wire === PLAIN_WIRE) this.#resume(suspended, cursor);
+    if (suspended !== undefined && this.#resumesByItself) this.#resume(suspended, cursor);
   }
 
   /** Handles an event of the client. Events of the application's own are ignored. For the binding. */
@@ -114,7 +118,7 @@ export class Connection implements Transport {
   welcome(joined: Joined, reply?: (fields: object) => void): void {
     const { room, seq, epoch, resume, history } = joined;
     const fields: JoinReply = { seq, epoch, resume };
-    if (this.wire === EXTENDED_WIRE) {
+    if (this.#isExtended) {
       const extended: ExtendedJoinReply = {
         ...fields,
         roomId: room.id,
@@ -144,12 +148,12 @@ export class Connection implements Transport {
 
   /** Reports subscriptions that the server has changed, to a client that sends them when it joins again. */
   subscribed(roomId: string, events: readonly string[]): void {
-    if (this.wire === EXTENDED_WIRE) this.socket.emit("dialogue:subscribed", { roomId, events });
+    if (this.#isExtended) this.socket.emit("dialogue:subscribed", { roomId, events });
   }
 
   /** Sends an event that answers a request, unless the client reads acknowledgements only. */
   emitReply(event: string, payload: object): void {
-    if (this.wire === PLAIN_WIRE) this.socket.emit(event, payload);
+    if (!this.#isExtended) this.socket.emit(event, payload);
   }
 
   write(bytes: Buffer): void {
@@ -236,7 +240,7 @@ export class Connection implements Transport {
 
   /** Starts the events of rooms, one room after the other, so that their replays do not fill the send buffer together. */
   async #start(joined: readonly Joined[]): Promise<void> {
-    if (this.wire === PLAIN_WIRE && this.client.rooms().length > 1) this.#catchUp ??= new CatchUp(this.rooms.clock.position);
+    if (this.#resumesByItself && this.client.rooms().length > 1) this.#catchUp ??= new CatchUp(this.rooms.clock.position);
     const catchUp = this.#catchUp;
     if (catchUp !== null) catchUp.replays++;
     for (const { start } of joined) await start();

@@ -3,24 +3,27 @@ import type { RoomEvent } from "../core/events.ts";
 import type { Room } from "../core/room.ts";
 import type { EventRun, Notice, Wire } from "../core/wire.ts";
 import type { EventMessage, Failure, NumberedMessage, RoomInfo } from "../protocol.ts";
+import type { Dialect } from "./dialect.ts";
 
 /** Beginning of the packet of a room's event: an Engine.IO message (4) with a Socket.IO event (2). */
 export const EVENT_PACKET = '42["dialogue:event",';
 
 const REPLAY_FAILED: Failure = { code: "INTERNAL", message: "The events of a room could not be read. Join it again." };
 
-/** Messages for clients that know only the `dialogue:*` events. */
-export const PLAIN_WIRE: Wire = { encode: encodeEvents, notice: encodeNotice };
-
-/** Messages for clients that have asked for extensions. */
-export const EXTENDED_WIRE: Wire = {
-  encode: encodeEvents,
-  notice(notice) {
-    if (notice.type !== "presence") return encodeNotice(notice);
-    const { type: _, ...presence } = notice;
-    return packet("dialogue:presence", presence);
-  },
+/** Clients of a dialect share one wire, so that messages are encoded once for all of them. */
+const WIRES = {
+  plain: { numbered: newWire(encodeNotice, true), bare: newWire(encodeNotice, false) },
+  extended: { numbered: newWire(encodeExtendedNotice, true), bare: newWire(encodeExtendedNotice, false) },
 };
+
+/** Returns the encoding of messages for the clients of a dialect. */
+export function wireOf({ isExtended, hasCursors }: Dialect): Wire {
+  return WIRES[isExtended ? "extended" : "plain"][hasCursors ? "numbered" : "bare"];
+}
+
+function newWire(notice: Wire["notice"], hasCursors: boolean): Wire {
+  return { encode: (run) => encodeEvents(run, hasCursors), notice };
+}
 
 /** Encodes an event of Socket.IO as a text frame. */
 export function packet(name: string, payload: object): Buffer {
@@ -47,12 +50,12 @@ export function infoOf({ id, size, definition: { name, description, maxSize, cre
   };
 }
 
-/** Encodes events as `dialogue:event` with the cursor `epoch.seq`. Everything after the time is copied from the log without parsing it. */
-function encodeEvents({ roomId, epoch, frames, events }: EventRun): Buffer {
+/** Encodes events as `dialogue:event` with or without the cursor `epoch.seq`. The rest after the time is copied from the log unparsed. */
+function encodeEvents({ roomId, epoch, frames, events }: EventRun, hasCursors: boolean): Buffer {
   const head = Buffer.from(`${EVENT_PACKET}{"roomId":${JSON.stringify(roomId)},"timestamp":`);
   const parts = events.map(({ seq, ts, rest, end }) => {
     const time = String(ts);
-    const tail = `,"${epoch}.${seq}"]`;
+    const tail = hasCursors ? `,"${epoch}.${seq}"]` : "]";
     return { time, rest, end, tail, bytes: head.length + time.length + end - rest + tail.length };
   });
   const encoded = Buffer.allocUnsafe(parts.reduce((sum, { bytes }) => sum + headerLength(bytes) + bytes, 0));
@@ -65,6 +68,12 @@ function encodeEvents({ roomId, epoch, frames, events }: EventRun): Buffer {
     at += encoded.write(tail, at, "latin1");
   }
   return encoded;
+}
+
+function encodeExtendedNotice(notice: Notice): Buffer | null {
+  if (notice.type !== "presence") return encodeNotice(notice);
+  const { type: _, ...presence } = notice;
+  return packet("dialogue:presence", presence);
 }
 
 function encodeNotice({ type, roomId }: Notice): Buffer | null {

@@ -239,14 +239,16 @@ describe("what is refused", () => {
     expect(await problem(await request({ "acp-connection-id": UNKNOWN }))).toMatchObject({ status: 404, code: "NOT_FOUND" });
   });
 
-  test("a message about a session without the header, or with that of another one, is 400", async () => {
+  test("a message for an open session without the header, or any with that of another one, is 400", async () => {
     await start();
     const refused = { status: 400, path: "/headers/acp-session-id" };
     const params = { sessionId: UNKNOWN };
     expect(await problem(await client.send({ id: 1, method: "session/prompt", params }))).toMatchObject(refused);
-    expect(await problem(await client.send({ id: 1, method: "session/load" }))).toMatchObject(refused);
+    expect(await problem(await client.send({ id: 1, method: "session/close" }))).toMatchObject(refused);
     expect(await problem(await client.send({ method: "session/cancel" }))).toMatchObject(refused);
-    expect(await problem(await client.send({ id: 1, method: "config/get", params }))).toMatchObject(refused);
+    for (const method of ["session/load", "session/resume", "session/delete", "config/get"]) {
+      expect((await client.send({ id: method, method, params })).status).toBe(202);
+    }
     const other = { "acp-session-id": "10000000-0000-4000-8000-000000000000" };
     expect(await problem(await client.send({ id: 1, method: "session/prompt", params }, other))).toMatchObject(refused);
     expect((await client.send({ id: 1, method: "session/prompt", params }, { "acp-session-id": UNKNOWN })).status).toBe(202);

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
-import { ACP_METHOD_NEEDS } from "../../../../generated/gateway/access-tables.ts";
+import type { ACP_METHOD_NEEDS } from "../../../../generated/gateway/access-tables.ts";
 import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
@@ -18,10 +18,14 @@ export const CONNECTION_HEADER = "acp-connection-id";
 /** Header with the ID of the session that a request concerns. */
 export const SESSION_HEADER = "acp-session-id";
 
-/** Methods that require the session header. */
-const SESSION_METHODS: ReadonlySet<string> = new Set(
-  Object.keys(ACP_METHOD_NEEDS).filter((name) => name.startsWith("session/") && name !== "session/new" && name !== "session/list"),
-);
+/** Methods that require the session header: those for a session that the connection has opened. For others it is optional. */
+const SESSION_METHODS: ReadonlySet<string> = new Set<keyof typeof ACP_METHOD_NEEDS>([
+  "session/prompt",
+  "session/cancel",
+  "session/set_mode",
+  "session/set_config_option",
+  "session/close",
+]);
 /** WebSocket close code for a client that has disconnected by itself. */
 const NORMAL_CLOSURE = 1000;
 
@@ -209,9 +213,7 @@ function checkSession(message: RpcMessage, headers: IncomingHttpHeaders): void {
   if (message.kind !== "request" && message.kind !== "notification") return;
   const { sessionId } = message.params;
   const given = headerOf(headers, SESSION_HEADER);
-  if (given === undefined && (typeof sessionId === "string" || SESSION_METHODS.has(message.method))) {
-    throw misplaced(SESSION_HEADER, "is required");
-  }
+  if (given === undefined && SESSION_METHODS.has(message.method)) throw misplaced(SESSION_HEADER, "is required");
   if (given !== undefined && typeof sessionId === "string" && given.toLowerCase() !== sessionId.toLowerCase()) {
     throw misplaced(SESSION_HEADER, "must match the sessionId of the message");
   }
