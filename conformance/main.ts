@@ -11,13 +11,17 @@ import { lineOf, summaryOf } from "./runner/report-text.ts";
 import { runChecks } from "./runner/run-checks.ts";
 import { mistakesIn, selectChecks } from "./runner/select-checks.ts";
 import { traceability } from "./runner/traceability.ts";
-import { readSpec } from "./spec/spec.ts";
+import { readSpec, type Spec } from "./spec/spec.ts";
+import { agentsFile } from "./target/agents-file.ts";
 import { RemoteTarget } from "./target/remote-target.ts";
+import { describeOffer } from "./target/running/offer.ts";
+import { probeGateway, UnusableTarget } from "./target/running/probe.ts";
 import { StartedTarget } from "./target/started-target.ts";
 import type { Target } from "./target/target.ts";
 
 const EXIT_DEPARTS = 1;
 const EXIT_USAGE = 2;
+const EXIT_INCOMPLETE = 3;
 /** Shells report an exit caused by a signal as this plus the signal number. */
 const EXIT_SIGNAL = 128;
 
@@ -30,14 +34,18 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
-  if (!(error instanceof UsageError)) throw error;
-  process.stderr.write(`${error.message}\n\n${USAGE}`);
+  if (!(error instanceof UsageError || error instanceof UnusableTarget)) throw error;
+  process.stderr.write(error instanceof UsageError ? `${error.message}\n\n${USAGE}` : `${error.message}\n`);
   process.exitCode = EXIT_USAGE;
 }
 
-/** Runs the command and returns its exit status. @throws UsageError */
+/** Runs the command and returns its exit status. @throws UsageError, UnusableTarget */
 async function main(args: readonly string[]): Promise<number> {
   if (args[0] === "record") return record(args.slice(1));
+  if (args.length === 1 && args[0] === "agents") {
+    process.stdout.write(`${JSON.stringify(agentsFile(null), null, 2)}\n`);
+    return 0;
+  }
   const options = readOptions(args);
   if (options.help) {
     process.stdout.write(USAGE);
@@ -57,11 +65,12 @@ async function main(args: readonly string[]): Promise<number> {
   const isText = options.report === "text";
   // Exit through `process.exit`, so that its handlers kill the started servers.
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(EXIT_SIGNAL + constants.signals[signal]));
-  const target = await targetOf(options);
+  const target = await targetOf(spec, options);
   try {
     const outcomes = await runChecks(spec, target, checks, (outcome) => {
       const [result] = applyExpectedFailures([outcome], expected);
-      if (isText && result) process.stdout.write(`${lineOf(spec, result)}\n`);
+      // The summary lists the checks that could not run, by what they lack.
+      if (isText && result && result.status !== "missing") process.stdout.write(`${lineOf(spec, result)}\n`);
     });
     const results = applyExpectedFailures(outcomes, expected);
     if (options.traceability !== null) {
@@ -69,7 +78,12 @@ async function main(args: readonly string[]): Promise<number> {
     }
     if (isText) process.stdout.write(`${summaryOf(spec, results)}\n`);
     else process.stdout.write(options.report === "json" ? jsonReport(spec, results) : junitReport(spec, results));
-    return results.some(({ isFailure }) => isFailure) ? EXIT_DEPARTS : 0;
+    if (target instanceof RemoteTarget && target.leftBehind.length > 0) {
+      process.stderr.write(`These sessions of the checks were not deleted: ${target.leftBehind.join(" ")}\n`);
+    }
+    const failures = results.filter(({ isFailure }) => isFailure);
+    if (failures.length === 0) return 0;
+    return failures.every(({ status }) => status === "missing") ? EXIT_INCOMPLETE : EXIT_DEPARTS;
   } finally {
     await target.end();
   }
@@ -87,7 +101,13 @@ async function expectedIn(file: string): Promise<ExpectedFailure[]> {
   return known;
 }
 
-async function targetOf({ url, concordance, tokens, tenant, start, startConcordance }: Options): Promise<Target> {
-  if (start === null && startConcordance === null) return new RemoteTarget({ gateway: url, concordance, tokens, tenant });
-  return StartedTarget.start({ gateway: start, concordance: startConcordance });
+/** @throws UnusableTarget */
+async function targetOf(spec: Spec, { url, concordance, tokens, tenant, start, startConcordance, report }: Options): Promise<Target> {
+  if (start !== null || startConcordance !== null) return StartedTarget.start({ gateway: start, concordance: startConcordance });
+  if (url === null) return new RemoteTarget({ gateway: null, concordance, tokens, tenant });
+  const offer = await probeGateway(spec, url, tokens);
+  const { tenantId } = offer.identities[0];
+  if (tenant !== null && tenant !== tenantId) throw new UnusableTarget(`The owner's token is of tenant ${tenantId}, not of ${tenant}.`);
+  if (report === "text") process.stdout.write(`${describeOffer(offer)}\n`);
+  return new RemoteTarget({ gateway: { url, protocol: spec.gateway, offer }, concordance, tokens, tenant });
 }

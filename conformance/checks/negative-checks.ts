@@ -27,7 +27,7 @@ function negative(
     covers: [rule],
     about: "Every field of every request is rejected if it violates a constraint, and accepted at its limit.",
     // Accepted cases change the store, so it must not be shared.
-    needs: profile === "concordance-v1" ? { nodes: 1 } : {},
+    needs: profile === "concordance-v1" ? { nodes: 1 } : { ownTenant: true },
     async run(context) {
       const verdicts = (await run(context, surface)).flatMap((one) => one.verdicts);
       const failed = verdicts.filter(({ verdict }) => verdict === "failed");

@@ -1,17 +1,19 @@
 import { parseArgs } from "node:util";
+import { IDENTITIES } from "../target/target.ts";
 
 export const USAGE = `Usage: diminuendo-conformance [options]
        diminuendo-conformance record --help
+       diminuendo-conformance agents     print the test agents, for the AGENTS_FILE of a running gateway
 
 Checks from outside whether a server follows the protocol. Give the address of a running server, or a command that starts it.
 
-Running server:
+Running server. On a gateway, checks create and delete sessions of their own, and change nothing else:
   --url URL               gateway, for example http://127.0.0.1:8080. Checks the profiles gateway-v* and rest-v*
   --acp URL               the same gateway's /acp. Checks the profiles acp-v*
   --concordance URL       Concordance node. Checks the profiles concordance-v*. Repeat for further nodes
   --token [NAME=]TOKEN    credentials of an identity: owner (the default), admin, billing_admin, member, viewer, stranger (the
                           owner of another tenant); for Concordance full or agent. Repeat for further identities
-  --tenant ID             tenant of these tokens, which some checks require
+  --tenant ID             tenant that the owner's token must be of, and whose entries the checks of Concordance change
 
 Server started by the suite, which also restarts it and signs its tokens:
   --start COMMAND         gateway, for example "node server/main.ts". Checks the profiles gateway-v*, rest-v* and acp-v*
@@ -24,8 +26,8 @@ Server started by the suite, which also restarts it and signs its tokens:
   --list                  list the checks without running them
   --help                  show this help
 
-Exit status: 0 if the server conforms, 1 if not, 2 if the command line is invalid. A check fails if the target cannot provide
-what it requires.
+Exit status: 0 if the server conforms, 1 if not, 2 if the command line, the address or a token cannot be used, 3 if no rule is
+violated, but the target lacks what some checks require.
 `;
 
 /** The command line is invalid. */
@@ -121,9 +123,6 @@ function parse(args: readonly string[]) {
     throw new UsageError(error instanceof Error ? error.message : String(error));
   }
 }
-
-/** Names of the identities that checks use. */
-const IDENTITIES = ["owner", "admin", "billing_admin", "member", "viewer", "newcomer", "stranger", "expired", "forged", "full", "agent"];
 
 /** Parses `name=token`, or a token alone, which belongs to `owner`. Tokens may contain `=`. */
 export function namedToken(text: string): [string, string] {

@@ -10,7 +10,7 @@ import { StateTransitions } from "../monitors/state-transitions.ts";
 import { TurnOrder } from "../monitors/turn-order.ts";
 import { Schemas } from "../spec/schemas.ts";
 import type { Spec } from "../spec/spec.ts";
-import type { TargetServers } from "../target/target.ts";
+import type { Outgoing, TargetServers } from "../target/target.ts";
 import type { Caller, OpenStep, RequestStep, ServiceName } from "../trace/format.ts";
 import { call, openEventStream } from "../wire/http.ts";
 import type { HttpResponse, Peer } from "../wire/peer.ts";
@@ -42,6 +42,7 @@ export class CheckContext {
   readonly limits: ReadonlyMap<string, number>;
   readonly #schemas: SchemasOf;
   readonly #connections: Connection[] = [];
+  #hasEnded = false;
 
   constructor(spec: Spec, servers: TargetServers, profile: string, schemas: SchemasOf) {
     this.spec = spec;
@@ -71,13 +72,16 @@ export class CheckContext {
     const headers = { ...(await this.#authorization(step, service)), ...step.headers };
     const { localAddress } = this.servers;
     const own = localAddress === undefined ? {} : { localAddress };
+    const filter = this.#filterOf(service)?.open({ method: "GET", path, headers }, step.sse ? null : (step.offer ?? []));
     const opened: Peer | HttpResponse = step.sse
       ? await openEventStream({ url, method: "GET", headers, ...own })
       : await openSocket({ url, headers, offer: step.offer ?? [], ...own });
     if ("status" in opened) return opened;
     const name = step.sse ? "" : socketName(this.spec, service, path);
-    const connection = new Connection(opened, this.#monitors(name), ignore, FRAME_RULES[name] ?? REST_RULES[service].shape);
+    const connection = new Connection(opened, this.#monitors(name), ignore, FRAME_RULES[name] ?? REST_RULES[service].shape, filter);
     this.#connections.push(connection);
+    // A check that opens several connections at once ends with the first failure.
+    if (this.#hasEnded) opened.cut();
     return connection;
   }
 
@@ -100,21 +104,24 @@ export class CheckContext {
     };
     const content = isJson ? JSON.stringify(body) : text;
     const { localAddress } = this.servers;
-    const answer = await call({
-      url,
-      method,
-      headers,
-      ...(content === undefined ? {} : { body: content }),
-      ...(localAddress === undefined ? {} : { localAddress }),
-    });
-    const [violation] = restViolations(this.spec[service], this.#schemas[service], REST_RULES[service], { method, path }, answer);
-    if (violation !== undefined) throw new RuleBroken(violation);
-    return answer;
+    const send = async (outgoing: Outgoing) => {
+      const answer = await call({ ...outgoing, url, ...(localAddress === undefined ? {} : { localAddress }) });
+      const [violation] = restViolations(this.spec[service], this.#schemas[service], REST_RULES[service], { method, path }, answer);
+      if (violation !== undefined) throw new RuleBroken(violation);
+      return answer;
+    };
+    const outgoing = { method, path, headers, ...(content === undefined ? {} : { body: content }) };
+    return this.#filterOf(service)?.request(outgoing, send) ?? send(outgoing);
   }
 
   /** Destroys all open connections. */
-  end(): void {
-    for (const connection of this.#connections) connection.peer.cut();
+  async end(): Promise<void> {
+    this.#hasEnded = true;
+    await Promise.all(this.#connections.map((connection) => connection.end()));
+  }
+
+  #filterOf(service: ServiceName): TargetServers["filter"] {
+    return service === "gateway" ? this.servers.filter : undefined;
   }
 
   async #authorization({ as }: Caller, service: ServiceName): Promise<Record<string, string>> {

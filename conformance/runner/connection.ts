@@ -1,13 +1,17 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Monitor, Violation } from "../monitors/monitor.ts";
+import type { FrameFilter } from "../target/target.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
 import { isObject, type Mismatch, match, type Variables } from "../trace/match.ts";
+import { jsonOr } from "../wire/body.ts";
 import type { Incoming, Peer } from "../wire/peer.ts";
 import { redact } from "./redact.ts";
 import { RuleBroken } from "./rule-broken.ts";
 
 /** Default timeout of each step. */
 export const TIMEOUT_MS = 20_000;
+/** Time for responses that are still due when a check ends. */
+const LAST_RESPONSE_MS = 5000;
 
 /** Returns true for frames to skip while waiting for another one. */
 export type Ignore = (frame: JsonObject) => boolean;
@@ -18,6 +22,7 @@ export class Connection {
   readonly #monitors: readonly Monitor[];
   readonly #ignore: Ignore;
   readonly #frameRule: string;
+  readonly #filter: FrameFilter | undefined;
   /** All received frames. */
   readonly frames: JsonObject[] = [];
   /** Close code and reason, once the close has been read. */
@@ -27,11 +32,12 @@ export class Connection {
   #refs = 0;
 
   /** @param frameRule requirement that is violated by a frame that is not a JSON object */
-  constructor(peer: Peer, monitors: readonly Monitor[], ignore: Ignore, frameRule: string) {
+  constructor(peer: Peer, monitors: readonly Monitor[], ignore: Ignore, frameRule: string, filter?: FrameFilter) {
     this.peer = peer;
     this.#monitors = monitors;
     this.#ignore = ignore;
     this.#frameRule = frameRule;
+    this.#filter = filter;
   }
 
   /** Sends a JSON value as a text frame. */
@@ -41,6 +47,8 @@ export class Connection {
 
   /** Sends text. `message` is its parsed value, for the monitors; omit it for invalid messages. */
   sendText(text: string, message?: Json): void {
+    const parsed = this.#filter === undefined ? null : (message ?? jsonOr(text));
+    if (isObject(parsed)) this.#filter?.sending(parsed);
     if (isObject(message)) for (const monitor of this.#monitors) monitor.sent?.(message);
     this.peer.send(text);
   }
@@ -91,6 +99,7 @@ export class Connection {
         this.#ended = incoming;
         return null;
       }
+      if (incoming.kind === "frame" && isObject(incoming.frame) && this.#filter?.isForeign(incoming.frame)) continue;
       const frame = this.#look(incoming);
       if (!this.#ignore(frame)) return frame;
     }
@@ -105,6 +114,17 @@ export class Connection {
       await this.poll(rest);
     }
     return { code: this.#ended.code, reason: this.#ended.reason };
+  }
+
+  /** Destroys the connection. The filter first gets the responses that name the sessions which the check has created. */
+  async end(): Promise<void> {
+    const deadline = performance.now() + LAST_RESPONSE_MS;
+    while (this.#ended === null && this.#filter?.isWaiting()) {
+      const incoming = await this.peer.next(deadline - performance.now());
+      if (incoming === undefined || incoming.kind === "closed") break;
+      if (incoming.kind === "frame" && isObject(incoming.frame)) this.#filter.isForeign(incoming.frame);
+    }
+    this.peer.cut();
   }
 
   /** True once the close of the connection has been read. */
@@ -159,10 +179,11 @@ export class Connection {
       throw new RuleBroken({ rule: this.#frameRule, what: "The frame is not a JSON object.", received });
     }
     const { frame } = incoming;
-    this.frames.push(frame);
+    const shown = this.#filter?.shown(frame) ?? frame;
+    this.frames.push(shown);
     const [violation] = this.#monitors.flatMap((monitor): Violation[] => monitor.received(frame));
     if (violation !== undefined) throw new RuleBroken(violation);
-    return frame;
+    return shown;
   }
 }
 

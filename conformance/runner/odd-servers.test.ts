@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { WebSocketServer } from "ws";
 import { readSpec } from "../spec/spec.ts";
 import { RemoteTarget } from "../target/remote-target.ts";
+import type { Offer } from "../target/running/offer.ts";
 import type { Check, Outcome } from "./check.ts";
 import { applyExpectedFailures } from "./expected-failures.ts";
 import { jsonReport, junitReport } from "./report-files.ts";
@@ -16,6 +17,13 @@ import { runChecks } from "./run-checks.ts";
 
 const spec = await readSpec();
 const TOKEN = "a-token-that-nobody-may-see";
+const OFFER: Offer = {
+  requiresAuth: true,
+  identities: [{ name: "owner", token: TOKEN, userId: "u", tenantId: "t", email: "", role: "owner", permissions: [], withheld: [] }],
+  agents: [],
+  ratePolicy: null,
+  time: 0,
+};
 const GREETS: Check = {
   id: "gateway-v1/greets",
   covers: ["WS-HELLO-1"],
@@ -30,7 +38,7 @@ async function outcomeOf(said: string | Buffer | null): Promise<Outcome> {
   server.on("connection", (socket) => said !== null && socket.send(said));
   await once(server, "listening");
   const target = new RemoteTarget({
-    gateway: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    gateway: { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, protocol: spec.gateway, offer: OFFER },
     concordance: [],
     tenant: null,
     tokens: new Map([["owner", TOKEN]]),

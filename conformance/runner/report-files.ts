@@ -20,7 +20,8 @@ export function jsonReport(spec: Spec, results: readonly ReportedOutcome[]): str
     note,
   }));
   const failed = results.filter(({ isFailure }) => isFailure).length;
-  return `${JSON.stringify({ passed: results.length - failed, failed, checks }, null, 2)}\n`;
+  const missing = results.filter(({ status }) => status === "missing").length;
+  return `${JSON.stringify({ passed: results.length - failed, failed, missing, checks }, null, 2)}\n`;
 }
 
 /** Formats the outcomes as JUnit XML for CI systems. */

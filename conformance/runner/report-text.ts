@@ -4,6 +4,8 @@ import type { ReportedOutcome } from "./expected-failures.ts";
 const MARKS = { passed: "✓", failed: "✗", missing: "!", broken: "!" } as const;
 /** Maximum length of a value shown in the text report. */
 const SHOWN = 1500;
+/** Number of checks that are named for each thing that the target lacks. */
+const NAMED_CHECKS = 3;
 
 /** Formats the outcome of a check: one line, followed by the details of a failure. */
 export function lineOf(spec: Spec, result: ReportedOutcome): string {
@@ -18,19 +20,32 @@ export function lineOf(spec: Spec, result: ReportedOutcome): string {
 export function summaryOf(spec: Spec, results: readonly ReportedOutcome[]): string {
   const failures = results.filter(({ isFailure }) => isFailure);
   const rules = new Set(failures.flatMap(({ rule }) => (rule === undefined ? [] : [rule])));
-  const covered = (hasPassed: boolean) =>
-    new Set(results.filter(({ status }) => (status === "passed") === hasPassed).flatMap(({ check }) => check.covers));
+  const missing = results.filter(({ status }) => status === "missing");
+  const covered = (...statuses: string[]) =>
+    new Set(results.filter(({ status }) => statuses.includes(status)).flatMap(({ check }) => check.covers));
   // If one of the checks that cover a requirement could not run, the requirement is not known to hold.
-  const [held, unknown] = [covered(true), covered(false)];
+  const [held, failed, unknown] = [covered("passed"), covered("failed", "broken"), covered("missing")];
   const counts = spec.profiles.map((profile) => {
     const all = spec.ofProfile(profile);
-    const checked = all.filter(({ id }) => held.has(id) || unknown.has(id) || rules.has(id));
-    const holding = checked.filter(({ id }) => !unknown.has(id) && !rules.has(id));
+    const checked = all.filter(({ id }) => (held.has(id) && !unknown.has(id)) || failed.has(id) || rules.has(id));
+    const holding = checked.filter(({ id }) => !failed.has(id) && !rules.has(id));
     if (checked.length === 0) return `${profile}: not checked`;
     const rest = checked.length === all.length ? "" : `, ${all.length - checked.length} not checked`;
     return `${profile}: ${holding.length} of ${checked.length} requirements held${rest}`;
   });
-  return ["", ...counts, "", `${results.length - failures.length} passed, ${failures.length} failed`].join("\n");
+  const total = `${results.length - failures.length} passed, ${failures.length - missing.length} failed`;
+  return [...lacksOf(missing), "", ...counts, "", missing.length === 0 ? total : `${total}, ${missing.length} could not run`].join("\n");
+}
+
+/** Lists what the target lacks, with the checks that could not run for that reason, the most first. */
+function lacksOf(missing: readonly ReportedOutcome[]): string[] {
+  if (missing.length === 0) return [];
+  const groups = [...Map.groupBy(missing, ({ what }) => what)].sort(([, a], [, b]) => b.length - a.length);
+  const lines = groups.flatMap(([what, group]) => {
+    const ids = group.slice(0, NAMED_CHECKS).map(({ check }) => check.id);
+    return [`! ${what}`, `    ${ids.join(", ")}${group.length > ids.length ? ` and ${group.length - ids.length} more` : ""}`];
+  });
+  return ["", "Some checks could not run, which violates no rule. They need:", ...lines];
 }
 
 function details(spec: Spec, { status, rule, what, place, expected, received, note }: ReportedOutcome): [string, string][] {

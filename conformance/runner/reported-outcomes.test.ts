@@ -53,7 +53,7 @@ test("a report names the rule with its sentence, the line of the spec, the step,
 test("a requirement of which one check says nothing is not held because of another", () => {
   const other = { ...PASSED, check: check("gateway-v1/other", "WS-PING-1") };
   expect(summaryOf(spec, applyExpectedFailures([PASSED, other], []))).toMatch(/gateway-v1: 1 of/);
-  expect(summaryOf(spec, applyExpectedFailures([PASSED, { ...other, status: "missing" }], []))).toMatch(/gateway-v1: 0 of/);
+  expect(summaryOf(spec, applyExpectedFailures([PASSED, { ...other, status: "missing" }], []))).toMatch(/gateway-v1: not checked/);
 });
 
 test("what a run left out is not checked, and is no departure", () => {

@@ -47,7 +47,7 @@ async function runCheck(check: Check, contextFor: (servers: TargetServers) => Ch
     try {
       await check.run(context);
     } finally {
-      context.end();
+      await context.end();
       await servers.end();
     }
     return ended({ status: "passed" });
@@ -56,8 +56,9 @@ async function runCheck(check: Check, contextFor: (servers: TargetServers) => Ch
       const { violation, place } = error;
       return ended({ status: "failed", ...violation, ...(place === undefined ? {} : { place }) });
     }
-    const what = error instanceof Error ? error.message : String(error);
-    return ended({ status: error instanceof MissingPrerequisite ? "missing" : "broken", what });
+    // The text is the suite's own, and a short token such as "any" must not garble it.
+    if (error instanceof MissingPrerequisite) return { ...ended({ status: "missing" }), what: error.message };
+    return ended({ status: "broken", what: error instanceof Error ? error.message : String(error) });
   }
 }
 
@@ -66,6 +67,7 @@ function recordingTokens(servers: TargetServers, tokens: Set<string>): TargetSer
   return {
     localAddress: servers.localAddress,
     names: servers.names,
+    filter: servers.filter,
     url: (service, node) => servers.url(service, node),
     token: async (identity, service) => {
       const token = await servers.token(identity, service);

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { MissingPrerequisite } from "../target/target.ts";
-import { ExpansionError, expand, limitOf, padded } from "../trace/expand.ts";
+import { expand, limitOf, padded } from "../trace/expand.ts";
 import type { Json, JsonObject, ServiceName, Step, Trace } from "../trace/format.ts";
 import { isObject, match, type Variables } from "../trace/match.ts";
 import { valueAt } from "../trace/pointer.ts";
@@ -10,15 +10,26 @@ import { Connection, type Ignore, TIMEOUT_MS, verifyMatch } from "./connection.t
 import { RuleBroken } from "./rule-broken.ts";
 
 const POLL_MS = 50;
+/** Finds a pattern for the role or the permissions of an owner. */
+const EXPECTS_OWNER = /"role":"owner"|"permissions":\{"\$has"/;
+/** Finds a pattern that holds only if clients have to authenticate. */
+const EXPECTS_AUTHENTICATION = /"requiresAuth":true|"logout"/;
 
 /** Creates a check that replays a trace step by step. */
 export function checkOf(trace: Trace): Check {
   const { trace: about, covers, env, restarts, nodes, waits } = trace.header;
+  const steps = JSON.stringify(trace.steps);
   return {
     id: trace.id,
     covers,
     about,
-    needs: { ...(env ? { env } : {}), ...(restarts ? { restarts } : {}), ...(nodes ? { nodes } : {}) },
+    needs: {
+      ...(env ? { env } : {}),
+      ...(restarts ? { restarts } : {}),
+      ...(nodes ? { nodes } : {}),
+      ...(EXPECTS_OWNER.test(steps) ? { fullOwner: true } : {}),
+      ...(EXPECTS_AUTHENTICATION.test(steps) ? { authentication: true } : {}),
+    },
     ...(waits ? { waits } : {}),
     isTrace: true,
     run: (context) => new Replay(trace, context).run(),
@@ -47,9 +58,7 @@ class Replay {
         await this.#step(step);
       } catch (error) {
         if (error instanceof RuleBroken) throw new RuleBroken(error.violation, `${this.#trace.id}.ndjson:${line}`);
-        if (error instanceof ExpansionError && error.variable === "tenant") {
-          throw new MissingPrerequisite("Requires the tenant of the tokens: use --tenant.");
-        }
+        if (error instanceof MissingPrerequisite) throw error;
         if (error instanceof Error) error.message = `${this.#trace.id}.ndjson:${line}: ${error.message}`;
         throw error;
       }

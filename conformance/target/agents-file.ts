@@ -9,9 +9,9 @@ const AGENT = fileURLToPath(
  * Returns the agent catalogue of a started gateway, in addition to its built-in agents: one agent that executes the commands in
  * its prompt, and some that fail in ways a prompt cannot ask for.
  *
- * @param modelUrl address of a `LimitedModel`
+ * @param modelUrl address of a `LimitedModel`; null to leave out the agent that needs one
  */
-export function agentsFile(modelUrl: string, script: string = AGENT): Record<string, unknown> {
+export function agentsFile(modelUrl: string | null, script: string = AGENT): Record<string, unknown> {
   // What follows a restart of the server is a requirement for agents that end with it.
   const program = { runtime: "acp", outlivesGateway: false };
   const scripted = { ...program, command: process.execPath, args: [script] };
@@ -28,14 +28,16 @@ export function agentsFile(modelUrl: string, script: string = AGENT): Record<str
       startMs: 5000,
     },
     "slow-start": { ...scripted, args: [script, "--slow-start"], title: "Reports a download, then becomes ready" },
-    "rate-limited": {
-      runtime: "ensemble",
-      api: "openai",
-      url: modelUrl,
-      model: "limited",
-      models: [{ model: "larger" }],
-      title: "Waits for its model",
-    },
+    ...(modelUrl !== null && {
+      "rate-limited": {
+        runtime: "ensemble",
+        api: "openai",
+        url: modelUrl,
+        model: "limited",
+        models: [{ model: "larger" }],
+        title: "Waits for its model",
+      },
+    }),
     // The model agent would otherwise become the default.
     "coding-agent": { runtime: "demo", script: "coding-agent", title: "Coding agent (demo)", default: true },
     costly: { runtime: "demo", script: "echo", title: "Costs credits", pricing: { reserve: "5", turn: "5" } },

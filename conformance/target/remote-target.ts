@@ -1,44 +1,71 @@
 import { randomBytes } from "node:crypto";
+import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { ServiceName } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import { call } from "../wire/http.ts";
+import { LACKS } from "./running/lacks.ts";
+import type { Offer } from "./running/offer.ts";
+import { removeSessions } from "./running/remove-sessions.ts";
+import { SharedTenant } from "./running/shared-tenant.ts";
 import {
+  IDENTITIES,
   MissingPrerequisite,
   type NodeChoice,
   type ServerProcess,
   type ServerRequirements,
   type Target,
   type TargetServers,
+  type TrafficFilter,
 } from "./target.ts";
 
 /** Addresses and credentials of a running target. */
 export interface RemoteOptions {
-  gateway: string | null;
+  /** The gateway, with what `probeGateway` has found. */
+  gateway: { url: string; protocol: ProtocolModel; offer: Offer } | null;
   /** Addresses of the Concordance nodes. */
   concordance: readonly string[];
   /** Tokens of the gateway and keys of Concordance, by identity. */
   tokens: ReadonlyMap<string, string>;
-  /** Tenant of the tokens; null if not given. */
+  /** Tenant whose entries the checks of Concordance change; null for a new one in each check. */
   tenant: string | null;
 }
 
+/** Number of checks of a gateway that run in parallel. */
+const PARALLEL = 4;
+/** Failed attempts to authenticate in a run. Three runs in a row stay below the limit at which a gateway locks out the address. */
+const FAILED_ATTEMPTS = 3;
+
 /** A target that is already running. It cannot be restarted, and has only the identities whose tokens are given. */
 export class RemoteTarget implements Target {
-  /** One at a time, because all checks share one tenant. */
-  readonly parallel = 1;
+  readonly parallel: number;
+  /** Sessions of the checks that could not be deleted. */
+  readonly leftBehind: string[] = [];
   readonly #options: RemoteOptions;
+  #failedAttempts = 0;
 
   constructor(options: RemoteOptions) {
     this.#options = options;
+    // Checks of Concordance share the revision of the store.
+    this.parallel = options.concordance.length === 0 ? PARALLEL : 1;
   }
 
-  async servers({ env, restarts, nodes }: ServerRequirements): Promise<TargetServers> {
-    if (env !== undefined) throw new MissingPrerequisite(`Requires a gateway started with ${Object.keys(env).join(", ")}: use --start.`);
-    if (restarts) throw new MissingPrerequisite("Requires restarting the server: use --start.");
-    if (nodes !== undefined && this.#options.concordance.length < nodes) {
-      throw new MissingPrerequisite(`Requires ${nodes} Concordance nodes: give --concordance ${nodes} times, or use --start-concordance.`);
+  async servers({ env, restarts, nodes, ownTenant, fullOwner, authentication }: ServerRequirements): Promise<TargetServers> {
+    const { gateway, concordance } = this.#options;
+    if (env !== undefined || restarts) throw new MissingPrerequisite(LACKS.ownServer);
+    if (ownTenant) throw new MissingPrerequisite(LACKS.ownTenant);
+    if (authentication && gateway?.offer.requiresAuth === false) throw new MissingPrerequisite(LACKS.authentication);
+    if (fullOwner && gateway?.offer.identities[0].withheld.length) throw new MissingPrerequisite(LACKS.fullOwner);
+    if (nodes !== undefined && concordance.length < nodes) {
+      throw new MissingPrerequisite(
+        `A Concordance cluster of size ${nodes}: give --concordance for each node, or use --start-concordance.`,
+      );
     }
-    return new RemoteServers(this.#options);
+    const tenant = this.#options.tenant ?? `conformance-${randomBytes(4).toString("hex")}`;
+    if (gateway === null) return new RemoteServers(this.#options, tenant, undefined, async () => undefined);
+    const filter = new SharedTenant({ ...gateway, tenant, takeAttempt: () => ++this.#failedAttempts <= FAILED_ATTEMPTS });
+    return new RemoteServers(this.#options, tenant, filter, async () => {
+      this.leftBehind.push(...(await removeSessions(gateway.url, gateway.offer, filter.sessions)));
+    });
   }
 
   async end(): Promise<void> {}
@@ -47,46 +74,49 @@ export class RemoteTarget implements Target {
 class RemoteServers implements TargetServers {
   readonly localAddress = undefined;
   readonly names: Readonly<Record<string, string>>;
+  readonly filter: TrafficFilter | undefined;
+  readonly end: () => Promise<void>;
   readonly #options: RemoteOptions;
 
-  constructor(options: RemoteOptions) {
+  constructor(options: RemoteOptions, tenant: string, filter: TrafficFilter | undefined, end: () => Promise<void>) {
     this.#options = options;
-    const { gateway, tenant } = options;
-    // For Concordance alone, the tenant is an arbitrary name.
-    this.names = tenant !== null ? { tenant } : gateway === null ? { tenant: `conformance-${randomBytes(4).toString("hex")}` } : {};
+    this.names = { tenant };
+    this.filter = filter;
+    this.end = end;
   }
 
   async url(service: ServiceName, node: NodeChoice = 1): Promise<string> {
     const { gateway, concordance } = this.#options;
-    const url = service === "gateway" ? gateway : typeof node === "number" ? concordance[node - 1] : await this.#byRole(node);
-    if (url === undefined || url === null) {
-      throw new MissingPrerequisite(`No address given: use ${service === "gateway" ? "--url" : "--concordance"}.`);
+    const url = service === "gateway" ? gateway?.url : typeof node === "number" ? concordance[node - 1] : await this.#byRole(node);
+    if (url === undefined) {
+      throw new MissingPrerequisite(`An address: use ${service === "gateway" ? "--url" : "--concordance"}.`);
     }
     return url.replace(/\/$/, "");
   }
 
-  async token(identity: string): Promise<string> {
-    const token = this.#options.tokens.get(identity);
-    if (token === undefined) throw new MissingPrerequisite(`No token given for "${identity}": use --token ${identity}=…`);
-    return token;
+  async token(identity: string, service: ServiceName): Promise<string> {
+    const { gateway, tokens } = this.#options;
+    const offer = service === "gateway" ? gateway?.offer : undefined;
+    const token = offer?.identities.find(({ name }) => name === identity)?.token ?? tokens.get(identity);
+    if (token !== undefined) return token;
+    if (!IDENTITIES.includes(identity)) throw new MissingPrerequisite(LACKS.signedToken);
+    throw new MissingPrerequisite(offer?.requiresAuth === false ? LACKS.authentication : LACKS.identity(identity));
   }
 
   async control(): Promise<void> {
-    throw new MissingPrerequisite("Requires restarting the server: use --start.");
+    throw new MissingPrerequisite(LACKS.ownServer);
   }
 
   async process(): Promise<ServerProcess> {
-    throw new MissingPrerequisite("Requires access to the server process: use --start.");
+    throw new MissingPrerequisite(LACKS.ownServer);
   }
 
-  async end(): Promise<void> {}
-
   async #byRole(role: "leader" | "follower"): Promise<string> {
-    const headers = { authorization: `Bearer ${await this.token("full")}` };
+    const headers = { authorization: `Bearer ${await this.token("full", "concordance")}` };
     for (const url of this.#options.concordance) {
       const { body } = await call({ url: `${url}/api/v1/cluster/status`, method: "GET", headers });
       if (isObject(body) && body["role"] === role) return url;
     }
-    throw new MissingPrerequisite(`None of the given nodes is a ${role}: give --concordance for each node.`);
+    throw new MissingPrerequisite(`A ${role} among the given nodes: give --concordance for each node.`);
   }
 }

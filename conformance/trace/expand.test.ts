@@ -26,7 +26,7 @@ test.each<[string, Json, Json]>([
 });
 
 test("a variable or a limit that there is not is told", () => {
-  expect(() => expand("${none}", VARIABLES, LIMITS)).toThrow(new ExpansionError('Variable "none" is not set.', "none"));
+  expect(() => expand("${none}", VARIABLES, LIMITS)).toThrow(new ExpansionError('Variable "none" is not set.'));
   expect(() => expand({ $limit: "none" }, VARIABLES, LIMITS)).toThrow(new ExpansionError('The spec has no limit "none".'));
 });
 

@@ -11,13 +11,6 @@ export type Limits = ReadonlyMap<string, number>;
 /** A trace refers to an unknown variable, limit or generator. */
 export class ExpansionError extends Error {
   override readonly name = "ExpansionError";
-  /** Name of the unknown variable, if a variable is missing. */
-  readonly variable: string | undefined;
-
-  constructor(message: string, variable?: string) {
-    super(message);
-    this.variable = variable;
-  }
 }
 
 /**
@@ -71,7 +64,7 @@ function expandText(text: string, variables: Variables): Json {
 
 function variable(name: string, variables: Variables): Json {
   const value = variables.get(name);
-  if (value === undefined) throw new ExpansionError(`Variable "${name}" is not set.`, name);
+  if (value === undefined) throw new ExpansionError(`Variable "${name}" is not set.`);
   return value;
 }
 

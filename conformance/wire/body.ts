@@ -23,8 +23,8 @@ export function headersOf(response: IncomingMessage): Record<string, string> {
 }
 
 /** Parses a body as JSON; returns it as text if it is not JSON, and null if it is empty. */
-export function jsonOr(body: Buffer): Json {
-  if (body.byteLength === 0) return null;
+export function jsonOr(body: Buffer | string): Json {
+  if (body.length === 0) return null;
   const text = String(body);
   try {
     return JSON.parse(text) as Json;

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
+import { request as secureRequest } from "node:https";
 import { bodyOf, headersOf, jsonOr } from "./body.ts";
 import { EventBlocks } from "./event-blocks.ts";
 import { Inbox } from "./inbox.ts";
@@ -50,7 +51,7 @@ async function wholeAnswer(response: IncomingMessage): Promise<HttpResponse> {
 
 async function begin({ url, method, headers, body, localAddress }: HttpCall, signal: AbortSignal): Promise<IncomingMessage> {
   const length = body === undefined ? {} : { "content-length": String(Buffer.byteLength(body)) };
-  const outgoing = request(url, {
+  const outgoing = (url.startsWith("https:") ? secureRequest : request)(url, {
     method,
     headers: { ...length, ...headers },
     agent: false,

@@ -47,7 +47,7 @@ export const JOINED_SESSIONS_CHECKS: readonly Check[] = [
     id: "gateway-v1/joined-sessions/limit",
     covers: ["WS-JOIN-7"],
     about: "A connection can join the maximum number of sessions, and another one only after leaving one.",
-    needs: {},
+    needs: { ownTenant: true },
     waits: true,
     async run(context) {
       const most = context.limit("joinedSessions");

@@ -1,0 +1,49 @@
+/** The user of a token, as the gateway reports it. */
+export interface User {
+  readonly userId: string;
+  readonly tenantId: string;
+  readonly email: string;
+  readonly role: string;
+  readonly permissions: readonly string[];
+}
+
+/** An identity of the checks on a running gateway. */
+export interface Identity extends User {
+  readonly name: string;
+  readonly token: string;
+  /** Permissions of the role that checks expect of it, which its token does not have. */
+  readonly withheld: readonly string[];
+}
+
+export interface OfferedAgent {
+  readonly agentType: string;
+  readonly runtime: string;
+  readonly isDefault: boolean;
+}
+
+/** What a running gateway offers to the checks. */
+export interface Offer {
+  /** False if the gateway says that it accepts everybody. */
+  readonly requiresAuth: boolean;
+  /** The identities with valid tokens. The first is `owner`. */
+  readonly identities: readonly [Identity, ...Identity[]];
+  readonly agents: readonly OfferedAgent[];
+  /** The header `RateLimit-Policy` of a request that reads; null if there is none. */
+  readonly ratePolicy: string | null;
+  /** Time of the gateway before the first check, in Unix ms. */
+  readonly time: number;
+}
+
+/** Describes an offer for the beginning of a report. */
+export function describeOffer({ requiresAuth, identities, agents, ratePolicy }: Offer): string {
+  const rows = [
+    ["authentication", requiresAuth ? "required" : "off"],
+    ...identities.map(({ name, userId, role, tenantId, permissions, withheld }) => [
+      name,
+      `user ${userId}, ${role} of tenant ${tenantId}${withheld.length === 0 ? "" : `, with only ${permissions.join(" ")}`}`,
+    ]),
+    ["agents", agents.map(({ agentType }) => agentType).join(", ") || "none"],
+    ["rate limit", ratePolicy ?? "none for reading"],
+  ];
+  return ["The gateway offers:", ...rows.map(([name = "", text]) => `    ${name.padEnd(16)}${text}`), ""].join("\n");
+}
