@@ -63,15 +63,26 @@ async function main(args: readonly string[]): Promise<number> {
   if (checks.length === 0) throw new UsageError("No check matches --only.");
   const expected = options.expected === null ? [] : await expectedIn(options.expected);
   const isText = options.report === "text";
-  // Exit through `process.exit`, so that its handlers kill the started servers.
-  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(EXIT_SIGNAL + constants.signals[signal]));
-  const target = await targetOf(spec, options);
+  let target: Target | undefined;
+  const interruption = new AbortController();
+  for (const signal of ["SIGINT", "SIGTERM"] as const) {
+    process.once(signal, async () => {
+      interruption.abort();
+      if (target instanceof RemoteTarget) await target.end();
+      // Exit through `process.exit`, so that its handlers kill the started servers.
+      process.exit(EXIT_SIGNAL + constants.signals[signal]);
+    });
+  }
+  target = await targetOf(spec, options);
   try {
     const outcomes = await runChecks(spec, target, checks, (outcome) => {
+      // Checks fail when their sessions are deleted under them.
+      if (interruption.signal.aborted) return;
       const [result] = applyExpectedFailures([outcome], expected);
       // The summary lists the checks that could not run, by what they lack.
       if (isText && result && result.status !== "missing") process.stdout.write(`${lineOf(spec, result)}\n`);
     });
+    if (interruption.signal.aborted) return EXIT_SIGNAL;
     const results = applyExpectedFailures(outcomes, expected);
     if (options.traceability !== null) {
       await writeFile(options.traceability, `${JSON.stringify(traceability(spec, outcomes), null, 2)}\n`);

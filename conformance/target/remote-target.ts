@@ -41,7 +41,10 @@ export class RemoteTarget implements Target {
   /** Sessions of the checks that could not be deleted. */
   readonly leftBehind: string[] = [];
   readonly #options: RemoteOptions;
+  /** Functions that delete the sessions of the running checks. */
+  readonly #running = new Map<SharedTenant, () => Promise<void>>();
   #failedAttempts = 0;
+  #hasEnded = false;
 
   constructor(options: RemoteOptions) {
     this.#options = options;
@@ -51,6 +54,7 @@ export class RemoteTarget implements Target {
 
   async servers({ env, restarts, nodes, ownTenant, fullOwner, authentication }: ServerRequirements): Promise<TargetServers> {
     const { gateway, concordance } = this.#options;
+    if (this.#hasEnded) throw new Error("The run has ended.");
     if (env !== undefined || restarts) throw new MissingPrerequisite(LACKS.ownServer);
     if (ownTenant) throw new MissingPrerequisite(LACKS.ownTenant);
     if (authentication && gateway?.offer.requiresAuth === false) throw new MissingPrerequisite(LACKS.authentication);
@@ -63,12 +67,19 @@ export class RemoteTarget implements Target {
     const tenant = this.#options.tenant ?? `conformance-${randomBytes(4).toString("hex")}`;
     if (gateway === null) return new RemoteServers(this.#options, tenant, undefined, async () => undefined);
     const filter = new SharedTenant({ ...gateway, tenant, takeAttempt: () => ++this.#failedAttempts <= FAILED_ATTEMPTS });
-    return new RemoteServers(this.#options, tenant, filter, async () => {
+    const cleanUp = async () => {
       this.leftBehind.push(...(await removeSessions(gateway.url, gateway.offer, filter.sessions)));
-    });
+      this.#running.delete(filter);
+    };
+    this.#running.set(filter, cleanUp);
+    return new RemoteServers(this.#options, tenant, filter, cleanUp);
   }
 
-  async end(): Promise<void> {}
+  /** Deletes the sessions of the checks that still run. Further checks do not start. */
+  async end(): Promise<void> {
+    this.#hasEnded = true;
+    await Promise.all(this.#running.values().map((cleanUp) => cleanUp()));
+  }
 }
 
 class RemoteServers implements TargetServers {

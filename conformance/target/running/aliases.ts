@@ -4,12 +4,16 @@ import type { Identity } from "./offer.ts";
 
 /** Fields whose value is the ID of a user. */
 const USER_FIELD = /^userId$|By$/;
+/** No field of the protocol is nested deeper. A faulty server may send any depth. */
+const DEEPEST = 16;
 
 /** Renames the users and tenants of a running gateway to those that checks expect, which a gateway started by the suite has. */
-export function withAliases(value: Json, identities: readonly Identity[], tenant: string): Json {
-  if (Array.isArray(value)) return value.map((one) => withAliases(one, identities, tenant));
+export function withAliases(value: Json, identities: readonly Identity[], tenant: string, depth = 0): Json {
+  if (depth > DEEPEST) return value;
+  const inner = (one: Json) => withAliases(one, identities, tenant, depth + 1);
+  if (Array.isArray(value)) return value.map(inner);
   if (!isObject(value)) return value;
-  const renamed = (field: string, one: Json) => aliasOf(field, one, value, identities, tenant) ?? withAliases(one, identities, tenant);
+  const renamed = (field: string, one: Json) => aliasOf(field, one, value, identities, tenant) ?? inner(one);
   return Object.fromEntries(Object.entries(value).map(([field, one]) => [field, renamed(field, one)]));
 }
 

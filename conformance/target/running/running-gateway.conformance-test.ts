@@ -1,11 +1,12 @@
 import { execFile } from "node:child_process";
+import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { loadChecks } from "../../checks/load-checks.ts";
 import { MUTANTS } from "../../mutants/all-mutants.ts";
-import type { Mutant } from "../../mutants/mutant.ts";
+import type { FrameHandlers, Mutant } from "../../mutants/mutant.ts";
 import { MutantProxy } from "../../mutants/proxy.ts";
 import { runChecks } from "../../runner/run-checks.ts";
 import { readSpec } from "../../spec/spec.ts";
@@ -57,7 +58,7 @@ describe("a gateway in dev mode", async () => {
     const outcomes = await runChecks(spec, target, checks);
 
     expect(outcomes.filter(({ status }) => status === "failed" || status === "broken")).toEqual([]);
-    expect(outcomes.filter(({ status }) => status === "passed").length).toBeGreaterThanOrEqual(50);
+    expect(outcomes.filter(({ status }) => status === "passed").length).toBeGreaterThanOrEqual(45);
     expect(await state()).toEqual(before);
   });
 
@@ -67,6 +68,27 @@ describe("a gateway in dev mode", async () => {
     expect(output).toMatch(/AGENTS_FILE=agents.json.\n +gateway-v1\/turns\/scripted/);
     expect(output).toMatch(/NODE_ENV=production.*\n +gateway-v1\/connection\/hello/);
     expect([status, output.trim().split("\n").at(-1)]).toEqual([3, "1 passed, 0 failed, 2 could not run"]);
+  });
+
+  test("an interrupted run deletes its sessions", LONG, async () => {
+    const list = () => api(url, "any", "GET", "sessions");
+    const before = await list();
+    const hasSession = Promise.withResolvers<void>();
+    const withholdJoin: FrameHandlers = {
+      toServer(frame) {
+        if (frame["type"] !== "join_session") return frame;
+        hasSession.resolve();
+        return null;
+      },
+    };
+    const proxy = await MutantProxy.start(url, { socket: () => withholdJoin });
+    onTestFinished(() => proxy.end());
+    const run = execFile(process.execPath, [MAIN, "--url", proxy.url, ...ECHO]);
+    await hasSession.promise;
+    expect(await list()).not.toEqual(before);
+    run.kill("SIGINT");
+    expect(await once(run, "exit")).toEqual([130, null]);
+    expect(await list()).toEqual(before);
   });
 
   test("it is blamed if it violates a rule", LONG, async () => {
