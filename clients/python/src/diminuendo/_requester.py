@@ -87,6 +87,8 @@ class Request:
     """Statuses of the operation's successful responses. Any other success is from another server or operation."""
     takes_key: bool = False
     """Whether the operation supports an `Idempotency-Key`, so that repeated requests take effect only once."""
+    waits: bool = False
+    """Whether the operation takes `Prefer: wait`, and responds with status 202 until its work has ended."""
 
     @property
     def target(self) -> str:

@@ -1,3 +1,4 @@
+import { MAX_TIMER_MS } from "../shared/time-limit.ts";
 import { readError } from "./http-response.ts";
 import { isBeingHandled } from "./retries.ts";
 
@@ -37,7 +38,7 @@ export function firstAnswer(
   };
   const attemptIn = (ms: number) => {
     clearTimeout(timer);
-    if (ms !== Number.POSITIVE_INFINITY) timer = setTimeout(() => void attempt(), ms);
+    if (ms !== Number.POSITIVE_INFINITY) timer = setTimeout(() => void attempt(), Math.min(ms, MAX_TIMER_MS));
   };
   const attempt = async () => {
     const own = new AbortController();

@@ -1,4 +1,4 @@
-import type { ProblemDetails } from "../generated/types.ts";
+import type { ProblemDetails, TurnResult } from "../generated/types.ts";
 import { GatewayError } from "../shared/errors.ts";
 
 /** The gateway rejected a request. */
@@ -7,8 +7,10 @@ export class RestError extends GatewayError {
   readonly status: number;
   /** ID of the request in the gateway's log. */
   readonly requestId: string;
+  /** Result so far, if `turns.run` has failed after its turn was accepted. */
+  readonly turn: TurnResult | undefined;
 
-  constructor({ code, detail, details, retryAfterMs, status, instance }: ProblemDetails) {
+  constructor({ code, detail, details, retryAfterMs, status, instance, turn }: ProblemDetails) {
     super({
       code,
       message: detail,
@@ -17,5 +19,6 @@ export class RestError extends GatewayError {
     });
     this.status = status;
     this.requestId = instance;
+    this.turn = turn;
   }
 }

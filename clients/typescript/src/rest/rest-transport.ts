@@ -10,6 +10,7 @@ import { PageLoop } from "./page-loop.ts";
 import { fetchEndpoint } from "./redirects.ts";
 import type { Answer, RequestOptions, RestCaller, RestPages, Route } from "./rest-caller.ts";
 import { askedDelay, mayRetry, type RetryPolicy } from "./retries.ts";
+import { MIN_WAIT_MS, PREFER, preferredWaitMs, waitPreference } from "./waiting.ts";
 
 export interface RestOptions {
   /** URL of the gateway, for example `https://gateway.example`. */
@@ -96,7 +97,21 @@ export class RestTransport implements RestCaller {
     const hasKey = route.headers?.[KEY] !== undefined;
     const keyed = hasKey ? { ...input, [KEY]: (input as { readonly [KEY]?: string })[KEY] ?? randomId() } : input;
     const retryPolicy = route.method === "GET" ? "read" : hasKey ? "keyed" : "never";
-    const request = httpRequest(this.#base, route, keyed);
+    const waits = route.headers?.[PREFER] !== undefined && (input as { readonly [PREFER]?: string })[PREFER] === undefined;
+    if (!waits) return this.#retried(route, keyed, options, retryPolicy);
+    const waiting = { ...keyed, [PREFER]: waitPreference(this.timeoutMs) };
+    let isReplayed: boolean | undefined;
+    for (;;) {
+      const sentAt = performance.now();
+      const answer = await this.#retried<Body>(route, waiting, options, retryPolicy);
+      isReplayed ??= answer.isReplayed;
+      if (answer.status !== 202) return { ...answer, isReplayed };
+      await pause(Math.max(sentAt + MIN_WAIT_MS - performance.now(), 0), options.signal);
+    }
+  }
+
+  async #retried<Body>(route: Route, input: object, options: RequestOptions, retryPolicy: RetryPolicy): Promise<Answer<Body>> {
+    const request = httpRequest(this.#base, route, input);
     for (let attempt = 0; ; attempt++) {
       try {
         const sentAt = performance.now();
@@ -136,7 +151,10 @@ export class RestTransport implements RestCaller {
   async #attempt(request: HttpRequest, route: Route, { signal }: RequestOptions, retryPolicy: RetryPolicy): Promise<Answer<unknown>> {
     // The time limit does not apply to reading a streamed body.
     const late = new AbortController();
-    const timeoutMs = this.timeoutMs + (route.takesFiles || route.takesBytes ? sizeOf(request) / SLOWEST_UPLINK : 0);
+    const timeoutMs =
+      this.timeoutMs +
+      preferredWaitMs(request.headers[PREFER]) +
+      (route.takesFiles || route.takesBytes ? sizeOf(request) / SLOWEST_UPLINK : 0);
     const timer = setTimeout(() => late.abort(), Math.min(timeoutMs, MAX_TIMER_MS));
     try {
       const response = await this.#respond(
@@ -161,7 +179,7 @@ export class RestTransport implements RestCaller {
   async #respond(request: HttpRequest, signal: AbortSignal, retryPolicy: RetryPolicy): Promise<Response> {
     if (retryPolicy === "never") return this.#send(request, signal);
     const sentAt = performance.now();
-    const probeAfterMs = this.probeAfterMs + sizeOf(request) / SLOWEST_UPLINK;
+    const probeAfterMs = this.probeAfterMs + preferredWaitMs(request.headers[PREFER]) + sizeOf(request) / SLOWEST_UPLINK;
     const { response, isLate } = await firstAnswer((either) => this.#send(request, either), { signal, probeAfterMs });
     // The first connection may be dead, and those of the streams as well.
     if (isLate) for (const expect of this.streams) expect(null, sentAt);

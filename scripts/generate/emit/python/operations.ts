@@ -196,6 +196,7 @@ function requestOf(protocol: ProtocolModel, operation: OperationModel, args: rea
   const statuses = operation.responses.map(({ status }) => status).filter((status) => status < 300);
   if (statuses.join() !== "200") lines.push(`statuses=[${statuses.join(", ")}]`);
   if (named("header").includes("idempotency-key")) lines.push("takes_key=True");
+  if (named("header").includes("prefer")) lines.push("waits=True");
   if (operation.takesFiles) lines.push("files=files");
   if (operation.takesBytes) lines.push("data=data", `media_type=${pythonLiteral(operation.takesBytes)}`);
   if (operation.body !== null) lines.push(`body=${gathered(given(members), DEEPER)}`);

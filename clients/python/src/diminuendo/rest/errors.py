@@ -3,10 +3,11 @@
 import json
 import time
 from email.utils import mktime_tz, parsedate_tz
-from typing import Any
+from typing import Any, cast
 
 import httpx
 
+from .._generated.gateway.types import TurnResult
 from .._requester import json_of
 from ..errors import ConnectionLostError, GatewayError
 
@@ -16,7 +17,7 @@ NOT_PROCESSED = frozenset({"SHUTTING_DOWN", "OWNER_UNAVAILABLE"})
 
 
 class RestError(GatewayError):
-    """The gateway rejected a request, which had no effect."""
+    """The gateway rejected a request, which had no effect unless `turn` is set."""
 
     def __init__(self, status: int, problem: dict[str, object]) -> None:
         super().__init__({**problem, "message": problem.get("detail") or problem.get("title") or ""})
@@ -24,6 +25,8 @@ class RestError(GatewayError):
         request_id = problem.get("instance")
         self.request_id: str | None = request_id if isinstance(request_id, str) else None
         """ID of the request in the gateway's log."""
+        self.turn = cast("TurnResult | None", problem.get("turn"))
+        """Result so far, if `turns.run` has failed after its turn was accepted."""
 
 
 class UnexpectedAnswerError(RestError):

@@ -21,6 +21,7 @@ from ..errors import ConnectionLostError, RequestTimeoutError
 from .errors import RestError, UnexpectedAnswerError, body_of, connection_error, error_of, is_foreign_page, is_passing, is_unprocessed
 from .event_stream import CONNECT_TIMEOUT, EventStream
 from .retry import OnRetry, Retry
+from .waiting import MIN_WAIT, PREFER, preferred_wait, wait_preference
 
 IDEMPOTENCY_KEY = "idempotency-key"
 REPEATABLE = frozenset({"GET", "HEAD"})
@@ -58,17 +59,28 @@ class RestRequester:
         given = {name: str(value) for name, value in request.headers.items()}
         if request.takes_key:
             given.setdefault(IDEMPOTENCY_KEY, str(uuid.uuid4()))
-        is_repeatable = request.method in REPEATABLE or IDEMPOTENCY_KEY in given
-        request = replace(request, headers=given)
+        if not request.waits or PREFER in given:
+            return await self._retried(replace(request, headers=given))
+        request = replace(request, headers={**given, PREFER: wait_preference(self._timeout)})
+        while True:
+            sent_at = time.monotonic()
+            answer = await self._retried(request)
+            if answer.status != httpx.codes.ACCEPTED:
+                return answer
+            await asyncio.sleep(sent_at + MIN_WAIT - time.monotonic())
+
+    async def _retried(self, request: Request) -> Answer:
+        is_repeatable = request.method in REPEATABLE or IDEMPOTENCY_KEY in request.headers
+        wait = preferred_wait(request.headers.get(PREFER, ""))
         is_upload = request.files is not None or request.data is not None
-        deadline = time.monotonic() + self._timeout + (request.size / SLOWEST_UPLINK if is_upload else 0.0)
-        late = f"{request.name} was not answered within {self._timeout:g} s."
+        deadline = time.monotonic() + self._timeout + wait + (request.size / SLOWEST_UPLINK if is_upload else 0.0)
+        late = f"{request.name} was not answered within {self._timeout + wait:g} s."
         attempt = 0
         is_uncertain = False
         failure: Exception | None = None
         while True:
             # The time limit doubles with each attempt, as the gateway may be slow and the connection alive.
-            time_limit = self._probe_after * 2 ** min(attempt, 64) if is_repeatable else math.inf
+            time_limit = wait + self._probe_after * 2 ** min(attempt, 64) if is_repeatable else math.inf
             sent_at = asyncio.get_running_loop().time()
             try:
                 answer = await self._attempt(request, deadline, time_limit)

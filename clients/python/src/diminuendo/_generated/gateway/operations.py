@@ -1556,6 +1556,7 @@ class TurnsOperations:
             ),
             statuses=[200, 202],
             takes_key=True,
+            waits=True,
             body=gathered(
                 {
                     "text": text,

@@ -1555,6 +1555,7 @@ class SyncTurnsOperations:
             ),
             statuses=[200, 202],
             takes_key=True,
+            waits=True,
             body=gathered(
                 {
                     "text": text,

@@ -1,0 +1,44 @@
+"""Requests that wait for the end of a turn."""
+
+import asyncio
+
+import httpx
+import pytest
+
+from diminuendo import RestClient, RestError, SyncRestClient
+
+URL = "http://gateway.example"
+
+
+async def test_a_turn_is_awaited_in_several_requests_with_one_key_beyond_the_time_limit() -> None:
+    requests: list[httpx.Request] = []
+
+    async def answer(request: httpx.Request) -> httpx.Response:
+        requests.append(request)
+        if len(requests) == 1:
+            await asyncio.sleep(1)
+            return httpx.Response(202, json={"status": "running"})
+        if len(requests) == 2:
+            return httpx.Response(504, html="Gateway Timeout")
+        return httpx.Response(200, json={"output": 3})
+
+    async with httpx.AsyncClient(transport=httpx.MockTransport(answer)) as http:
+        result = await RestClient(URL, http=http, request_timeout=0.9, probe_after=0.1).turns.run(text="Count")
+    assert result["output"] == 3
+    assert [request.headers["prefer"] for request in requests] == ["wait=1"] * 3
+    assert len({request.headers["idempotency-key"] for request in requests}) == 1
+    assert requests[0].extensions["timeout"]["read"] > 1
+
+
+def test_a_caller_who_sets_the_preference_gets_the_running_turn_and_an_error_has_it(rest: SyncRestClient) -> None:
+    def run(prefer: str) -> str:
+        result = rest.turns.run(agent_type="coding-agent", text="Greet", permissions="ask", idempotency_key="waits", prefer=prefer)
+        return result["sessionId"]
+
+    session_id = run("wait=0")
+    rest.sessions.stop(session_id=session_id)
+    with pytest.raises(RestError) as raised:
+        run("wait=60")
+    assert raised.value.code == "TURN_STOPPED"
+    assert raised.value.turn is not None
+    assert raised.value.turn["sessionId"] == session_id

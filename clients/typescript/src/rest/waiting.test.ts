@@ -1,0 +1,37 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { expect, test } from "vitest";
+import { ScriptedHttpGateway } from "../../../testing/scripted-http-gateway.ts";
+import { rejection } from "../testing/test-client.ts";
+import { RestClient } from "./rest-client.ts";
+
+const body = { text: "Count" };
+const RUNNING = { status: "running" };
+
+test("a turn is awaited in several requests with one key, beyond the time limit and the retries of one request", async () => {
+  const gateway = await ScriptedHttpGateway.start();
+  const rest = new RestClient({ url: gateway.url, requestTimeoutMs: 900, probeAfterMs: 300, maxRetries: 1, retry: { minDelayMs: 1 } });
+  const result = rest.turns.run({ body });
+  const first = await gateway.next();
+  await delay(1000);
+  first.answer(202, RUNNING);
+  (await gateway.next()).drop();
+  (await gateway.next()).answer(202, RUNNING, { "idempotency-replayed": "true" });
+  (await gateway.next()).refuse("SHUTTING_DOWN");
+  const last = await gateway.next();
+  last.answer(200, { output: 3 }, { "idempotency-replayed": "true" });
+  expect(await result).toMatchObject({ body: { output: 3 }, isReplayed: false });
+  expect(last.headers).toMatchObject({ prefer: "wait=1", "idempotency-key": first.headers["idempotency-key"] });
+});
+
+test("a caller who sets the preference gets the 202, and an error has the turn", async () => {
+  const gateway = await ScriptedHttpGateway.start();
+  const rest = new RestClient({ url: gateway.url });
+  const running = rest.turns.run({ body, prefer: "wait=0" });
+  (await gateway.next()).answer(202, RUNNING);
+  expect((await running).status).toBe(202);
+  const failed = rejection(rest.turns.run({ body }));
+  const request = await gateway.next();
+  expect(request.headers["prefer"]).toBe("wait=20");
+  request.refuse("TURN_TIMED_OUT", { turn: { text: "So far" } as never });
+  expect(await failed).toMatchObject({ code: "TURN_TIMED_OUT", turn: { text: "So far" } });
+});
