@@ -117,6 +117,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/history.ts: ORDER BY seq LIMIT ?",
       "server/sessions/history/history.ts: 'turn_started' ORDER BY seq LIMIT 1",
       "server/sessions/history/read-open-turn.ts",
+      "server/sessions/history/turn-report.ts",
       "server/sessions/hosting/read-running-turn.ts",
       "server/sessions/restoring/rewind-queries.ts: 'session_rewound' LIMIT 1",
       "server/sessions/session-loader.ts: 'file_restored') LIMIT 1",
@@ -127,7 +128,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     reason:
       "Reads the log of one session back to a turn, or once after loading to the last settings. An index would halve the rate of inserts.",
     statements: [
-      "server/features/automations/turn-follower.ts: json ->> '$.turnId' = ?",
       "server/sessions/history/earlier-conversation.ts: 'context.restored'",
       "server/sessions/history/history.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: json ->> '$.turnId' = ?",
