@@ -1,8 +1,9 @@
 import { Ajv } from "ajv";
-import { Ajv2020, type ErrorObject, type ValidateFunction } from "ajv/dist/2020.js";
+import { Ajv2020, type ErrorObject, type FuncKeywordDefinition, type ValidateFunction } from "ajv/dist/2020.js";
 import formats from "ajv-formats";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { findJson } from "./find-json.ts";
+import { isMultiple } from "./is-multiple.ts";
 
 /* Checks answers against schemas of users. Both can make that take any time and memory, so only `output.worker.ts` may call it. */
 
@@ -25,6 +26,14 @@ regExp.code = "regExp";
 
 const OPTIONS = { strict: false, logger: false, allErrors: true, ownProperties: true, inlineRefs: false, code: { regExp } } as const;
 
+const MULTIPLE_OF: FuncKeywordDefinition = {
+  keyword: "multipleOf",
+  type: "number",
+  errors: false,
+  validate: (step: number, value: number) => isMultiple(value, step),
+  error: { message: ({ schema }) => `must be a multiple of ${schema}` },
+};
+
 /** The supported drafts, by their `$schema` without scheme and fragment. `meta` checks schemas against the meta-schema. */
 const DEFAULT_DRAFT = draft(Ajv2020);
 const DRAFTS = new Map([
@@ -45,9 +54,12 @@ export function compileSchema(json: string): ValidateFunction {
   const found = $schema === undefined ? DEFAULT_DRAFT : DRAFTS.get(String($schema).replace(/^https?:\/\/|#$/g, ""));
   if (found === undefined) throw new Error("$schema must name draft 2020-12 or draft-07");
   if (schema["$async"]) throw new Error("$async is not supported");
+  // The APIs of model providers take `{ name, schema }`. As a schema, that would accept every answer.
+  if ("schema" in schema && !("type" in schema)) throw new Error('pass the value of its field "schema" instead');
   found.meta.validateSchema(schema, true);
   // A compiler keeps everything that it has compiled, and shares the names in `$id`. Therefore each schema gets its own.
   const compiler = new found.Compiler({ ...OPTIONS, meta: false, validateSchema: false });
+  compiler.removeKeyword("multipleOf").addKeyword(MULTIPLE_OF);
   return formats.default(compiler, { keywords: false }).compile(schema);
 }
 
@@ -57,13 +69,15 @@ export function checkOutput(schema: string, message: string): OutputCheck {
   if (json === null) return { problems: ["The message contains no JSON value."] };
   let output: unknown;
   try {
-    output = JSON.parse(json, rejectRounded);
+    output = JSON.parse(json.text, rejectRounded);
     if (depthOf(output) > LIMITS.jsonDepth) throw new Error(`it has more than ${LIMITS.jsonDepth} levels`);
   } catch (error) {
     return { problems: [cut(`The JSON is invalid: ${(error as Error).message}`)] };
   }
   const validate = compileSchema(schema);
-  return validate(output) ? { output } : { problems: [...new Set(validate.errors?.slice(0, MAX_PROBLEMS).map(describe))] };
+  if (!validate(output)) return { problems: [...new Set(validate.errors?.slice(0, MAX_PROBLEMS).map(describe))] };
+  const isAmbiguous = json.rivals.some((rival) => validate(JSON.parse(rival)));
+  return isAmbiguous ? { problems: ["The message contains several different JSON values that match."] } : { output };
 }
 
 function rejectRounded(_name: string, value: unknown, { source = "" }: { source?: string } = {}): unknown {

@@ -1,20 +1,36 @@
 /* Finds the JSON in a message. Agents add explanations and code fences to what they were asked for. Pure. */
 
 const FENCE = /^[ \t]*```[ \t]*[\w+-]*[ \t]*\r?\n([\s\S]*?)^[ \t]*```/gm;
+/** Reasoning that some model servers leave in the text. Its opening tag may be part of the prompt. */
+const REASONING = /^\s*<(think|thinking)>[\s\S]*?<\/\1>|^[\s\S]*?\n<\/think>/;
+
+export interface FoundJson {
+  /** May be invalid JSON: a valid part of it is not the answer. */
+  readonly text: string;
+  /** Different JSON values that could be meant just as well. */
+  readonly rivals: readonly string[];
+}
 
 /**
  * Returns the text that is meant as the answer: the whole message if it is JSON, else the last code block with JSON, else the longest text
- * in brackets. That text may be invalid JSON: a valid part of it is not the answer. Returns null if there is none.
+ * in brackets. Skips reasoning. Returns null if there is none.
  *
  * @param schema as JSON. An agent that quotes it does not answer with it
  */
-export function findJson(message: string, schema: string): string | null {
+export function findJson(fullMessage: string, schema: string): FoundJson | null {
   const isAnswer = (text: string) => normalized(text) !== schema;
   const isJson = (text: string) => normalized(text) !== null;
-  if (isJson(message)) return isAnswer(message) ? message : null;
+  const message = fullMessage.replace(REASONING, "");
+  if (isJson(message)) return isAnswer(message) ? { text: message, rivals: [] } : null;
   const blocks = Array.from(message.matchAll(FENCE), ([, content = ""]) => content);
-  const longest = (best: string | null, text: string) => (text.length >= (best?.length ?? 0) ? text : best);
-  return blocks.findLast((block) => isJson(block) && isAnswer(block)) ?? bracketed(message).filter(isAnswer).reduce(longest, null);
+  const block = blocks.findLast((text) => isJson(text) && isAnswer(text));
+  if (block !== undefined) return { text: block, rivals: [] };
+  const texts = bracketed(message).filter(isAnswer);
+  if (texts.length === 0) return null;
+  const text = texts.reduce((best, next) => (next.length >= best.length ? next : best));
+  const values = new Set(texts.map(normalized));
+  values.delete(normalized(text));
+  return { text, rivals: [...values].filter((value) => value !== null) };
 }
 
 function normalized(text: string): string | null {

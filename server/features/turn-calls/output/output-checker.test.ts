@@ -12,6 +12,9 @@ test.each([
   ['See [1] and {braces}: {"count":1,"note":"a } and a \\" and ```"} [2]', { count: 1, note: 'a } and a " and ```' }],
   ['```sh\nls\n```\nSo:\n```json\n{"count":1}\n```\nIn short: {"count":1,"unsure":true}', { count: 1 }],
   [`{"count":1} matches ${JSON.stringify(COUNT, null, 2)}`, { count: 1 }],
+  ['<think>Maybe\n```json\n{"count":100}\n```\nNo.</think>{"count":1}', { count: 1 }],
+  ['Maybe {"count":100}? No.\n</think>\n\n{"count":1}', { count: 1 }],
+  ['So {"count":1,"tag":"</think>"}, again: { "count": 1, "tag": "</think>" }', { count: 1, tag: "</think>" }],
 ])("finds the JSON in %j", (message, output) => {
   expect(check(COUNT, message)).toEqual({ output });
 });
@@ -24,12 +27,28 @@ test.each([
   ['{"count":9007199254740993}', "too large"],
   ['{"size":1e999}', "too large"],
   [`{"a":${"[".repeat(64)}${"]".repeat(64)}}`, "64 levels"],
+  ['First I had {"count":100}, but it is {"count":1}', "several different"],
 ])("takes no part of %j for the answer", (message, problem) => {
   expect(check(COUNT, message)).toEqual({ problems: [expect.stringContaining(problem)] });
 });
 
 test.each([null, false, 0, "", []])("%j is an answer", (output) => {
   expect(check({}, JSON.stringify(output))).toEqual({ output });
+});
+
+test.each([
+  ["19.99", 0.01, true],
+  ["-12345678.91", 0.01, true],
+  ["0", 1e-9, true],
+  ["19.991", 0.01, false],
+  ["10000000001", 1e10, false],
+])("%s is a multiple of %d: %s", (message, multipleOf, isValid) => {
+  const expected = isValid ? { output: Number(message) } : { problems: [`The value must be a multiple of ${multipleOf}`] };
+  expect(check({ multipleOf }, message)).toEqual(expected);
+});
+
+test("a schema in the wrapper of a model provider is rejected, because it would accept everything", () => {
+  expect(() => compileSchema(JSON.stringify({ name: "count", strict: true, schema: COUNT }))).toThrow('field "schema"');
 });
 
 test("schemas as Pydantic and Zod write them are enforced", () => {
