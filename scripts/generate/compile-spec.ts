@@ -1,4 +1,4 @@
-import { realpathSync, statSync } from "node:fs";
+import { readFileSync, realpathSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import type { CompilerHost } from "@typespec/compiler";
@@ -43,9 +43,9 @@ export async function compileSpec(main: string, runStep: StepRunner): Promise<Co
 }
 
 async function emittedFiles(main: string, dependOn: (path: string) => void): Promise<Map<string, string>> {
-  const { compile, formatDiagnostic, NodeHost } = await import("@typespec/compiler");
+  const { compile, formatDiagnostic } = await import("@typespec/compiler");
   const files = new Map<string, string>();
-  const program = await compile(capturingHost(NodeHost, files, dependOn), join(ROOT, main), {
+  const program = await compile(await capturingHost(files, dependOn), join(ROOT, main), {
     emit: ["@diminuendo/typespec-protocol", "@typespec/openapi3", "@typespec/json-schema"],
     outputDir: OUTPUT,
     warningAsError: true,
@@ -61,16 +61,17 @@ async function emittedFiles(main: string, dependOn: (path: string) => void): Pro
 }
 
 /** Returns a host that writes to memory, and reports which files of the spec it reads. */
-function capturingHost(host: CompilerHost, files: Map<string, string>, dependOn: (path: string) => void): CompilerHost {
+async function capturingHost(files: Map<string, string>, dependOn: (path: string) => void): Promise<CompilerHost> {
+  const { createSourceFile, NodeHost } = await import("@typespec/compiler");
   const noted = (path: string) => {
     const inRepository = relative(ROOT, path).replaceAll("\\", "/");
     if (inRepository.startsWith("spec/")) dependOn(inRepository);
     return path;
   };
   return {
-    ...host,
-    readFile: (path) => host.readFile(noted(path)),
-    getJsImport: (path) => host.getJsImport(noted(path)),
+    ...NodeHost,
+    readFile: async (path) => createSourceFile(new TextDecoder().decode(readFileSync(noted(path))), path),
+    getJsImport: (path) => NodeHost.getJsImport(noted(path)),
     stat: async (path) => statSync(path),
     realpath: async (path) => realpathSync.native(path),
     writeFile: async (path, content) => void files.set(path, content),

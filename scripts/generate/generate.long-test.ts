@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { manifestOf } from "./manifest.ts";
+import { ENDPOINT_FILE, newEndpoint } from "./test/new-endpoint.ts";
 import { generatedFiles, RepositoryCopy } from "./test/repository-copy.ts";
 
 /* Each run of the generator takes seconds, so a test changes as much at once as can be told apart. */
@@ -78,14 +79,42 @@ test.each([
 test.each([
   ["breaks the language", ["model {"]],
   ["breaks rules of the protocol", ['@message model Lost { type: "lost" }', '@route("/lost") @post op lost(): Deleted | Problem;']],
-])("a spec that %s generates nothing, and the author is told where", async (_, faults) => {
-  const path = "spec/gateway/members.tsp";
+  [
+    "an emitter rejects",
+    [
+      '@route("/api/v1/lost") @tag("Projects") interface Lost { /** Lists. */ @get @publicAccess list(@query cursor?: Cursor): Deleted | Problem; }',
+    ],
+  ],
+])("a spec that %s generates nothing, and the author is told where, without a stack trace", async (_, faults) => {
+  const path = "spec/rest/projects.tsp";
   const before = await contents();
   const lines = (await readFile(copy.path(path), "utf8")).split("\n");
   const restore = await change(path, () => [...lines, ...faults].join("\n"));
   const { code, output } = await copy.generate();
-  expect(code).not.toBe(0);
-  for (const index of faults.keys()) expect(output).toMatch(new RegExp(`members\\.tsp:${lines.length + index + 1}:\\d+ - error`));
-  expect(await contents()).toEqual(before);
   await restore();
+  expect(code).toBe(1);
+  for (const index of faults.keys()) expect(output).toMatch(new RegExp(`^${path}:${lines.length + index + 1}:\\d+ - error`, "m"));
+  expect(output).not.toMatch(/^\s+at /m);
+  expect(await contents()).toEqual(before);
 });
+
+test("a new endpoint only adds a few lines, and the result is the same without the cache", async () => {
+  const before = await contents();
+  await appendFile(copy.path(ENDPOINT_FILE), newEndpoint(1));
+  expect(await copy.generate()).toMatchObject({ code: 0 });
+  const after = await contents();
+  const changed = Object.keys(before).filter((path) => before[path] !== after[path] && /\.(js|ts|py)$/.test(path));
+  const linesOf = (text = "") => text.split("\n");
+  // The console has the SDK's endpoints in one line.
+  expect(changed.filter((path) => !isWithin(linesOf(before[path]), linesOf(after[path])))).toEqual([
+    "generated/console/assets/rest-client.js",
+  ]);
+  const added = changed.reduce((sum, path) => sum + linesOf(after[path]).length - linesOf(before[path]).length, 0);
+  expect(added).toBeLessThan(400);
+  expect(await copy.generate("--check")).toMatchObject({ code: 0 });
+});
+
+/** Returns true if all of some lines are among others, in the same order. */
+function isWithin(lines: readonly string[], others: readonly string[]): boolean {
+  return others.reduce((found, line) => (line === lines[found] ? found + 1 : found), 0) === lines.length;
+}
