@@ -3,9 +3,9 @@ import { operationOf } from "../../monitors/rest-shape.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 
-/** What a message or a request would do on a gateway. */
+/** Effect of a message or a request on a gateway. */
 export interface Action {
-  /** Whether it concerns at most one session, which it names or creates. What is not known to is not. */
+  /** Whether it concerns at most one session, which it names or creates. False if that is not known. */
   readonly isConfined: boolean;
   readonly permissions: readonly string[];
   /** Whether it creates a session, which its response names. */

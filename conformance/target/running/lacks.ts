@@ -1,4 +1,4 @@
-/** What a running gateway can lack, and how to provide it. The report groups checks by these texts. */
+/** Things that a running gateway can lack, with their remedies. The report groups checks by these texts. */
 export const LACKS = {
   ownTenant: "An empty tenant for each check, because it lists or changes more than its own sessions: use --start.",
   ownServer: "A server to restart, or to start with other variables: use --start.",

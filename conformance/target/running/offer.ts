@@ -21,7 +21,7 @@ export interface OfferedAgent {
   readonly isDefault: boolean;
 }
 
-/** What a running gateway offers to the checks. */
+/** Identities, agents and settings of a running gateway. */
 export interface Offer {
   /** False if the gateway says that it accepts everybody. */
   readonly requiresAuth: boolean;
