@@ -20,7 +20,7 @@ type Answer =
   | { readonly kind: "bytes" }
   | { readonly kind: "nothing" };
 
-/** What differs between the methods of the asynchronous and the synchronous client. */
+/** Differences between the methods of the asynchronous and the synchronous client. */
 interface Style {
   /** Start of the names of classes. */
   readonly prefix: string;
