@@ -51,7 +51,9 @@ export class ValueFields {
       const here = optionPath(field, option);
       const union = options.length > 1 && !isDiscriminated(option) ? pointer : null;
       if (properties !== undefined) this.#members(option.schema, value as Fields, here, pointer, union, put);
-      if (items !== undefined) this.#items(items, value as unknown[], `${here}/-`, pointer, put);
+      // The value may belong to another option of the union.
+      if (items !== undefined)
+        this.#items(items, Array.isArray(value) ? value : [sampleOf(this.#protocol, items)], `${here}/-`, pointer, put);
     }
   }
 

@@ -179,13 +179,13 @@ const schema_8ff74427262e = {"type":"object","properties":{"api":{"type":"string
 
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
-const schema_aee83c7b062d = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{}},"required":["interruptId","status"]};
-
 const schema_b287c5f549b7 = {"type":"string","enum":["branch","merge","apply"]};
 
 const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","webhook"]};
 
 const schema_d1392aaf949c = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
+
+const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{"anyOf":[{"type":"object","additionalProperties":true},{"type":"null"}]}},"required":["interruptId","status"]};
 
 const schema_da94a52a47f4 = {"type":"object","properties":{"whenBusy":{"type":"string","enum":["reject","queue","interrupt"]}},"required":[]};
 
@@ -717,13 +717,80 @@ validate_type_AgUiAnswer.errors = [{instancePath:instancePath+"/status",schemaPa
 return false;
 }
 if(!((data1 === "resolved") || (data1 === "cancelled"))){
-validate_type_AgUiAnswer.errors = [{instancePath:instancePath+"/status",schemaPath:"#/properties/status/enum",keyword:"enum",params:{allowedValues: schema_aee83c7b062d.properties.status.enum},message:"must be equal to one of the allowed values"}];
+validate_type_AgUiAnswer.errors = [{instancePath:instancePath+"/status",schemaPath:"#/properties/status/enum",keyword:"enum",params:{allowedValues: schema_d59bf77bb137.properties.status.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.payload !== undefined){
+let data2 = data.payload;
+const _errs6 = errors;
+const _errs7 = errors;
+let valid2 = false;
+const _errs8 = errors;
+if(errors === _errs8){
+if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
+}
+else {
+const err0 = {instancePath:instancePath+"/payload",schemaPath:"#/properties/payload/anyOf/0/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+}
+var _valid0 = _errs8 === errors;
+valid2 = valid2 || _valid0;
+if(!valid2){
+const _errs11 = errors;
+if(data2 !== null){
+const err1 = {instancePath:instancePath+"/payload",schemaPath:"#/properties/payload/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+var _valid0 = _errs11 === errors;
+valid2 = valid2 || _valid0;
+}
+if(!valid2){
+const err2 = {instancePath:instancePath+"/payload",schemaPath:"#/properties/payload/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+validate_type_AgUiAnswer.errors = vErrors;
+return false;
+}
+else {
+errors = _errs7;
+if(vErrors !== null){
+if(_errs7){
+vErrors.length = _errs7;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -4216,6 +4283,105 @@ var valid3 = _errs12 === errors;
 else {
 var valid3 = true;
 }
+if(valid3){
+if(data3.content !== undefined){
+let data6 = data3.content;
+const _errs14 = errors;
+const _errs15 = errors;
+let valid4 = false;
+const _errs16 = errors;
+if(typeof data6 !== "string"){
+const err0 = {instancePath:instancePath+"/messages/" + i0+"/content",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/content/anyOf/0/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+var _valid0 = _errs16 === errors;
+valid4 = valid4 || _valid0;
+if(!valid4){
+const _errs18 = errors;
+if(errors === _errs18){
+if(!(Array.isArray(data6))){
+const err1 = {instancePath:instancePath+"/messages/" + i0+"/content",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/content/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+}
+var _valid0 = _errs18 === errors;
+valid4 = valid4 || _valid0;
+if(!valid4){
+const _errs20 = errors;
+if(errors === _errs20){
+if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
+}
+else {
+const err2 = {instancePath:instancePath+"/messages/" + i0+"/content",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/content/anyOf/2/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+}
+var _valid0 = _errs20 === errors;
+valid4 = valid4 || _valid0;
+if(!valid4){
+const _errs23 = errors;
+if(data6 !== null){
+const err3 = {instancePath:instancePath+"/messages/" + i0+"/content",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/content/anyOf/3/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+var _valid0 = _errs23 === errors;
+valid4 = valid4 || _valid0;
+}
+}
+}
+if(!valid4){
+const err4 = {instancePath:instancePath+"/messages/" + i0+"/content",schemaPath:"spec://protocol/#/$defs/AgUiMessage/properties/content/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+validate_whole_AgUiRun.errors = vErrors;
+return false;
+}
+else {
+errors = _errs15;
+if(vErrors !== null){
+if(_errs15){
+vErrors.length = _errs15;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid3 = _errs14 === errors;
+}
+else {
+var valid3 = true;
+}
+}
 }
 }
 }
@@ -4242,20 +4408,20 @@ var valid0 = true;
 }
 if(valid0){
 if(data.resume !== undefined){
-let data6 = data.resume;
-const _errs14 = errors;
-if(errors === _errs14){
-if(Array.isArray(data6)){
-var valid4 = true;
-const len1 = data6.length;
+let data7 = data.resume;
+const _errs25 = errors;
+if(errors === _errs25){
+if(Array.isArray(data7)){
+var valid5 = true;
+const len1 = data7.length;
 for(let i1=0; i1<len1; i1++){
-const _errs16 = errors;
-if(!(validate_type_AgUiAnswer(data6[i1], {instancePath:instancePath+"/resume/" + i1,parentData:data6,parentDataProperty:i1,rootData}))){
+const _errs27 = errors;
+if(!(validate_type_AgUiAnswer(data7[i1], {instancePath:instancePath+"/resume/" + i1,parentData:data7,parentDataProperty:i1,rootData}))){
 vErrors = vErrors === null ? validate_type_AgUiAnswer.errors : vErrors.concat(validate_type_AgUiAnswer.errors);
 errors = vErrors.length;
 }
-var valid4 = _errs16 === errors;
-if(!valid4){
+var valid5 = _errs27 === errors;
+if(!valid5){
 break;
 }
 }
@@ -4265,53 +4431,119 @@ validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/resume",schemaPath
 return false;
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.tools !== undefined){
-const _errs17 = errors;
-if(errors === _errs17){
+const _errs28 = errors;
+if(errors === _errs28){
 if(!(Array.isArray(data.tools))){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.context !== undefined){
-const _errs19 = errors;
-if(errors === _errs19){
+const _errs30 = errors;
+if(errors === _errs30){
 if(!(Array.isArray(data.context))){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/context",schemaPath:"#/properties/context/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-var valid0 = _errs19 === errors;
+var valid0 = _errs30 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.state !== undefined){
+let data11 = data.state;
+const _errs32 = errors;
+const _errs33 = errors;
+let valid6 = false;
+const _errs34 = errors;
+if(errors === _errs34){
+if(data11 && typeof data11 == "object" && !Array.isArray(data11)){
+}
+else {
+const err5 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf/0/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+}
+var _valid1 = _errs34 === errors;
+valid6 = valid6 || _valid1;
+if(!valid6){
+const _errs37 = errors;
+if(data11 !== null){
+const err6 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+}
+var _valid1 = _errs37 === errors;
+valid6 = valid6 || _valid1;
+}
+if(!valid6){
+const err7 = {instancePath:instancePath+"/state",schemaPath:"#/properties/state/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err7];
+}
+else {
+vErrors.push(err7);
+}
+errors++;
+validate_whole_AgUiRun.errors = vErrors;
+return false;
+}
+else {
+errors = _errs33;
+if(vErrors !== null){
+if(_errs33){
+vErrors.length = _errs33;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.forwardedProps !== undefined){
-let data10 = data.forwardedProps;
-const _errs21 = errors;
-const _errs22 = errors;
-if(errors === _errs22){
-if(data10 && typeof data10 == "object" && !Array.isArray(data10)){
-if(data10.whenBusy !== undefined){
-let data11 = data10.whenBusy;
-if(typeof data11 !== "string"){
+let data12 = data.forwardedProps;
+const _errs39 = errors;
+const _errs40 = errors;
+if(errors === _errs40){
+if(data12 && typeof data12 == "object" && !Array.isArray(data12)){
+if(data12.whenBusy !== undefined){
+let data13 = data12.whenBusy;
+if(typeof data13 !== "string"){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenBusy",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data11 === "reject") || (data11 === "queue")) || (data11 === "interrupt"))){
+if(!(((data13 === "reject") || (data13 === "queue")) || (data13 === "interrupt"))){
 validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps/whenBusy",schemaPath:"spec://protocol/#/$defs/AgUiOptions/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema_da94a52a47f4.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -4322,10 +4554,11 @@ validate_whole_AgUiRun.errors = [{instancePath:instancePath+"/forwardedProps",sc
 return false;
 }
 }
-var valid0 = _errs21 === errors;
+var valid0 = _errs39 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -614,7 +614,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
     "operation": "Turns.run",
     "definition": {
       "name": "run_turn",
-      "description": "Gives an agent a task and returns its answer, usage and changed files. Without `sessionId`, it first creates a session. If the turn takes long, the result has the status `running` and the turn goes on: repeat the call with the same `idempotencyKey` to wait again, or follow the session with `list_events`. A call without that key starts another turn.",
+      "description": "Gives an agent a task and returns its answer, usage and changed files. Without `sessionId`, it first creates a session. If the turn takes long, the result has the status `running` and the turn continues: repeat the call with the same `idempotencyKey` to wait again, or follow the session with `list_events`. A call without that key starts another turn.",
       "inputSchema": {
         "type": "object",
         "properties": {

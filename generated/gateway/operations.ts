@@ -2940,7 +2940,7 @@ export interface ActivityOperations<Call> {
 export interface AgUiOperations<Call> {
   /**
    * Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
-   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn goes on if its
+   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn continues if its
    * client disconnects.
    */
   readonly run: (input: AgUiRunInput, call: Call) => Promise<AgUiRunResult>;

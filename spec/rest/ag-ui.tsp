@@ -26,7 +26,7 @@ model AgUiMessage {
   role: string;
 
   /** Content of the message. That of a prompt is a text, or a list of parts of the type `text`. */
-  content?: unknown;
+  content?: string | unknown[] | Record<unknown> | null;
 }
 
 /** The answer to an interrupt. */
@@ -38,7 +38,7 @@ model AgUiAnswer {
   status: "resolved" | "cancelled";
 
   /** The answer, as the `responseSchema` of the interrupt describes it. */
-  payload?: unknown;
+  payload?: Record<unknown> | null;
 }
 
 /** Options of an AG-UI run. */
@@ -64,7 +64,7 @@ model AgUiRun {
   context?: unknown[];
 
   /** Must be null or an empty object: agents share no state with the front end. */
-  state?: unknown;
+  state?: Record<unknown> | null;
 
   /** Options of the run. */
   forwardedProps?: AgUiOptions;
@@ -75,7 +75,7 @@ model AgUiRun {
 interface AgUi {
   /**
    * Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
-   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn goes on if its
+   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn continues if its
    * client disconnects.
    */
   @post

@@ -76,7 +76,7 @@ interface Mcp {
 @@tool(
   Turns.run,
   "run_turn",
-  "Gives an agent a task and returns its answer, usage and changed files. Without `sessionId`, it first creates a session. If the turn takes long, the result has the status `running` and the turn goes on: repeat the call with the same `idempotencyKey` to wait again, or follow the session with `list_events`. A call without that key starts another turn."
+  "Gives an agent a task and returns its answer, usage and changed files. Without `sessionId`, it first creates a session. If the turn takes long, the result has the status `running` and the turn continues: repeat the call with the same `idempotencyKey` to wait again, or follow the session with `list_events`. A call without that key starts another turn."
 );
 @@tool(Sessions.runTurn, "start_turn");
 @@tool(Sessions.stop, "stop_turn");

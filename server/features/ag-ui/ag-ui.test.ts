@@ -101,7 +101,7 @@ test("an interrupt survives a reload, a wrong answer changes nothing, and an app
   await page.agent.runAgent();
   expect(page.agent.pendingInterrupts).toMatchObject([{ reason: "confirmation", message: "May I?" }]);
   const entry = { interruptId: page.agent.pendingInterrupts[0]?.id, status: "resolved", payload: { approved: false } };
-  for (const payload of [true, {}, { approved: "yes" }, { optionId: "other" }, { approved: true, editedArgs: {} }]) {
+  for (const payload of [null, {}, { approved: "yes" }, { optionId: "other" }, { approved: true, editedArgs: {} }]) {
     expect(await post({ resume: [{ ...entry, payload }] })).toMatchObject({ details: [{ path: "/body/resume/0/payload" }] });
   }
   expect(await post({ resume: [entry, { ...entry, interruptId: "other" }] })).toMatchObject({ code: "QUESTION_NOT_FOUND" });
@@ -149,13 +149,22 @@ test("a busy session rejects a message unless it may interrupt, and the stopped 
   expect(second.shown()).toEqual(["user: One", "user: Two"]);
 });
 
-test.each(["AGENT_FAILED", "SESSION_NOT_FOUND"])("a run ends with the error %s", async (code) => {
-  const { agents, client, sessionId, post } = await setUp();
+test("a run ends with the error of its turn", async () => {
+  const { agents, post } = await setUp();
   const running = post({ messages: [{ id: "a", role: "user", content: "Go" }] });
   await agents.next();
-  if (code === "AGENT_FAILED") agents.crash();
-  else await client.ask({ type: "delete_session", sessionId });
-  expect(await running).toMatch(code === "AGENT_FAILED" ? /"RUN_ERROR","code":"AGENT_FAILED".*\n\n$/ : /SESSION_NOT_FOUND|"cancelled"/);
+  agents.crash();
+  expect(await running).toMatch(/"RUN_ERROR","code":"AGENT_FAILED".*\n\n$/);
+});
+
+test("a run ends if its session is deleted", async () => {
+  const { agents, client, sessionId, open } = await setUp();
+  const page = open();
+  const running = page.say("Go");
+  await agents.next();
+  await client.ask({ type: "delete_session", sessionId });
+  await running;
+  expect(page.events.at(-1)).toMatchObject({ type: "RUN_FINISHED", outcome: { type: "cancelled" } });
 });
 
 test("the snapshot of a long session has its last 200 prompts and answers", async () => {

@@ -58,7 +58,7 @@ export class Run {
     return this.#events.splice(0);
   }
 
-  /** Returns the last events of a run that cannot go on. */
+  /** Returns the last events of a run that cannot continue. */
   fail(code: ErrorCode, message: string): AgUiEvent[] {
     this.#end({ type: "RUN_ERROR", code, message });
     return this.#events.splice(0);

@@ -2594,7 +2594,7 @@ export class AgUiRest {
 
   /**
    * Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
-   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn goes on if its
+   * events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn continues if its
    * client disconnects.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/ag-ui`.

@@ -102,7 +102,7 @@ export interface AgUiAnswer {
   /** `cancelled` dismisses the request, if it is still open. */
   status: "resolved" | "cancelled";
   /** The answer, as the `responseSchema` of the interrupt describes it. */
-  payload?: unknown;
+  payload?: Record<string, unknown> | null;
 }
 
 /** A message of an AG-UI thread. */
@@ -112,7 +112,7 @@ export interface AgUiMessage {
   /** Author of the message, such as `user` or `assistant`. */
   role: string;
   /** Content of the message. That of a prompt is a text, or a list of parts of the type `text`. */
-  content?: unknown;
+  content?: string | unknown[] | Record<string, unknown> | null;
 }
 
 /** Options of an AG-UI run. */
@@ -136,7 +136,7 @@ export interface AgUiRun {
   /** Must be empty: agents get only the prompt. */
   context?: unknown[];
   /** Must be null or an empty object: agents share no state with the front end. */
-  state?: unknown;
+  state?: Record<string, unknown> | null;
   /** Options of the run. */
   forwardedProps?: AgUiOptions;
 }

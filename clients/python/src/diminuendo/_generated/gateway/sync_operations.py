@@ -1747,11 +1747,11 @@ class SyncAgUiOperations:
         resume: Optional[Sequence[AgUiAnswer]] = None,
         tools: Optional[Sequence[Any]] = None,
         context: Optional[Sequence[Any]] = None,
-        state: Union[Any, Unset] = UNSET,
+        state: Union[Optional[Mapping[str, Any]], Unset] = UNSET,
         forwarded_props: Optional[AgUiOptions] = None,
     ) -> Generator[bytes, None, None]:
         """Runs a turn for an AG-UI client. Answers the interrupts in `resume`, sends a new message of the user as a prompt, and streams AG-UI
-        events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn goes on if its
+        events until the turn ends or waits for an answer. With neither, it continues the stream as `connect` does. A turn continues if its
         client disconnects.
 
         `POST /api/v1/sessions/{sessionId}/ag-ui`. Requires `session:write`.

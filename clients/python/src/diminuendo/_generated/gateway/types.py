@@ -715,7 +715,7 @@ class AgUiAnswer(TypedDict):
     """The question or permission request."""
     status: Literal["resolved", "cancelled"]
     """`cancelled` dismisses the request, if it is still open."""
-    payload: NotRequired[Any]
+    payload: NotRequired[Optional[dict[str, Any]]]
     """The answer, as the `responseSchema` of the interrupt describes it."""
 
 
@@ -726,7 +726,7 @@ class AgUiMessage(TypedDict):
     """ID of the message. A session runs at most one turn for each value."""
     role: str
     """Author of the message, such as `user` or `assistant`."""
-    content: NotRequired[Any]
+    content: NotRequired[Optional[Union[str, list[Any], dict[str, Any]]]]
     """Content of the message. That of a prompt is a text, or a list of parts of the type `text`."""
 
 
@@ -752,7 +752,7 @@ class AgUiRun(TypedDict):
     """Must be empty: agents cannot call tools of the front end."""
     context: NotRequired[list[Any]]
     """Must be empty: agents get only the prompt."""
-    state: NotRequired[Any]
+    state: NotRequired[Optional[dict[str, Any]]]
     """Must be null or an empty object: agents share no state with the front end."""
     forwardedProps: NotRequired[AgUiOptions]
     """Options of the run."""
