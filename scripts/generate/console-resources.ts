@@ -8,7 +8,7 @@ import type { Content } from "./output.ts";
  */
 export const RESOURCES = "clients/typescript/src/generated/rest-resources.ts";
 
-/** What the console uses of the module. The build fails if it imports anything else. */
+/** Exports that the console uses. The build fails if it imports anything else. */
 const EXPORTS = "{ EVENT_STREAM_ROUTES, RestResources }";
 /** Function that returns these exports. */
 const FUNCTION = "$restResources";

@@ -5,7 +5,7 @@ import { filesBelow } from "./files.ts";
 import { SpecError } from "./spec-error.ts";
 
 /**
- * Returns the text that tells the author of the spec why generating has failed. Only a defect of the generator itself, such as a
+ * Returns the text that shows the author of the spec why generating has failed. Only a defect of the generator itself, such as a
  * `TypeError`, has a stack trace.
  */
 export async function describeFailure(root: string, error: unknown): Promise<string> {

@@ -14,7 +14,7 @@ import { type Figure, percentile, report } from "../result.ts";
 const ROUNDS = Number(process.env["BENCH_ROUNDS"] ?? 3);
 const TARGET = { at: "most", value: 8 } as const;
 
-await using copy = await RepositoryCopy.make();
+const copy = await RepositoryCopy.make();
 
 async function generate(...options: string[]): Promise<number> {
   const before = await cpuTimeOfChildren();
@@ -43,13 +43,17 @@ async function changeScalar(): Promise<number> {
   return generate();
 }
 
-await generate();
-report({
-  row: "generate",
-  figures: [
-    { ...(await measure("CPU time after a new endpoint", addEndpoint)), target: TARGET },
-    { ...(await measure("CPU time after a change that the console contains", changeScalar)), target: TARGET },
-    await measure("CPU time without a change", () => generate()),
-    await measure("CPU time of --check, which uses no cache", () => generate("--check")),
-  ],
-});
+try {
+  await generate();
+  report({
+    row: "generate",
+    figures: [
+      { ...(await measure("CPU time after a new endpoint", addEndpoint)), target: TARGET },
+      { ...(await measure("CPU time after a change that the console contains", changeScalar)), target: TARGET },
+      await measure("CPU time without a change", () => generate()),
+      await measure("CPU time of --check, which uses no cache", () => generate("--check")),
+    ],
+  });
+} finally {
+  await copy[Symbol.asyncDispose]();
+}

@@ -18,7 +18,7 @@ type Definitions = Pick<ProtocolModel, "$defs">;
 /** Schemas by the name of the exported validator. */
 export type NamedSchemas = Record<string, JsonSchema>;
 
-/** How validators treat values. */
+/** Options for a module of validators. */
 export interface ValidatorOptions {
   /** Converts strings to numbers and booleans if the schema requires it. For query, path and headers. */
   coerce?: boolean;
