@@ -10,7 +10,7 @@ import { isMultiple } from "./is-multiple.ts";
 /** The value of a valid answer, or what is wrong with it. */
 export type OutputCheck = { readonly output: unknown } | { readonly problems: readonly string[] };
 
-/** Limits of what an agent is told about its answer. */
+/** Limits of the list of problems that an agent receives. */
 const MAX_PROBLEMS = 10;
 const MAX_PROBLEM_LENGTH = 300;
 
