@@ -5,8 +5,8 @@ import { matchesGlob } from "node:path";
 export interface Fault {
   /** Number of requests that it concerns. All by default. */
   readonly times?: number;
-  /** `drop` destroys the connection, `stall` never answers, and `drip` sends a JSON body that never ends. */
-  readonly does?: "drop" | "stall" | "drip";
+  /** `drop` destroys the connection, `stall` never answers, `mute` sends only the headers, and `drip` sends a JSON body that never ends. */
+  readonly does?: "drop" | "stall" | "mute" | "drip";
   readonly status?: number;
   /** In their values, `{host}` and `{path}` stand for those of the request, and `{soon}` for the date in two to three seconds. */
   readonly headers?: Readonly<Record<string, string>>;

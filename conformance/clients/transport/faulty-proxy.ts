@@ -55,16 +55,19 @@ export class FaultyProxy {
     const { method, url: path, headers } = incoming;
     const outgoing = request({ host: HOST, port: this.#port, method, path, headers, agent: false }, (answer) => {
       response.writeHead(answer.statusCode ?? 502, answer.headers).flushHeaders();
-      answer.on("error", () => response.destroy()).pipe(response);
+      answer.on("error", () => response.writableEnded || response.destroy()).pipe(response);
       if (!isCut) return;
       let text = "";
       answer.on("data", (piece) => {
         text += piece;
-        if (/session_synced.*\n\n/s.test(text)) response.socket?.end();
+        if (!/session_synced.*\n\n/s.test(text) || response.writableEnded) return;
+        // In an orderly way: after an error, a runtime may discard what its reader has not taken yet.
+        answer.unpipe(response);
+        response.end();
       });
     });
     response.on("close", () => outgoing.destroy());
-    incoming.pipe(outgoing.on("error", () => response.destroy()));
+    incoming.pipe(outgoing.on("error", () => response.writableEnded || response.destroy()));
   }
 
   #upgrade(incoming: IncomingMessage, socket: Socket): void {
@@ -90,6 +93,7 @@ export class FaultyProxy {
     const { does, status = 200, headers = {}, body = "" } = this.#fault;
     incoming.resume();
     if (does === "drop") response.destroy();
+    else if (does === "mute") response.writeHead(status, headers).flushHeaders();
     else if (does === "drip") {
       response.writeHead(200, { "content-type": "application/json" });
       const timer = setInterval(() => response.write(" "), DRIP_MS);
