@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { matchesGlob } from "node:path";
 
-/** What a proxy does instead of passing a request on. */
+/** Behaviour of a proxy that does not pass a request on. */
 export interface Fault {
   /** Number of requests that it concerns. All by default. */
   readonly times?: number;
@@ -13,7 +13,7 @@ export interface Fault {
   readonly body?: string;
 }
 
-/** What the user of an SDK must see. */
+/** The outcome that the user of an SDK must see. */
 export interface Expectation {
   readonly actions: readonly string[];
   /** Classes of which the error must have one. Without it, the actions must succeed. */
