@@ -1,4 +1,4 @@
-/** Tells whether a number is a multiple of another one as both are written. In binary, 19.99 is no multiple of 0.01. */
+/** Checks whether a number is a multiple of another one as both are written. In binary, 19.99 is no multiple of 0.01. */
 export function isMultiple(value: number, step: number): boolean {
   const [dividend, divisor] = [decimal(value), decimal(step)];
   const smallest = Math.min(dividend.exponent, divisor.exponent);
