@@ -16,7 +16,7 @@ class Application:
         self._url: str = command["url"]
         self._delays = Backoff(options["minDelayMs"] / 1000, options["maxDelayMs"] / 1000)
         self._http = httpx.AsyncClient(transport=Buffering()) if command.get("buffers") else None
-        self._told: list[str] = []
+        self._reported: list[str] = []
         """Messages of the failed attempts that the SDK has reported."""
         calls = itertools.count()
 
@@ -32,14 +32,14 @@ class Application:
         handshake = options.get("handshakeTimeoutMs", 10_000) / 1000
         self._socket = GatewayClient(self._url, reconnect=self._delays, handshake_timeout=handshake, **self._shared)
         self._config = ConfigClient(self._url, reconnect=self._delays, handshake_timeout=handshake, **self._shared)
-        self._socket.on("state", self._tell)
-        self._config.on("state", self._tell)
-        self._rest = RestClient(self._url, retry=self._delays, http=self._http, on_retry=self._tell, **self._shared)
+        self._socket.on("state", self._report)
+        self._config.on("state", self._report)
+        self._rest = RestClient(self._url, retry=self._delays, http=self._http, on_retry=self._report, **self._shared)
 
     async def use(self, command: Mapping[str, Any]) -> dict[str, list[str]]:
         async with asyncio.timeout(command["abortAfterMs"] / 1000 if "abortAfterMs" in command else None):
             await self._act(command["action"], command["sessionId"], command["text"], command.get("streams", 1))
-        return {"told": self._told}
+        return {"reported": self._reported}
 
     async def close(self) -> None:
         await self._socket.close()
@@ -72,9 +72,9 @@ class Application:
             case _:
                 raise ValueError(f"There is no action {action}.")
 
-    def _tell(self, attempt: Retry | StateChange) -> None:
+    def _report(self, attempt: Retry | StateChange) -> None:
         if attempt.error is not None:
-            self._told.append(str(attempt.error))
+            self._reported.append(str(attempt.error))
 
 
 class Buffering(httpx.AsyncHTTPTransport):

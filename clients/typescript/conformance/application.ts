@@ -28,22 +28,22 @@ export class Application {
   readonly #socket: DiminuendoClient;
   readonly #config: ConfigClient;
   /** Messages of the failed attempts that the SDK has reported. */
-  readonly #told: string[] = [];
+  readonly #reported: string[] = [];
 
   constructor({ url, options: { minDelayMs, maxDelayMs, ...limits }, tokenHangs, buffers }: ApplicationParameters) {
     const shared = { url, ...limits, ...(tokenHangs === undefined ? {} : { token: hangingToken(tokenHangs) }) };
     const delays = { minDelayMs, maxDelayMs };
-    const tell = ({ error }: Pick<StateChange, "error">) => void (error !== null && this.#told.push(error.message));
-    this.#rest = new RestClient({ ...shared, retry: delays, onRetry: tell, ...(buffers ? { fetch: bufferingFetch } : {}) });
+    const report = ({ error }: Pick<StateChange, "error">) => void (error !== null && this.#reported.push(error.message));
+    this.#rest = new RestClient({ ...shared, retry: delays, onRetry: report, ...(buffers ? { fetch: bufferingFetch } : {}) });
     this.#socket = new DiminuendoClient({ ...shared, reconnect: delays });
     this.#config = new ConfigClient({ ...shared, reconnect: delays });
-    this.#socket.on("state", tell);
-    this.#config.on("state", tell);
+    this.#socket.on("state", report);
+    this.#config.on("state", report);
   }
 
-  async use(parameters: UseParameters): Promise<{ readonly told: readonly string[] }> {
+  async use(parameters: UseParameters): Promise<{ readonly reported: readonly string[] }> {
     await this.#act(parameters);
-    return { told: this.#told };
+    return { reported: this.#reported };
   }
 
   close(): void {

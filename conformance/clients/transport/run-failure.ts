@@ -102,7 +102,7 @@ function departureOf({ fails, code, says }: Expectation, outcome: Outcome): stri
     return isRight ? null : `failed with ${show(error)}, expected ${fails === undefined ? "a success" : show({ fails, code, says })}`;
   }
   if (fails !== undefined) return `succeeded, expected ${show(fails)}`;
-  const { told } = outcome.result as { readonly told: readonly string[] };
-  const isTold = says === undefined ? told.length === 0 : told.some((message) => pattern.test(message));
-  return isTold ? null : `reported the failed attempts ${show(told)}, expected ${says ?? "none"}`;
+  const { reported } = outcome.result as { readonly reported: readonly string[] };
+  const isReported = says === undefined ? reported.length === 0 : reported.some((message) => pattern.test(message));
+  return isReported ? null : `reported the failed attempts ${show(reported)}, expected ${says ?? "none"}`;
 }

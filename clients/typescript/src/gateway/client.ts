@@ -155,7 +155,7 @@ export class DiminuendoClient extends GatewayMethods {
   #onAccepted({ sessionId, text, clientTurnId, attachments = [] }: Fields<"run_turn">, { turnId, position }: Ack): void {
     if (turnId === undefined || position === undefined) return;
     const turn = { turnId, text, userId: this.#userId, ...(clientTurnId === undefined ? {} : { clientTurnId }) };
-    // Only a snapshot tells how the gateway has stored the files.
+    // Only a snapshot shows how the gateway has stored the files.
     if (attachments.length > 0) this.#sessions.rejoin(sessionId);
     else this.#sessions.queued({ sessionId, turn, position });
   }

@@ -11,7 +11,7 @@ export interface QueueChange {
   readonly turns: readonly QueuedTurn[];
 }
 
-/** Follows the turn queue of a session, to tell its loops what they cannot derive from the log. */
+/** Follows the turn queue of a session, to report to its loops what they cannot derive from the log. */
 export class KnownQueue {
   readonly #sessionId: string;
   #turns: readonly QueuedTurn[];

@@ -207,7 +207,7 @@ export class SessionHandle implements JoinedSession {
   /** For the client: a turn was queued. */
   queued(event: Pick<TurnQueued, "turn" | "position">): void {
     this.#queue.queued(event);
-    this.#tellQueue();
+    this.#reportQueue();
   }
 
   /** For the client: ends the session. @param error the reason; null if it was left or deleted, or the caller closed the client */
@@ -234,11 +234,11 @@ export class SessionHandle implements JoinedSession {
     }
     this.#stream.push(event, size);
     this.#queue.receive(event);
-    this.#tellQueue();
+    this.#reportQueue();
     return true;
   }
 
-  #tellQueue(): void {
+  #reportQueue(): void {
     const change = this.#joined && !this.#ended ? this.#queue.takeChange(this.#received) : null;
     if (change !== null) this.#stream.pushQueue(change);
   }
@@ -272,7 +272,7 @@ export class SessionHandle implements JoinedSession {
     this.#received = snapshot.replayFrom - 1;
     if (snapshot.resume === "reset") this.#onReset(snapshot);
     this.#queue.rejoined(snapshot);
-    this.#tellQueue();
+    this.#reportQueue();
   }
 
   #onReset(snapshot: StateSnapshot): void {

@@ -149,7 +149,7 @@ export async function* followStream<Item extends { readonly type: string }>(
         if (!mayRetry(error, "read", false)) throw error;
         failure = error as Error;
       } else if (error instanceof NoTokenError) failure = error;
-      // An attempt that the time limit has cut short tells less than the one before.
+      // An attempt that the time limit has cut short shows less than the one before.
       else if (hasStarted || failure === null) failure = new ConnectionLostError(hasStarted ? SILENT : NEVER_HEARD);
       waitMs = askedDelay(error);
     } finally {

@@ -10,7 +10,7 @@ const ASKING_MS = 3000;
  * without a token. Never rejects.
  *
  * @param url URL of the WebSocket
- * @returns null if they tell nothing
+ * @returns null if they show nothing
  */
 export async function explainFailedUpgrade(url: string): Promise<Disconnect | null> {
   const target = url.replace(/^ws/, "http");

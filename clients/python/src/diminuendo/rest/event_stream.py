@@ -133,7 +133,7 @@ class EventStream:
             except NoTokenError as error:
                 self._failure = error
             except TimeoutError:
-                # An attempt that the time limit has cut short tells less than the one before.
+                # An attempt that the time limit has cut short shows less than the one before.
                 if self._has_started or self._failure is None:
                     self._failure = ConnectionLostError(SILENT if self._has_started else NEVER_HEARD)
             except RestError as error:

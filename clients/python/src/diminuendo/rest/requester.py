@@ -90,7 +90,7 @@ class RestRequester:
             except NoTokenError as error:
                 raise RequestTimeoutError.after(f"{request.name} timed out after {self._timeout:g} s.", error) from error
             except TimeoutError as error:
-                # An attempt that the time limit has cut short tells less than the one before.
+                # An attempt that the time limit has cut short shows less than the one before.
                 raise RequestTimeoutError.after(late, failure) from (failure or error)
             except httpx.RequestError as error:
                 was_sent = not isinstance(error, httpx.ConnectError | httpx.ConnectTimeout | httpx.PoolTimeout)
