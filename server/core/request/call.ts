@@ -24,7 +24,7 @@ export interface HttpContext {
   baseUrl: string;
   /** URL of the gateway for links that are passed on; a path if the request has no `Host`. */
   gatewayUrl: string;
-  /** Aborted when the client disconnects or loses access. */
+  /** Aborted when the client disconnects, or with a `GatewayError` when it loses access. */
   closed: AbortSignal;
   /**
    * Ends a response that is still being written. Destroys the connection if the client does not read the rest. Resolves when it is

@@ -1,6 +1,7 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { AgUiAnswer, AgUiRunIds, DurableEvent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -86,13 +87,18 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
     const restored: Message[] = isTaken ? [{ id: awaited.clientTurnId, role: "user", content: awaited.text }] : [];
     const turnId = (awaited ?? queuedTurns.at(-1) ?? activeTurn)?.turnId ?? null;
     const run = new Run({ ids: { threadId, runId }, turnId, promptId: sent?.clientTurnId, pending, reader });
-    const body = follow(run, run.begin(messages, restored), streams.open(session, { afterSeq: lastSeq, epoch }, call.http));
+    const body = follow(
+      run,
+      run.begin(messages, restored),
+      streams.open(session, { afterSeq: lastSeq, epoch }, call.http),
+      call.http.closed,
+    );
     return { status: 200, contentType: SSE_TYPE, body };
   }
 }
 
 /** Converts the stream of a session, whose chunks are whole server-sent events, to that of a run. */
-async function* follow(run: Run, first: readonly AgUiEvent[], chunks: AsyncIterable<string>): AsyncGenerator<string> {
+async function* follow(run: Run, first: readonly AgUiEvent[], chunks: AsyncIterable<string>, closed: AbortSignal): AsyncGenerator<string> {
   yield toText(first);
   if (run.isOver) return;
   let failure: [ErrorCode, string] = ["SHUTTING_DOWN", "The stream has ended before the turn. Run again to continue it."];
@@ -107,6 +113,7 @@ async function* follow(run: Run, first: readonly AgUiEvent[], chunks: AsyncItera
     if (text !== "") yield text;
     if (run.isOver) return;
   }
+  if (closed.reason instanceof GatewayError) failure = [closed.reason.code, closed.reason.message];
   yield toText(run.fail(...failure));
 }
 

@@ -1,5 +1,7 @@
 import type { TurnResult } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import { type AccessHolder, accessError, type OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { OwnerCalls } from "../../sessions/owners/owner-calls.ts";
 import type { CallStart } from "./turn-result.ts";
 
@@ -12,23 +14,34 @@ interface RunningCall {
 /** The calls whose turns have not ended. They outlast their requests, and a repeated request joins the call of the first. */
 export class RunningCalls {
   readonly #owners: Pick<OwnerCalls, "whileOwned">;
+  readonly #access: Pick<OpenAccess, "hold" | "release">;
   /** By the ID of the first turn. */
   readonly #calls = new Map<string, RunningCall>();
   #isStopped = false;
 
-  constructor(owners: Pick<OwnerCalls, "whileOwned">) {
+  constructor(owners: Pick<OwnerCalls, "whileOwned">, access: Pick<OpenAccess, "hold" | "release">) {
     this.#owners = owners;
+    this.#access = access;
   }
 
-  /** Returns the result of a call. Starts it unless it is running. */
-  join(tenantId: string, { sessionId, turnId }: CallStart, run: (interrupted: AbortSignal) => Promise<TurnResult>): Promise<TurnResult> {
+  /** Returns the result of a call. Starts it unless it is running. It acts for its member, so it is interrupted if they lose access. */
+  join(
+    membership: Membership,
+    { sessionId, turnId }: CallStart,
+    run: (interrupted: AbortSignal) => Promise<TurnResult>,
+  ): Promise<TurnResult> {
     if (this.#isStopped) throw shuttingDown();
     const known = this.#calls.get(turnId);
     if (known !== undefined) return known.result;
     const interruption = new AbortController();
+    const holder: AccessHolder = { accessEnded: (end) => interruption.abort(accessError(end)) };
+    this.#access.hold(holder, { membership, expiresAt: null }, "session:write");
     const result = this.#owners.whileOwned(sessionId, interruption.signal, run);
-    this.#calls.set(turnId, { tenantId, interruption, result });
-    const forget = () => this.#calls.delete(turnId);
+    this.#calls.set(turnId, { tenantId: membership.tenantId, interruption, result });
+    const forget = () => {
+      this.#calls.delete(turnId);
+      this.#access.release(holder);
+    };
     result.then(forget, forget);
     return result;
   }

@@ -63,6 +63,7 @@ export class TurnCall {
    * @throws GatewayError with the result so far, unless the request can be repeated on another gateway
    */
   async run(interrupted: AbortSignal): Promise<TurnResult> {
+    interrupted.throwIfAborted();
     const { broadcaster, storage, now } = this.#options;
     const follower = new TurnFollower({ session: this.#call.session, broadcaster, storage, onChange: () => this.#react() });
     const cancel = startTimeout(this.#deadline - now() + 1, () => this.#late.abort());

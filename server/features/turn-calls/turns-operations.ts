@@ -41,8 +41,13 @@ export class TurnsOperations implements rest.TurnsOperations<SessionCall> {
     const start = await call.startOnce(() => this.#start(body, schema, call));
     const inSession = call.forSession(await directory.find(tenantId, start.sessionId));
     const terms = { schema, permissions, questions, maxCorrections, timeLimitMs };
-    const running = calls.join(tenantId, start, (interrupted) => new TurnCall(this.#options, inSession, start, terms).run(interrupted));
-    const ended = untilAborted(running, call.http.closed, () => new GatewayError("REQUEST_CANCELLED", "The request has ended."));
+    const running = calls.join(call.membership, start, (interrupted) =>
+      new TurnCall(this.#options, inSession, start, terms).run(interrupted),
+    );
+    const { closed } = call.http;
+    const ended = untilAborted(running, closed, () =>
+      closed.reason instanceof GatewayError ? closed.reason : new GatewayError("REQUEST_CANCELLED", "The request has ended."),
+    );
     const waitMs = preferredWait(prefer);
     const result = await (waitMs === null ? ended : waitAtMost(ended, waitMs));
     return result === undefined ? { status: 202, body: start } : { status: 200, body: result };

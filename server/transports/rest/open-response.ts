@@ -1,7 +1,6 @@
 import type { ServerResponse } from "node:http";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { AccessEnd, AccessHolder } from "../../identity/people/access/open-access.ts";
+import { type AccessEnd, type AccessHolder, accessError } from "../../identity/people/access/open-access.ts";
 
 /** Time that a client has to read the rest of a response that the gateway has ended, in ms. */
 const CLOSE_TIMEOUT_MS = 2000;
@@ -20,7 +19,7 @@ export class OpenResponse implements AccessHolder {
     response.once("close", () => this.#closed.abort());
   }
 
-  /** Aborted when the response is closed, or about to be. */
+  /** Aborted when the response is closed, or about to be. If the caller has lost access, the reason is a `GatewayError`. */
   get closed(): AbortSignal {
     return this.#closed.signal;
   }
@@ -34,6 +33,7 @@ export class OpenResponse implements AccessHolder {
 
   accessEnded(end: AccessEnd): void {
     this.#accessEnd = end;
+    this.#closed.abort(accessError(end));
     void this.end(ACCESS_TIMEOUT_MS);
   }
 
@@ -44,10 +44,9 @@ export class OpenResponse implements AccessHolder {
    */
   checkAccess(): void {
     if (this.#accessEnd === null) return;
-    const { closeCode, reason, code } = this.#accessEnd;
     // Other permissions are checked with the request.
-    if (closeCode === CLOSE_CODES.PERMISSIONS_CHANGED) return;
-    throw new GatewayError(code ?? (closeCode === CLOSE_CODES.FORBIDDEN ? "FORBIDDEN" : "AUTH_FAILED"), reason);
+    if (this.#accessEnd.closeCode === CLOSE_CODES.PERMISSIONS_CHANGED) return;
+    throw accessError(this.#accessEnd);
   }
 
   #overWithin(patienceMs: number): Promise<void> {

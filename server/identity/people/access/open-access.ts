@@ -42,6 +42,12 @@ export const ACCESS_ENDS = {
   changed: { closeCode: CLOSE_CODES.PERMISSIONS_CHANGED, reason: "Your permissions have changed. Reconnect.", error: null },
 } as const satisfies Readonly<Record<string, AccessEnd>>;
 
+/** Returns the error for a request whose caller has lost access. */
+export function accessError({ closeCode, reason, code }: AccessEnd): GatewayError {
+  const isForbidden = closeCode === CLOSE_CODES.FORBIDDEN || closeCode === CLOSE_CODES.PERMISSIONS_CHANGED;
+  return new GatewayError(code ?? (isForbidden ? "FORBIDDEN" : "AUTH_FAILED"), reason);
+}
+
 /** A connection, an event stream or a request that depends on the access of its caller. */
 export interface AccessHolder {
   /** Closes it. The client has to be gone within a second. */
