@@ -8,7 +8,7 @@ import { readTurnReport, type TurnReport } from "../../sessions/history/turn-rep
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { sessionNotFound } from "../../sessions/session-not-found.ts";
+import { sessionNotFound, unlessDeleted } from "../../sessions/session-not-found.ts";
 import { TurnFollower } from "../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
 import { errorMessage, type OutputChecker } from "./output/output-checker.ts";
@@ -69,8 +69,9 @@ export class TurnCall {
     const cancel = startTimeout(this.#deadline - now() + 1, () => this.#late.abort());
     try {
       return await this.#runTurns(follower, interrupted);
-    } catch (error) {
+    } catch (thrown) {
       interrupted.throwIfAborted();
+      const error = await unlessDeleted(thrown, this.#call.session);
       if (!(error instanceof GatewayError) || error.code === "SHUTTING_DOWN") throw error;
       throw new GatewayError(error.code, error.message, { ...error.data, turn: turnResult(this.#start, "failed", this.#reports) });
     } finally {
