@@ -24,6 +24,9 @@ const NOT_SENT = [
   "Archive",
 ];
 
+/** Requests that other protocols define without limits. Only the size of the body bounds them, and the gateway stores none of these fields. */
+const OF_OTHER_PROTOCOLS = ["AgUiRun", "AgUiRunIds", "McpRequest"];
+
 const nameOf = ({ spec, type, pointer }: Field) => `${spec.name} ${type}${pointer}`;
 
 /** The fields that have a limit of this kind, with the limit. */
@@ -46,7 +49,7 @@ const MAX_LENGTH_OF_LETTERS = LONGEST.filter(([, , field]) => accepts(field, "a"
 
 test("a text or list that a client sends has a limit, or a form that leaves no choice", () => {
   const unbounded = FIELDS.filter(({ type, schema }) => {
-    if (NOT_SENT.includes(type) || "const" in schema || schema.enum || schema.pattern) return false;
+    if ([...NOT_SENT, ...OF_OTHER_PROTOCOLS].includes(type) || "const" in schema || schema.enum || schema.pattern) return false;
     return (schema.type === "string" && schema.maxLength === undefined) || (schema.type === "array" && schema.maxItems === undefined);
   });
   expect(unbounded.map(nameOf)).toEqual([]);

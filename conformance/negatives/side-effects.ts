@@ -45,7 +45,7 @@ export function isLimitKnown(target: string, field: string): boolean {
 
 /** Changes a value so that it is not rejected for other reasons and has no lasting effect. */
 export function withoutEffect(value: Fields, field: string): Fields {
-  const steps = [withoutCursor, withoutExpiry, withOneRole, withOneRepository, withUnknownAgent, withItsWork, withItsScope];
+  const steps = [withoutCursor, withoutExpiry, withOneRole, withoutContradiction, withUnknownAgent, withItsWork, withItsScope];
   return steps.reduce((changed, step) => step(changed, field), value);
 }
 
@@ -62,11 +62,22 @@ function withOneRole(value: Fields, field: string): Fields {
   return field === "/customRole" ? { ...others, customRole } : { ...others, role };
 }
 
+/** An example has all fields, also those that exclude each other. */
+export function withoutContradiction(value: Fields, field: string): Fields {
+  return withOneSession(withOneRepository(value, field), field);
+}
+
 /** A session or project has a repository of the GitHub integration or a registered one. */
-export function withOneRepository(value: Fields, field: string): Fields {
+function withOneRepository(value: Fields, field: string): Fields {
   if (!("repository" in value && "source" in value)) return value;
   const { repository, source, ...others } = value;
   return field.startsWith("/source") ? { ...others, source } : { ...others, repository };
+}
+
+/** A turn runs in an existing session or in a new one. */
+function withOneSession(value: Fields, field: string): Fields {
+  const { sessionId: _sessionId, ...others } = value;
+  return "agentType" in value && "text" in value ? withUnknownAgent(others, field) : value;
 }
 
 /** An automation has either a prompt or steps. */
