@@ -26,6 +26,7 @@ const ring: OperationModel = {
 const stream: OperationModel = {
   ...ring,
   name: "hear",
+  method: "GET",
   responses: [{ status: 200, doc: "", headers: [], content: { "text/event-stream": null } }],
 };
 

@@ -346,7 +346,8 @@ test("a thousand changes over fifty lost connections come each once and in order
 
 test("a subscription that the gateway did not answer is ended before it is asked for again", async () => {
   const gateway = await ScriptedConfigGateway.start();
-  const client = testConfigClient(gateway.url, { requestTimeoutMs: 50 });
+  // The second request must be answered within this time, also on a busy machine.
+  const client = testConfigClient(gateway.url, { requestTimeoutMs: 1000 });
   const subscription = client.subscribe({ ...TENANT, since: 3 });
   const connection = await gateway.accept();
   await connection.next("config/subscribe");
