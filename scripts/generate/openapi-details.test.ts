@@ -30,6 +30,11 @@ test.each(OPERATIONS)(
   },
 );
 
+test("an endpoint names the permission that it requires", () => {
+  const silent = OPERATIONS.filter(([, { permission }, { description }]) => permission !== null && !description?.includes(permission));
+  expect(silent.map(([name]) => name)).toEqual([]);
+});
+
 const BINARY = new Set(["application/vnd.sqlite3", "application/zip", "application/octet-stream", "*/*"]);
 
 test.each(OPERATIONS)(

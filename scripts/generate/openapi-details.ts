@@ -17,13 +17,15 @@ export interface ExampleSource {
 /** Servers can reject oversized headers before they process a request (RFC 6585, section 5). */
 const HEADERS_TOO_LARGE = 431;
 
-/** Adds parts that the official emitter omits: summaries, examples, and the types of streamed bodies. */
+/** Adds parts that the official emitter omits: summaries, permissions, examples, and the types of streamed bodies. */
 export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples: ExampleSource): OpenApi {
   for (const operation of protocol.operations) {
     const found = openapi.paths[operation.path]?.[operation.method.toLowerCase()];
     if (found === undefined)
       throw operationError(operation, `is missing in the OpenAPI document, as ${operation.method} ${operation.path}.`);
     found.summary ??= summaryOf(operation);
+    if (operation.permission !== null) found.description = `${operation.doc}\n\nRequires the permission \`${operation.permission}\`.`;
+    if (operation.forOperators) found.description = `${operation.doc}\n\nOnly for operators.`;
     // Without authentication, the official emitter writes a list with one empty option. Tools handle an empty list better.
     if (!operation.authenticated) found.security = [];
     exemplifyParameters(found, operation, protocol, examples.full);

@@ -13,6 +13,7 @@ export interface OpenApi extends DocumentHead {
 
 export interface OpenApiOperation {
   summary?: string;
+  description?: string;
   "x-codeSamples"?: readonly { lang: string; label: string; source: string }[];
   security?: Record<string, string[]>[];
   parameters?: { name?: string; example?: unknown }[];
