@@ -14,6 +14,11 @@ const WIRE = everywhere(({ wire }) => wire);
 
 /** Every default of the contract: type, field, value. */
 const GATEWAY_DEFAULTS: [string, string, unknown][] = [
+  ["TurnRequest", "maxCorrections", 2],
+  ["TurnRequest", "permissions", "reject"],
+  ["TurnRequest", "questions", "dismiss"],
+  ["TurnRequest", "timeLimitMs", 3_600_000],
+  ["TurnRequest", "whenBusy", "reject"],
   ["NewSessionProcess", "columns", 80],
   ["NewSessionProcess", "rows", 24],
   ["ListSessions", "includeArchived", false],
