@@ -7,7 +7,9 @@ const SPDX_LICENSES = "https://spdx.org/licenses/";
 /** The parts of a schema that OpenAPI 3.0 treats differently. */
 interface Schema {
   $ref?: string;
+  type?: string;
   allOf?: Schema[];
+  anyOf?: Schema[];
   nullable?: boolean;
   enum?: unknown[];
   default?: unknown;
@@ -19,6 +21,7 @@ export function correctOpenApi30(openapi: OpenApi): OpenApi {
   visit(openapi, (schema: Schema) => {
     besideReference(schema);
     withNullOrDefault(schema, schemas);
+    withNullInOption(schema);
   });
   // Some types have been copied to every place that they were used in.
   const used = new Set(JSON.stringify(openapi).match(/(?<=")#\/components\/schemas\/[^"]+/g));
@@ -48,4 +51,12 @@ function withNullOrDefault(schema: Schema, schemas: Readonly<Record<string, Sche
   delete schema.allOf;
   Object.assign(schema, ...referenced, { ...schema });
   if (schema.nullable && schema.enum !== undefined) schema.enum = [...schema.enum, null];
+}
+
+/** Moves `nullable` of a union to one of its options, because it is valid only beside `type`. */
+function withNullInOption(schema: Schema): void {
+  const option = schema.anyOf?.find(({ type, enum: values }) => type !== undefined && values === undefined);
+  if (!schema.nullable || schema.type !== undefined || option === undefined) return;
+  delete schema.nullable;
+  option.nullable = true;
 }

@@ -29,7 +29,7 @@ class SyncApplication(Application):
             request_timeout=self._shared["request_timeout"],
             retry=self._delays,
             http=(lambda: httpx.AsyncClient(transport=Buffering())) if command.get("buffers") else None,
-            on_retry=self._tell,
+            on_retry=self._report,
         )
 
     async def close(self) -> None:
