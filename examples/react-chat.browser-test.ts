@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { cp, mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import type { Page } from "playwright-core";
+import type { ConsoleMessage, Page } from "playwright-core";
 import { createServer, type ViteDevServer } from "vite";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { SessionHelpers } from "#sdk/react/index";
@@ -70,7 +70,9 @@ async function openPage(path: string): Promise<Page> {
   page.setDefaultTimeout(100_000);
   const complaints: string[] = [];
   page.on("pageerror", (error) => complaints.push(error.message));
-  page.on("console", (message) => message.type() === "error" && !message.text().includes("WebSocket") && complaints.push(message.text()));
+  // While the gateway restarts, the browser logs each attempt to connect, and the request that asks why it failed.
+  const isOfRestart = (message: ConsoleMessage) => message.text().includes("WebSocket") || message.location().url.endsWith("/ws");
+  page.on("console", (message) => message.type() === "error" && !isOfRestart(message) && complaints.push(message.text()));
   onTestFinished(() => expect(complaints).toEqual([]));
   await page.goto(`${server.resolvedUrls?.local[0]}${path}`);
   return page;

@@ -24,6 +24,7 @@ const VALID: Readonly<Record<string, Message>> = {
   create_session: {
     agentType: "echo",
     branchHint: "Fix it",
+    instructions: "Be brief.",
     name: "A name",
     projectId: randomUUID(),
     metadata: { a: [1] },

@@ -67,6 +67,8 @@ test("every endpoint answers another tenant's session like one that does not exi
     create: { message: "Mine now", tree: hash },
     deliver: { commit: hash },
     push: { commit: hash },
+    run: { threadId: "t", runId: "r", messages: [{ id: "m", role: "user", content: "Mine now" }] },
+    connect: { threadId: "t", runId: "r" },
     propose: { commit: hash, title: "Mine now" },
   };
   const queries: Record<string, string[]> = {

@@ -83,5 +83,5 @@ test("every address of the gateway that the manual names responds", async () => 
   ]);
   const paths = new Set(named.map(([, linked, quoted]) => linked ?? quoted ?? "").filter((path) => path !== "/api/v1"));
   expect([...paths]).toEqual(expect.arrayContaining(["/docs", "/docs/rest", PATHS["Operations.health"], "/ready", "/metrics"]));
-  for (const path of paths) expect([path, (await fetch(url + path)).status]).toEqual([path, 200]);
+  for (const path of paths) expect([path, (await fetch(url + path)).status]).toEqual([path, path === PATHS["Mcp.send"] ? 405 : 200]);
 });
