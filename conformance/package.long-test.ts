@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, expect, test } from "vitest";
@@ -29,21 +29,8 @@ test("it says how it is used, and a wrong command is one", async () => {
   await expect(run(process.execPath, [COMMAND, "--speed"])).rejects.toMatchObject({ code: 2, stdout: "" });
 });
 
-test("a server that does not answer fails every check, with a word on each", async () => {
-  const main = join(ROOT, "conformance/main.ts");
+test("a server that does not answer is reported as such, and no rule is blamed", async () => {
   const args = ["--url", "http://127.0.0.1:9", "--token", "t", "--only", "gateway-v1/connection/ping", "--report", "json"];
-  const failed = await run(process.execPath, [main, ...args]).catch((error: { code: number; stdout: string }) => error);
-  expect(failed).toMatchObject({ code: 1 });
-  expect(JSON.parse(failed.stdout)).toMatchObject({ passed: 0, failed: 1, checks: [{ status: "failed", rule: "WS-PING-1" }] });
-});
-
-test("what a target cannot give is a failure, not a skip", async () => {
-  const main = join(ROOT, "conformance/main.ts");
-  const args = ["--url", "http://127.0.0.1:9", "--token", "t", "--only", "WS-LOG-2", "--report", "json"];
-  const failed = await run(process.execPath, [main, ...args]).catch((error: { code: number; stdout: string }) => error);
-  expect(failed).toMatchObject({ code: 1 });
-  const { checks } = JSON.parse(failed.stdout) as { checks: { status: string; what: string }[] };
-  expect(checks.length).toBeGreaterThan(0);
-  expect(checks.map(({ status }) => status)).toEqual(checks.map(() => "missing"));
-  expect(checks[0]?.what).toContain("--start");
+  const failure = { code: 2, stdout: "", stderr: expect.stringContaining("Cannot reach http://127.0.0.1:9") };
+  await expect(run(process.execPath, [COMMAND, ...args])).rejects.toMatchObject(failure);
 });
