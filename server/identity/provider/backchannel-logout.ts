@@ -20,13 +20,13 @@ interface Logout {
 /** Ends sessions when their provider reports a logout (OpenID Connect Back-Channel Logout 1.0). */
 export class BackchannelLogout {
   readonly #accounts: Accounts;
-  readonly #companies: Pick<SsoRegistry, "find" | "refresh">;
+  readonly #companies: Pick<SsoRegistry, "current">;
   readonly #fetch: typeof fetch;
   /** Key sets by the IDs of providers, with their URLs. */
   readonly #keys = new Map<string, { readonly url: string; readonly set: ReturnType<typeof createRemoteJWKSet> }>();
 
   /** @param providerFetch reaches only the addresses that providers may have */
-  constructor(accounts: Accounts, companies: Pick<SsoRegistry, "find" | "refresh">, providerFetch: typeof fetch) {
+  constructor(accounts: Accounts, companies: Pick<SsoRegistry, "current">, providerFetch: typeof fetch) {
     this.#fetch = providerFetch;
     this.#accounts = accounts;
     this.#companies = companies;
@@ -36,8 +36,7 @@ export class BackchannelLogout {
   async handle(request: Request): Promise<Response | null> {
     const [, id] = new URL(request.url).pathname.split(`${AUTH_PATH}${LOGOUT_PATH}/`);
     if (id === undefined) return null;
-    if (this.#companies.find(id) === undefined) await this.#companies.refresh();
-    const provider = this.#companies.find(id);
+    const provider = await this.#companies.current(id);
     const token = new URLSearchParams(await request.text()).get("logout_token") ?? "";
     const logout = provider === undefined ? "There is no such provider." : await this.#verify(provider, token);
     const headers = { "cache-control": "no-store" };

@@ -4,7 +4,7 @@ import type { Accounts } from "./store/account-store.ts";
 
 /** Holders of the credentials in a request, for counting it. This authenticates nobody. */
 export interface Callers {
-  /** Returns the ID of the sign-in that a refresh token belongs to, or without one the cookie; null if there is none. */
+  /** Returns the ID of the sign-in that a refresh token belongs to, or without a valid one the cookie; null if there is none. */
   signInOf(headers: Headers, refreshToken: unknown): Promise<string | null>;
   /** Returns the accounts that are signed in or wait for their second factor. A request with cookies of both counts for both. */
   accountsOf(headers: Headers): Promise<string[]>;
@@ -18,7 +18,8 @@ export function callers(accounts: Accounts, refreshTokens: Pick<RefreshTokens, "
     );
   return {
     async signInOf(headers, refreshToken) {
-      if (typeof refreshToken === "string") return (await refreshTokens.ownerOf(refreshToken, Date.now()))?.sessionId ?? null;
+      const owner = typeof refreshToken === "string" ? await refreshTokens.ownerOf(refreshToken, Date.now()) : null;
+      if (owner !== null) return owner.sessionId;
       return headers.has("cookie") ? ((await sessionsOf(headers))[0]?.id ?? null) : null;
     },
     async accountsOf(headers) {

@@ -2,10 +2,18 @@ import type { SSOUserResolution } from "@better-auth/sso";
 import type { Arrival } from "./directory-protocol.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import type { SsoProvider } from "./protocol.ts";
+import { signedInAt } from "./session-origins.ts";
 import { type Accounts, statement } from "./store/account-store.ts";
 
 /** Time that the gateway has for an arrival, which waits for other changes of the tenant's members, in ms. */
 const ARRIVAL_MS = 20_000;
+
+interface AgingSession {
+  readonly id: string;
+  readonly provider: string;
+  readonly createdAt: string;
+  readonly authTime: string | null;
+}
 
 const REJECTIONS = {
   DEACTIVATED: "The directory of your company has deactivated you.",
@@ -44,9 +52,10 @@ export async function expireSession(accounts: Accounts, id: string): Promise<voi
 export async function endAgedSessions(accounts: Accounts, providers: readonly SsoProvider[], now: number): Promise<void> {
   if (providers.length === 0) return;
   const ages = new Map(providers.map(({ id, maxAgeMs }) => [id, maxAgeMs]));
-  const sql = 'SELECT id, provider, "createdAt" AS began FROM session WHERE provider IS NOT NULL AND "createdAt" < ?';
+  const sql =
+    'SELECT id, provider, "createdAt", "authTime" FROM session WHERE provider IS NOT NULL AND ("createdAt" < ? OR "authTime" < ?)';
   const before = new Date(now - Math.min(...ages.values())).toISOString();
-  for (const { id, provider, began } of await accounts.query<{ id: string; provider: string; began: string }>(sql, before)) {
-    if (now - Date.parse(began) > (ages.get(provider) ?? Number.POSITIVE_INFINITY)) await expireSession(accounts, id);
+  for (const { id, provider, ...times } of await accounts.query<AgingSession>(sql, before, before)) {
+    if (now - signedInAt(times) > (ages.get(provider) ?? Number.POSITIVE_INFINITY)) await expireSession(accounts, id);
   }
 }

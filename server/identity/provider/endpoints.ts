@@ -11,7 +11,7 @@ import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
 import type { SignedInPerson, SsoProvider } from "./protocol.ts";
 import { TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
-import { authenticatedAt, type SessionOrigin } from "./session-origins.ts";
+import { authenticatedAt, type SessionOrigin, signedInAt } from "./session-origins.ts";
 import type { SocialAccounts } from "./social/social-accounts.ts";
 import type { SsoRegistry } from "./sso-registry.ts";
 
@@ -46,6 +46,7 @@ const NEEDS_OWN_SIGN_IN =
 /** Endpoints that add something to an account which a reset by email does not remove. */
 const ADDS_FACTOR = new Set(["/two-factor/enable", "/passkey/generate-register-options"]);
 
+const TOO_OLD = { code: "SIGN_IN_TOO_OLD", message: "Your sign-in is older than this tenant allows. Sign in again." };
 const INVITATION_COOKIE = "invitation";
 const INVITATION_S = 3600;
 const tokenRequest = z.object({ tenantId: z.string().max(64), refreshToken: z.string().max(200).optional() });
@@ -82,16 +83,20 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
     return { session, user };
   };
 
-  const rulesOf = ({ userId, provider = null }: Pick<StoredSession, "userId" | "provider">, tenantId: string) =>
-    asked(() => gateway.ask("sign-in-rules", { tenantId, userId, provider }));
+  /** Returns whether a tenant accepts the kind of a session, and for how many more seconds. */
+  const standingIn = async (session: StoredSession, tenantId: string): Promise<{ isAllowed: boolean; leftS: number }> => {
+    const { userId, provider = null } = session;
+    const { isAllowed, maxAgeMs } = await asked(() => gateway.ask("sign-in-rules", { tenantId, userId, provider }));
+    return { isAllowed, leftS: Math.floor((signedInAt(session) + (maxAgeMs ?? Number.POSITIVE_INFINITY) - Date.now()) / 1000) };
+  };
 
   /** Applies the rules of a tenant to a session. Returns the lifetime of its next token, in seconds. */
   const lifetimeFor = async (session: StoredSession, tenantId: string): Promise<number> => {
-    const { isAllowed, maxAgeMs } = await rulesOf(session, tenantId);
+    const { isAllowed, leftS } = await standingIn(session, tenantId);
     if (!isAllowed) throw new APIError("FORBIDDEN", SSO_REQUIRED);
-    if (maxAgeMs === null) return TOKEN_LIFETIME_S;
-    const left = Math.floor((new Date(session.createdAt).getTime() + maxAgeMs - Date.now()) / 1000);
-    if (left > 0) return Math.min(left, TOKEN_LIFETIME_S);
+    if (leftS > 0) return Math.min(leftS, TOKEN_LIFETIME_S);
+    // The session still opens the person's other tenants.
+    if (!session.provider) throw new APIError("FORBIDDEN", TOO_OLD);
     await expireSession(database.store, session.id);
     throw notSignedIn();
   };
@@ -114,10 +119,13 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         return context.json({ accessToken, expiresIn, ...(next === null ? {} : { refreshToken: next }) });
       }),
       tenants: createAuthEndpoint("/tenants", { method: "POST", body: tenantsRequest }, async (context) => {
-        const person = { ...personOf(await callerOf(context, context.body.refreshToken)), invitation: await invitationOf(context) };
+        const caller = await callerOf(context, context.body.refreshToken);
+        const person = { ...personOf(caller), invitation: await invitationOf(context) };
         const all = await asked(() => gateway.ask("tenants", person));
-        const rules = await Promise.all(all.map(({ tenantId }) => rulesOf(person, tenantId)));
-        const tenants = all.filter((_, index) => rules[index]?.isAllowed);
+        const judged = await Promise.all(all.map(async (tenant) => ({ tenant, ...(await standingIn(caller.session, tenant.tenantId)) })));
+        const tenants = judged
+          .filter(({ isAllowed }) => isAllowed)
+          .map(({ tenant, leftS }) => (leftS > 0 ? tenant : { ...tenant, needsSignIn: true }));
         return context.json({ tenants, ...(tenants.length < all.length ? { needsSso: true } : {}) });
       }),
       sessions: createAuthEndpoint("/sessions", { method: "GET" }, async (context) => {
@@ -153,9 +161,9 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         return context.json(joined);
       }),
       offeredProviders: createAuthEndpoint("/providers", { method: "GET" }, async (context) => {
-        const { providers, offered } = await asked(() => gateway.ask("companies", {}));
-        const shown = providers.filter(({ id }) => offered.includes(id)).map(shownProvider);
-        return context.json({ providers: shown, hasOthers: shown.length < providers.length });
+        await asked(() => companies.refresh());
+        const { offered, all } = companies;
+        return context.json({ providers: offered.map(shownProvider), hasOthers: offered.length < all.length });
       }),
       offeredServices: createAuthEndpoint("/services", { method: "GET" }, async (context) => context.json({ services })),
       linkedServices: createAuthEndpoint("/services/linked", { method: "GET" }, async (context) => {

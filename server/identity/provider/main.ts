@@ -115,13 +115,12 @@ async function serve(settings: IdentitySettings, parts: Awaited<ReturnType<typeo
   const refreshCompanies = () => companies.refresh().then(report, onError);
   const logout = new BackchannelLogout(store, companies, restrictedFetch(providerNetworks));
   const handle = async (request: Request) => {
-    // An operator may have confirmed or removed an email domain.
-    if (isSsoSignIn(request)) await companies.refresh();
     const path = new URL(request.url).pathname.slice(new URL(`${publicUrl}${AUTH_PATH}`).pathname.length);
-    return limits.limited(
-      { request, path, address: getIP(request, auth.options) ?? "" },
-      async () => (await logout.handle(request)) ?? auth.handler(request),
-    );
+    return limits.limited({ request, path, address: getIP(request, auth.options) ?? "" }, async () => {
+      // An operator may have confirmed or removed an email domain.
+      if (isSsoSignIn(request)) await companies.refresh();
+      return (await logout.handle(request)) ?? auth.handler(request);
+    });
   };
   const ended = await database.recentlyEnded(Date.now());
   const server = createServer(httpHandler({ publicUrl, proxyKey, handle, onHandled: report, onError }));

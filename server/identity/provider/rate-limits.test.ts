@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CHECKS, EMAILS_OF_ADDRESS, EMAILS_TO_RECIPIENT, OTHERS, STARTS } from "./limit-rules.ts";
+import { CHECKS, EMAILS_OF_ADDRESS, EMAILS_TO_RECIPIENT, NEW_ACCOUNTS, OTHERS, STARTS } from "./limit-rules.ts";
 import { RateLimits } from "./rate-limits.ts";
 
 interface Asked {
@@ -102,5 +102,15 @@ test("emails count for their recipient, and an address has enough of them and of
     ...times(400 - toOne, 429),
   ]);
   expect(await statuses(ofAll + 1, (index) => reset(`${index}@a.example`))).toEqual([...times(ofAll, 200), 429]);
+  // Requests that the limit of the address rejects leave the recipient's quota.
+  await statuses(toOne, () => reset("bob@a.example"));
+  expect((await ask("/request-password-reset", { body: { email: "bob@a.example" }, address: "home" })).status).toBe(200);
   expect(await statuses(STARTS.max + 1, () => ask("/sign-in/sso"))).toEqual([...times(STARTS.max, 200), 429]);
+});
+
+test("an address creates a bounded number of accounts, of which failures take none", async () => {
+  const { ask, statuses } = limited();
+  await statuses(20, () => ask("/sign-up/email", { handle }));
+  for (let count = 0; count < NEW_ACCOUNTS.max; count++) expect((await ask("/sign-up/email")).status).toBe(200);
+  expect([(await ask("/sign-up/email")).status, (await ask("/sign-up/email", { address: "home" })).status]).toEqual([429, 200]);
 });

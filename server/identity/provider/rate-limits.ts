@@ -9,6 +9,7 @@ import {
   EMAILS_TO_RECIPIENT,
   fieldsOf,
   isFailure,
+  NEW_ACCOUNTS,
   OTHERS,
   type Quota,
   STARTS,
@@ -72,6 +73,10 @@ export class RateLimits {
     switch (countingOf(path)) {
       case "password":
         return this.#countFailure(of(here, CHECKS), () => this.#paced(of(here, CHECKS), handle));
+      case "sign-up": {
+        const paced = () => this.#paced(of(here, CHECKS), handle);
+        return this.#countFailure(of(here, CHECKS), () => this.#countFirst([of(`accounts of ${here}`, NEW_ACCOUNTS)], paced, "successes"));
+      }
       case "proof":
         return this.#countFailure(of(here, CHECKS), handle);
       case "guess": {
@@ -93,7 +98,7 @@ export class RateLimits {
   }
 
   /** Counts a request before it is handled, because many may be sent at once. One that a limit rejects does not count. */
-  async #countFirst([allowance, ...others]: readonly Allowance[], handle: Handle, counted?: "failures"): Promise<Response> {
+  async #countFirst([allowance, ...others]: readonly Allowance[], handle: Handle, counted?: "failures" | "successes"): Promise<Response> {
     if (allowance === undefined) return handle();
     const window = await this.#add(allowance, 1);
     if (window.count > allowance.max) {
@@ -101,7 +106,7 @@ export class RateLimits {
       return rejection(allowance, window, TOO_MANY);
     }
     const response = await this.#countFirst(others, handle, counted);
-    const isGivenBack = counted === "failures" && response.ok;
+    const isGivenBack = isRejection(response) || counted === (response.ok ? "failures" : "successes");
     return reported(response, allowance, isGivenBack ? await this.#add(allowance, -1) : window);
   }
 
@@ -149,10 +154,14 @@ export class RateLimits {
 
 /** Adds the headers of a limit, unless the response has those of another that rejects it. */
 function reported(response: Response, { name, max }: Quota, { count, leftMs }: WindowCount): Response {
-  if (response.headers.has("x-retry-after")) return response;
+  if (isRejection(response)) return response;
   response.headers.set("ratelimit-policy", `"${name}";q=${max};w=${WINDOW_MS / 1000}`);
   response.headers.set("ratelimit", `"${name}";r=${Math.max(max - Math.max(count, 0), 0)};t=${Math.ceil(leftMs / 1000)}`);
   return response;
+}
+
+function isRejection({ headers }: Response): boolean {
+  return headers.has("x-retry-after");
 }
 
 function rejection(quota: Quota, window: WindowCount, body: object): Response {

@@ -17,7 +17,7 @@ export interface SessionOrigin {
   readonly providerSid: string | null;
   /** Groups at that provider as a JSON array; null if it reports none. */
   readonly providerGroups: string | null;
-  /** Time at which the person proved who they are to that provider; null if it does not report that. */
+  /** Time at which the person proved who they are to that provider, or for the session that approved a device; null if unknown. */
   readonly authTime: Date | null;
 }
 
@@ -56,6 +56,17 @@ const BY_PASSWORD: SessionOrigin = {
 export function authenticatedAt({ createdAt, method, authTime }: Partial<SessionOrigin> & { readonly createdAt: Date }): number {
   const began = new Date(createdAt).getTime();
   return method === "sso" ? Math.min(began, new Date(authTime ?? 0).getTime()) : began;
+}
+
+/** Returns the time from which a maximum age counts, in Unix milliseconds. */
+export function signedInAt({
+  createdAt,
+  authTime,
+}: {
+  readonly createdAt: Date | string;
+  readonly authTime?: Date | string | null;
+}): number {
+  return Math.min(new Date(createdAt).getTime(), new Date(authTime ?? createdAt).getTime());
 }
 
 /** Finds out how each new session begins. */
@@ -128,8 +139,9 @@ export class SessionOrigins {
     const sql = "SELECT session_id AS id FROM device_approver WHERE device_code = ?";
     const [approver] = await this.#accounts.query<{ id: string }>(sql, deviceCode);
     const where = [{ field: "id", value: approver?.id ?? "" }];
-    const session = await context.adapter.findOne<Partial<SessionOrigin>>({ model: "session", where });
-    return { ...originOf(session ?? {}), method: "device", provider: await this.#companies.providerOfDevice(deviceCode) };
+    const session = await context.adapter.findOne<Partial<SessionOrigin> & { createdAt: Date }>({ model: "session", where });
+    const authTime = session && new Date(signedInAt(session));
+    return { ...originOf(session ?? {}), authTime, method: "device", provider: await this.#companies.providerOfDevice(deviceCode) };
   }
 }
 

@@ -5,7 +5,7 @@ import { endEmailedResets } from "./account-recovery.ts";
 import { arrive } from "./directory-sign-ins.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import type { SessionOrigins } from "./session-origins.ts";
-import { readAddress, readName, readReportedSignIn } from "./sso-claims.ts";
+import { isUnhostedAtGoogle, isWithinAge, readAddress, readName, readReportedSignIn } from "./sso-claims.ts";
 import { followsAddress, LINK_ERRORS, type Link, type LinkedAccount, linkError, readVerified, type SsoSignIn } from "./sso-links.ts";
 import type { SsoRegistry } from "./sso-registry.ts";
 import { type Accounts, statement } from "./store/account-store.ts";
@@ -17,6 +17,8 @@ const LINKS = `(
 ) AS links`;
 
 const NO_ADDRESS = "The provider reports no email address, neither in the ID token nor at its UserInfo endpoint.";
+const TOO_OLD = "The provider reports no auth_time within the maximum age of the tenant.";
+const PERSONAL = "The Google account does not belong to the Workspace of the company.";
 const FOREIGN_ADDRESS = "The provider may only sign in people whose email domain was confirmed for its tenant.";
 
 /**
@@ -56,8 +58,12 @@ export class SsoAccounts {
     const email = readAddress(idToken, userInfo);
     if (email === null) return { action: "reject", code: "NO_ADDRESS", message: NO_ADDRESS };
     if (!this.#companies.admits(provider, email)) return { action: "reject", code: "FOREIGN_ADDRESS", message: FOREIGN_ADDRESS };
+    if (isUnhostedAtGoogle(idToken, email)) return { action: "reject", code: "FOREIGN_ADDRESS", message: PERSONAL };
     const isVerified = readVerified(email, [idToken, userInfo]);
     const report = readReportedSignIn(idToken, userInfo, Date.now(), this.#companies.find(provider)?.groupsClaim);
+    if (!isWithinAge(report, Date.now(), this.#companies.find(provider)?.maxAgeMs)) {
+      return { action: "reject", code: "SIGN_IN_TOO_OLD", message: TOO_OLD };
+    }
     await this.#origins.noteReport(report);
     const signIn = { provider, issuer: accountKey.issuer, sub: accountKey.accountId, email, isVerified };
     const attempt = (newId: string | null) => this.#attempt(signIn, readName(idToken, userInfo), newId);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readAddress, readReportedSignIn } from "./sso-claims.ts";
+import { isUnhostedAtGoogle, readAddress, readReportedSignIn } from "./sso-claims.ts";
 
 const NOW = 1_800_000_000_000;
 
@@ -35,4 +35,14 @@ test.each([
   [{ iss: "https://accounts.google.com" }, NOW],
 ])("the time of the sign-in %j is %s", (idToken, time) => {
   expect(readReportedSignIn(idToken, { auth_time: NOW / 1000 }, NOW).authTime).toBe(time);
+});
+
+test.each([
+  [{ iss: "https://accounts.google.com" }, "eva@acme.example", true],
+  [{ iss: "accounts.google.com" }, "eva@acme.example", true],
+  [{ iss: "https://accounts.google.com", hd: "acme.example" }, "eva@acme.example", false],
+  [{ iss: "https://accounts.google.com" }, "eva@gmail.com", false],
+  [{ iss: "https://login.acme.example" }, "eva@acme.example", false],
+])("%j with %s is a personal Google account with an address elsewhere: %s", (claims, email, expected) => {
+  expect(isUnhostedAtGoogle(claims, email)).toBe(expected);
 });

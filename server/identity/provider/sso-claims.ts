@@ -1,3 +1,5 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+
 /* Reads what a single sign-on provider reports about a person and their sign-in. Pure. */
 
 /** Claims of a verified ID token, or of the UserInfo endpoint. */
@@ -32,7 +34,7 @@ const FACTORS = [
 ];
 /** Levels of `acr` above that of a password, as Keycloak numbers them. */
 const HIGHER_LEVEL = /^[2-4]$/;
-const ADDRESS = /^\S+@[^\s@]+$/;
+const ADDRESS = /^\S{1,64}@[^\s@]{1,255}$/;
 
 /** Returns the address of a person in lower case; null if there is none. Without `email`, Entra ID and AD FS have the sign-in name. */
 export function readAddress(idToken: ProviderClaims, userInfo: ProviderClaims): string | null {
@@ -58,6 +60,21 @@ export function readReportedSignIn(idToken: ProviderClaims, userInfo: ProviderCl
     authTime: iss === GOOGLE ? now : reported,
     hasSecondFactor: hasSecondFactor(texts(idToken["amr"]), texts(idToken["acr"])),
   };
+}
+
+/**
+ * Whether a sign-in is within the maximum age of its provider. A browser can remove `max_age` from the request, and the provider then need
+ * not report the time. So the time is required where a tenant has shortened the age.
+ *
+ * @param now Unix milliseconds
+ */
+export function isWithinAge({ authTime }: ReportedSignIn, now: number, maxAgeMs: number = LIMITS.singleSignOnAge): boolean {
+  return authTime === null ? maxAgeMs >= LIMITS.singleSignOnAge : now - authTime < maxAgeMs;
+}
+
+/** Whether a token is of a personal Google account with an address elsewhere. It outlives the mailbox, and no company can disable it. */
+export function isUnhostedAtGoogle({ iss, hd }: ProviderClaims, email: string): boolean {
+  return (iss === GOOGLE || `https://${iss}` === GOOGLE) && !hd && !email.endsWith("@gmail.com");
 }
 
 function hasSecondFactor(methods: readonly string[], levels: readonly string[]): boolean {

@@ -10,6 +10,8 @@ test.each([
   [[{ email, email_verified: true }], true],
   [[{ email: "Mia@Acme.example", email_verified: "true" }], true],
   [[{ email, xms_edov: true }, { email }], true],
+  [[{ email, xms_edov: "1" }], true],
+  [[{ email, xms_edov: "0" }], false],
   [[{ email, email_verified: "false" }], false],
   [[{ email, email_verified: ["true"] }], false],
   [[{ email, email_verified: false, xms_edov: true }], false],

@@ -40,7 +40,7 @@ export const LINK_ERRORS = {
 
 /**
  * Reads whether a provider has verified an address; null if it does not report that. Some providers send booleans as text, and Entra ID
- * has the optional claim `xms_edov` in place of `email_verified`.
+ * has the optional claim `xms_edov` in place of `email_verified`, at times as `"1"`.
  *
  * @param sources claims of the ID token and of the UserInfo endpoint. Those about another address are ignored
  */
@@ -48,7 +48,7 @@ export function readVerified(email: string, sources: readonly ProviderClaims[]):
   const reports = sources
     .filter((claims) => String([claims["email"]].flat()[0]).toLowerCase() === email)
     .flatMap((claims) => [claims["email_verified"] ?? claims["xms_edov"] ?? null].filter((report) => report !== null));
-  return reports.length === 0 ? null : reports.every((report) => report === true || report === "true");
+  return reports.length === 0 ? null : reports.every((report) => report === true || report === "true" || report === "1");
 }
 
 /** Returns why an unknown subject cannot be linked to the account that has its address; null if it can. */

@@ -1,4 +1,5 @@
 import type { SSOOptions } from "@better-auth/sso";
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import type { SsoProvider } from "./protocol.ts";
 import { type Accounts, statement } from "./store/account-store.ts";
@@ -21,12 +22,17 @@ export class SsoRegistry {
   /** Changed in place. */
   readonly forLibrary: LibraryProvider[] = [];
   readonly #accounts: Accounts;
-  readonly #gateway: GatewayLink;
+  readonly #gateway: Pick<GatewayLink, "ask">;
   /** Private networks in which providers may be. */
   readonly #networks: readonly string[];
   readonly #providers = new Map<string, SsoProvider>();
+  /** Reads must not overlap: an older answer could replace a newer one. */
+  readonly #reading = new CoalescedTask(() => this.#read());
+  /** Whether the last read has succeeded. */
+  #isRead = false;
+  #offered: readonly string[] = [];
 
-  constructor(accounts: Accounts, gateway: GatewayLink, networks: readonly string[]) {
+  constructor(accounts: Accounts, gateway: Pick<GatewayLink, "ask">, networks: readonly string[]) {
     this.#accounts = accounts;
     this.#gateway = gateway;
     this.#networks = networks;
@@ -38,14 +44,33 @@ export class SsoRegistry {
    *
    * @throws NoAnswerError
    */
-  async refresh(): Promise<void> {
+  refresh(): Promise<void> {
+    return this.#reading.run();
+  }
+
+  /** Returns a provider after the changes that the gateway has announced. Asks it only if the last read has failed. @throws NoAnswerError */
+  async current(id: string): Promise<SsoProvider | undefined> {
+    await this.#reading.settled();
+    if (!this.#isRead) await this.refresh();
+    return this.find(id);
+  }
+
+  async #read(): Promise<void> {
+    this.#isRead = false;
     // Read first: the process of another gateway may add a provider that is newer than the answer.
     const known = await this.#accounts.query<KnownProvider>("SELECT provider, issuer FROM company");
-    const { providers, unreadable } = await this.#gateway.ask("companies", {});
+    const { providers, unreadable, offered } = await this.#gateway.ask("companies", {});
+    this.#offered = offered;
     this.#providers.clear();
     for (const provider of providers) this.#providers.set(provider.id, provider);
     this.forLibrary.splice(0, this.forLibrary.length, ...providers.flatMap(toLibrary));
     await this.#forgetOthers(known, providers, unreadable);
+    this.#isRead = true;
+  }
+
+  /** Providers that the sign-in page offers to everybody. */
+  get offered(): SsoProvider[] {
+    return this.#offered.flatMap((id) => this.find(id) ?? []);
   }
 
   get all(): SsoProvider[] {

@@ -323,8 +323,23 @@ test("deactivation removes a member who signs in with the user name, or whose us
   expect(await roleOf("ivy")).toBeNull();
 });
 
+test("the maximum age counts from the provider's auth_time, also for a command line, and a browser cannot drop it", async () => {
+  const { provider, signIn, setRules } = await start("timed", "member");
+  await setRules({ maxAgeMinutes: 5 });
+  provider.login = { ts: Math.floor(Date.now() / 1000) - 200 };
+  const { person, cookies } = await signIn(employee("tim"));
+  for (const refreshToken of [undefined, await deviceOf(gateway, person)]) {
+    expect((await person.auth("access-token", { tenantId: "main", refreshToken })).body.expiresIn).toBeLessThanOrEqual(100);
+  }
+  const { body } = await person.auth("sign-in/sso", { callbackURL: "/", providerId: "main.timed" });
+  const back = await person.auth(await provider.visit(body.url.replace(/&max_age=\d+/, ""), cookies));
+  expect(back.headers.get("location")).toContain("error=SIGN_IN_TOO_OLD");
+  provider.login = { ts: Math.floor(Date.now() / 1000) - 400 };
+  expect((await signIn(employee("tim"))).error).toBe("SIGN_IN_TOO_OLD");
+});
+
 test("sign-ins end at their maximum age, and the rules outlive a kill", async () => {
-  const { scim, signIn, setRules } = await start("aging", "member");
+  const { api, scim, signIn, setRules } = await start("aging", "member");
   await setRules({ maxAgeMinutes: 5 });
   await gateway.process.kill();
   await gateway.process.restart();
@@ -336,8 +351,15 @@ test("sign-ins end at their maximum age, and the rules outlive a kill", async ()
   const { iat, exp } = JSON.parse(Buffer.from(accessToken.split(".")[1], "base64url").toString());
   expect([exp - iat, expiresIn <= 300]).toEqual([expiresIn, true]);
   const socket = await TestClient.connect(gateway.url, accessToken);
+  await api("POST", "tenants", { id: "lab" });
+  await own.auth("invitation", { token: (await api("POST", "tenants/lab/invitation")).body.link.split("#")[1] });
+  await own.auth("accept", {});
   gateway.ageSessions();
-  expect((await own.auth("access-token", { tenantId: "main" })).status).toBe(401);
+  expect(await own.auth("access-token", { tenantId: "main" })).toMatchObject({ status: 403, body: { code: "SIGN_IN_TOO_OLD" } });
+  expect((await own.auth("tenants", {})).body.tenants).toEqual([
+    { tenantId: "lab", role: "owner" },
+    { tenantId: "main", role: "member", needsSignIn: true },
+  ]);
   await socket.closed;
-  expect([await userOf(person), await userOf(own)]).toEqual([null, null]);
+  expect([await userOf(person), (await own.auth("access-token", { tenantId: "lab" })).status]).toEqual([null, 200]);
 });

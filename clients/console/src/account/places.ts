@@ -5,6 +5,8 @@ import { auth } from "./auth-client.ts";
 export interface TenantOfPerson {
   readonly tenantId: string;
   readonly role: string;
+  /** Whether the sign-in is older than the tenant allows. */
+  readonly needsSignIn?: true;
 }
 
 /** Part of the address after `#`: a token, or the path to return to. Browsers do not send it to servers. */

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { SIGN_IN } from "../page/root.ts";
+import { chosenTenant } from "../page/tenant.ts";
 import { accountText as text } from "../texts/account.ts";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth, signedInUser } from "./auth-client.ts";
@@ -11,10 +12,12 @@ import { SocialSignIn, socialProblem } from "./social-sign-in.tsx";
 
 /** Signs in, and returns to the page that the person came from. */
 export function SignInPage(): JSX.Element {
-  const [state, setState] = useState<"checking" | "form" | "no tenant" | "needs sso">("checking");
+  const [state, setState] = useState<"checking" | "form" | "no tenant" | "needs sso" | "too old">("checking");
   const [unconfirmed, setUnconfirmed] = useState<string | null>(null);
   const enter = async () => {
-    if ((await tenants()).length > 0) return go(fragment);
+    const all = await tenants();
+    if ((all.find(({ tenantId }) => tenantId === chosenTenant()) ?? all[0])?.needsSignIn) return setState("too old");
+    if (all.length > 0) return go(fragment);
     if (await needsSso()) return setState("needs sso");
     const user = await signedInUser();
     if (SIGN_IN?.isOpen && user?.emailVerified === false) setUnconfirmed(user.email);
@@ -43,7 +46,9 @@ export function SignInPage(): JSX.Element {
     <>
       <h1>{text.signIn}</h1>
       <Problem message={socialProblem() ?? ssoProblem() ?? (state === "needs sso" ? text.ssoRequired : null)} />
+      {state === "too old" && <p role="status">{text.tooOld}</p>}
       <SignInForm action={text.signIn} onSignedIn={enter} />
+      {state === "too old" && <a href="account">{text.account}</a>}
       {SIGN_IN?.canSendMail && <a href="reset-password">{text.forgot}</a>}
       {SIGN_IN?.isOpen && <a href="join">{text.createAccount}</a>}
     </>

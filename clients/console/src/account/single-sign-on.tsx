@@ -66,6 +66,7 @@ export function ssoProblem(): string | null {
   if (error === null) return null;
   if (error === "account not linked") return text.notLinked;
   if (error === "NO_ADDRESS") return text.noAddress;
+  if (error === "SIGN_IN_TOO_OLD") return text.ssoTooOld;
   if (error === "DEACTIVATED") return text.deactivated;
   if (error === "ADDRESS_TAKEN") return text.addressTaken;
   if (error === "ADDRESS_UNVERIFIED") return text.addressUnverified;

@@ -15,6 +15,8 @@ export const accountText = {
   noSso: "Single sign-on is not set up for this email domain. Check the address, or sign in with a password or passkey.",
   notLinked: "There is an account with your address already, which was not confirmed by email. Sign in with its password or a passkey.",
   deactivated: "Your company has deactivated your access. Ask its administrators.",
+  tooOld: "Your sign-in is older than this tenant allows. Sign in again.",
+  ssoTooOld: "Your company has not confirmed a recent sign-in. Sign out there and try again, or ask an owner of the tenant.",
   ssoRequired: "Your company requires single sign-on. Continue with your company to sign in.",
   addressTaken: "Your address belongs to an account that is linked to another single sign-on user. Ask the operator of the gateway.",
   addressUnverified:
