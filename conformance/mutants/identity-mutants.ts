@@ -1,5 +1,5 @@
 import type { Mutant } from "./mutant.ts";
-import { changed, confusingIdentities, onServerFrame } from "./tamper.ts";
+import { changed, confusingIdentities, onHttp, onServerFrame } from "./tamper.ts";
 
 /** Maximum length of a user id in the first release of the protocol. */
 const SHORTER_NAME = 128;
@@ -11,4 +11,10 @@ export const IDENTITY_MUTANTS: readonly Mutant[] = [
     const { identity } = frame as { identity?: { userId: string } };
     return identity === undefined ? frame : changed(frame, { identity: { ...identity, userId: identity.userId.slice(0, SHORTER_NAME) } });
   }),
+  onHttp({ name: "member-gets-scim-token", rule: "REST-DIRECTORY-1", about: "Gives every member a SCIM token." }, () => ({
+    answer: ({ method, path }, answer) =>
+      method === "POST" && path.endsWith("/scim-token") && answer.status === 403
+        ? { status: 200, headers: { "content-type": "application/json" }, body: { scimUrl: "/scim/v2/main.acme", token: "scim_1" } }
+        : answer,
+  })),
 ];

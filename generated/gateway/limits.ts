@@ -248,6 +248,14 @@ export const LIMITS = {
   scimBodyBytes: 4194304,
   /** Maximum number of users or groups in a page of a SCIM list. In items. */
   scimPage: 200,
+  /** Maximum length of a `userName`, an `externalId` and the `displayName` of a group in SCIM. In characters. */
+  scimNameLength: 512,
+  /** Maximum length of a SCIM filter. In characters. */
+  scimFilterLength: 2000,
+  /** Maximum number of operations in a `PATCH` request of SCIM. Fewer are accepted for groups of more than about 1,500 users. In operations. */
+  scimOperations: 1000,
+  /** Maximum number of requests with one SCIM token in a minute. Further ones get the status 429 with `Retry-After`. In requests. */
+  scimRequestsPerMinute: 12000,
   /** Maximum number of custom roles of a tenant. In roles. */
   ownRoles: 100,
   /** Maximum number of members with individual spending limits. In members. */

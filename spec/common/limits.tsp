@@ -362,6 +362,18 @@ enum Limit {
   /** Maximum number of users or groups in a page of a SCIM list. */
   @unit("items") scimPage: 200,
 
+  /** Maximum length of a `userName`, an `externalId` and the `displayName` of a group in SCIM. */
+  @unit("characters") scimNameLength: 512,
+
+  /** Maximum length of a SCIM filter. */
+  @unit("characters") scimFilterLength: 2000,
+
+  /** Maximum number of operations in a `PATCH` request of SCIM. Fewer are accepted for groups of more than about 1,500 users. */
+  @unit("operations") scimOperations: 1000,
+
+  /** Maximum number of requests with one SCIM token in a minute. Further ones get the status 429 with `Retry-After`. */
+  @unit("requests") scimRequestsPerMinute: 12000,
+
   /** Maximum number of custom roles of a tenant. */
   @unit("roles") ownRoles: 100,
 

@@ -66,7 +66,10 @@ model ProviderDirectory {
   hasScimToken: boolean;
 }
 
-/** The token by which a directory calls the SCIM endpoints. */
+/**
+ * The token by which a directory calls the SCIM endpoints, which RFC 7644 defines. Every request below `scimUrl` needs it, and it is valid
+ * nowhere else. Any other token gets the status 401 there, or 429 beyond `authenticationAttempts`.
+ */
 model ScimToken {
   /** Base URL of the SCIM 2.0 endpoints. */
   scimUrl: string;
@@ -145,4 +148,14 @@ interface Directories {
   @stepUp
   @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND)
   deleteToken(@path name: SignInProviderName): Deleted | Problem;
+}
+
+/** Directories of companies. */
+@requirements("rest-v2")
+enum DirectoryAccessRules {
+  /**
+   * Without `tenant:admin`, requests for the directory or the SCIM token of a sign-in provider fail with `FORBIDDEN`, whether or not the
+   * provider exists. With it, they fail with `NOT_FOUND` if the provider does not exist, and create nothing.
+   */
+  `REST-DIRECTORY-1`,
 }

@@ -134,7 +134,7 @@ export function peopleModule(
   const providerChanges = gateways.queue("sign-in-providers");
   const directory = directoryParts({
     ...{ storage, gate, gateways, sessions, log, now, members, index, roles, roleChanges, departures, changes },
-    ...{ ...providers, policy, providerChanges, tenantsOf, accounts: identity, onChange: onProviders },
+    ...{ ...providers, policy, invitations, providerChanges, tenantsOf, accounts: identity, onChange: onProviders },
   });
   return {
     authenticator: new Authenticator(verifier, members, access, apiKeys, { gate, operators, signIns: identity && policy }),

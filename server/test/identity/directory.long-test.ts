@@ -3,6 +3,7 @@ import { request } from "node:http";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { employee, patchOf, sender, startDirectory } from "../fixtures/company-directory.ts";
 import { deviceOf, IdentityGateway, Person } from "../fixtures/identity-gateway.ts";
 import { operator } from "../fixtures/operator-command.ts";
@@ -131,6 +132,18 @@ test("Okta pages through users, replaces them, and gives them roles by groups", 
   expect(await roleOf("ola")).toBeNull();
   await api("DELETE", "members/ola@acme.example/account");
   await expect.poll(async () => (await scim("GET", `Users/${ids[0]}`)).status, { timeout: 20_000 }).toBe(404);
+  // Okta still lists the erased user.
+  const group = (await scim("POST", "Groups", { displayName: "Former", members })).body;
+  expect([group.members.length, await roleOf("otto.berg")]).toEqual([2, "member"]);
+  const replaced = await scim("PUT", `Groups/${group.id}`, { displayName: "Former", members: members.slice(0, 2) });
+  expect([replaced.body.members, await roleOf("otto.berg")]).toMatchObject([[{ value: ids[1] }], "viewer"]);
+  const { items } = (await api("GET", "audit?type=directory_group.changed&limit=1")).body;
+  expect(items).toMatchObject([{ after: { members: 1, unknownMembers: 1 } }]);
+  expect((await scim("POST", "Groups", { displayName: "Outer", members: [{ value: group.id }] })).status).toBe(400);
+  const additions = members.map((member) => patchOf({ op: "add", path: "members", value: [member] }));
+  const empty = `Groups/${(await scim("POST", "Groups", { displayName: "At once" })).body.id}`;
+  await Promise.all(additions.map((addition) => scim("PATCH", empty, addition)));
+  expect((await scim("GET", empty)).body.members).toHaveLength(2);
 });
 
 test("wrong SCIM requests get the errors of the standard, and change nothing", async () => {
@@ -153,7 +166,9 @@ test("wrong SCIM requests get the errors of the standard, and change nothing", a
     ["GET", filtered("Users", "userName is eva"), undefined, 400, "invalidFilter"],
     ["GET", "Users?count=many", undefined, 400, "invalidValue"],
     ["DELETE", "Users/nobody", undefined, 404, undefined],
-    ["POST", "Bulk", {}, 404, undefined],
+    ["POST", "Bulk", {}, 501, undefined],
+    ["PUT", "Schemas", {}, 405, undefined],
+    ["GET", "Devices", undefined, 404, undefined],
   ] as const;
   for (const [method, path, body, status, scimType] of wrong) {
     const answer = await scim(method, path, body);
@@ -336,6 +351,32 @@ test("the maximum age counts from the provider's auth_time, also for a command l
   expect(back.headers.get("location")).toContain("error=SIGN_IN_TOO_OLD");
   provider.login = { ts: Math.floor(Date.now() / 1000) - 400 };
   expect((await signIn(employee("tim"))).error).toBe("SIGN_IN_TOO_OLD");
+});
+
+test("deactivation removes a person's second account and invitations, and spares the next holder of their address", async () => {
+  const { scim, api, signIn, roleOf } = await start("second", "member");
+  const { id } = (await scim("POST", "Users", { ...plainUser("sb"), emails: [{ value: "sara.berg@acme.example" }] })).body;
+  const [{ person }, second] = [await signIn(employee("sb")), await withPassword("sara.berg")];
+  for (const name of ["sb", "sara.berg", "somebody.else"]) await owner.invite(`${name}@acme.example`);
+  await scim("PATCH", `Users/${id}`, patchOf({ op: "Replace", path: "active", value: "False" }));
+  expect([await roleOf("sb"), await roleOf("sara.berg"), await userOf(person), await userOf(second)]).toEqual([null, null, null, null]);
+  expect((await api("GET", "invitations")).body.items).toMatchObject([{ email: "somebody.else@acme.example" }]);
+  const former = (await scim("POST", "Users", { userName: "former", emails: [{ value: "nat@acme.example" }], active: false })).body;
+  await scim("POST", "Users", plainUser("nat"));
+  const next = await withPassword("nat");
+  expect((await scim("DELETE", `Users/${former.id}`)).status).toBe(204);
+  await next.token();
+});
+
+test("invalid SCIM tokens count for their address, and a valid one passes and counts for itself", async () => {
+  const { token } = await start("limited");
+  const send = (bearer: string, address = "10.9.0.1") =>
+    fetch(`${gateway.url}/scim/v2/main.limited/Users`, { headers: { authorization: `Bearer ${bearer}`, "x-forwarded-for": address } });
+  for (let count = 0; count < LIMITS.authenticationAttempts; count++) expect((await send("stale")).status).toBe(401);
+  const [limited, elsewhere, valid] = [await send("stale"), await send("stale", "10.9.0.2"), await send(token)];
+  expect([limited.status, elsewhere.status, valid.status]).toEqual([429, 401, 200]);
+  expect(Number(limited.headers.get("retry-after"))).toBeGreaterThan(0);
+  expect(valid.headers.get("ratelimit")).toContain(`r=${LIMITS.scimRequestsPerMinute - 1};`);
 });
 
 test("sign-ins end at their maximum age, and the rules outlive a kill", async () => {

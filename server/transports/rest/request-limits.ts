@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { RateLimitConfig } from "../../core/config/rate-limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -50,13 +51,21 @@ export class RequestLimits {
   /** Counts a request. Returns null if its class has no limit, and a promise only in a cluster. */
   count(requestClass: RequestClass, { tenantId, actor }: Membership): RequestCount | Promise<RequestCount> | null {
     const limit = Math.min(this.#limits[requestClass] ?? UNLIMITED, this.#tenants.of(tenantId)[requestClass] ?? UNLIMITED);
-    if (limit === UNLIMITED) return null;
+    return limit === UNLIMITED ? null : this.#count(requestClass, `${tenantId} ${actor}`, limit);
+  }
+
+  /** Counts a request with a SCIM token. The limits for REST do not apply, because a first synchronization would exceed them. */
+  countScim(tokenHash: string): RequestCount | Promise<RequestCount> {
+    return this.#count("scim", tokenHash, LIMITS.scimRequestsPerMinute);
+  }
+
+  #count(requestClass: string, caller: string, limit: number): RequestCount | Promise<RequestCount> {
     const now = this.#now();
     if (now >= this.#windowEnd || now < this.#windowEnd - WINDOW_MS) {
       this.#counts = new Map();
       this.#windowEnd = now + WINDOW_MS;
     }
-    const key = `${requestClass} ${tenantId} ${actor}`;
+    const key = `${requestClass} ${caller}`;
     const count = (this.#counts.get(key) ?? 0) + 1;
     this.#counts.set(key, count);
     const own = { count, leftMs: this.#windowEnd - now };
@@ -66,7 +75,7 @@ export class RequestLimits {
   }
 }
 
-function judge(requestClass: RequestClass, limit: number, { count, leftMs: retryAfterMs }: WindowCount): RequestCount {
+function judge(requestClass: string, limit: number, { count, leftMs: retryAfterMs }: WindowCount): RequestCount {
   const headers = {
     "ratelimit-policy": `"${requestClass}";q=${limit};w=${WINDOW_MS / 1000}`,
     ratelimit: `"${requestClass}";r=${Math.max(limit - count, 0)};t=${Math.ceil(retryAfterMs / 1000)}`,

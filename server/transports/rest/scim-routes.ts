@@ -4,20 +4,24 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { found } from "../../core/request/resource.ts";
+import { hashOfToken } from "../../core/security/random-token.ts";
 import type { Scim } from "../../identity/people/directory/directory-parts.ts";
-import { type Attributes, selection, storedAttributes } from "../../identity/people/directory/scim/attributes.ts";
+import { type Attributes, storedAttributes } from "../../identity/people/directory/scim/attributes.ts";
 import { resourceTypes, schemas, serviceProviderConfig } from "../../identity/people/directory/scim/discovery.ts";
 import { parseFilter } from "../../identity/people/directory/scim/filter.ts";
 import { errorMessage, listMessage, SCIM_PATH, ScimError } from "../../identity/people/directory/scim/messages.ts";
 import { applyPatch } from "../../identity/people/directory/scim/patch.ts";
 import type { ScimCall, ScimResources } from "../../identity/people/directory/scim/resources.ts";
+import { Selection } from "../../identity/people/directory/scim/selection.ts";
 import { problemHeaders, toProblem } from "../http/problem.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere, translate } from "../http/send-problem.ts";
 import { parseJson } from "../pipeline/decode.ts";
+import type { RequestLimits } from "./request-limits.ts";
 
 export interface ScimRoutesOptions {
   readonly scim: Scim;
+  readonly limits: Pick<RequestLimits, "countScim">;
   readonly proxies: ReverseProxies;
   readonly log: Logger;
 }
@@ -26,9 +30,12 @@ type Handler = (call: ScimCall, request: FastifyRequest, reply: FastifyReply) =>
 type AddRoute = (method: string | string[], path: string, handle: Handler) => void;
 
 const MEDIA_TYPE = "application/scim+json; charset=utf-8";
+const WRITES = ["POST", "PUT", "PATCH", "DELETE"];
+/** Optional endpoints of the standard that are not served. */
+const UNSUPPORTED = ["Bulk", "Me", ".search", "Users/.search", "Groups/.search"];
 
 /** Serves SCIM 2.0 (RFC 7644), by which the directory of a company manages members. */
-export function addScimRoutes(app: FastifyInstance, { scim, proxies, log }: ScimRoutesOptions): void {
+export function addScimRoutes(app: FastifyInstance, { scim, limits, proxies, log }: ScimRoutesOptions): void {
   const calls = new WeakMap<FastifyRequest, ScimCall>();
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
@@ -40,8 +47,11 @@ export function addScimRoutes(app: FastifyInstance, { scim, proxies, log }: Scim
     const token = /^Bearer +(\S+)$/i.exec(request.headers.authorization ?? "")?.[1] ?? "";
     const source = { address: proxies.callerOf(request.raw), correlationId: request.id };
     const directory = await scim.directories.authenticate(providerId, token, source);
-    const wants = selection(parameter(request, "attributes"), parameter(request, "excludedAttributes"));
-    calls.set(request, { ...directory, baseUrl: `${proxies.urlFor(request.raw) ?? ""}${SCIM_PATH}/${providerId}`, wants });
+    const { headers, rejection } = await limits.countScim(hashOfToken(token));
+    reply.headers(headers);
+    if (rejection !== null) throw rejection;
+    const selection = new Selection(parameter(request, "attributes"), parameter(request, "excludedAttributes"));
+    calls.set(request, { ...directory, baseUrl: `${proxies.urlFor(request.raw) ?? ""}${SCIM_PATH}/${providerId}`, selection });
   });
   const add: AddRoute = (method, path, handle) =>
     void app.route({
@@ -55,29 +65,43 @@ export function addScimRoutes(app: FastifyInstance, { scim, proxies, log }: Scim
     });
   addResources(add, scim, "Users", scim.users);
   addResources(add, scim, "Groups", scim.groups);
-  add("GET", "ServiceProviderConfig", async ({ baseUrl }) => serviceProviderConfig(baseUrl));
+  addDiscovery(add);
+  for (const path of UNSUPPORTED) add(["GET", ...WRITES], path, rejecting(501, `The gateway does not support ${path}.`));
+  add(["GET", ...WRITES], "*", () => Promise.reject(nothingHere()));
+}
+
+function addDiscovery(add: AddRoute): void {
+  const addReadOnly = (path: string, read: Handler) => {
+    add("GET", path, read);
+    add(WRITES, path, rejecting(405, "This resource is read-only.", { allow: "GET, HEAD" }));
+  };
+  addReadOnly("ServiceProviderConfig", async ({ baseUrl }) => serviceProviderConfig(baseUrl));
   for (const [path, describe] of Object.entries({ ResourceTypes: resourceTypes, Schemas: schemas })) {
-    add("GET", path, async ({ baseUrl }) => listMessage(describe(baseUrl)));
-    add("GET", `${path}/:id`, async ({ baseUrl }, request) =>
-      found(
-        describe(baseUrl).find(({ id }) => id === idOf(request)),
-        "resource",
-      ),
-    );
+    addReadOnly(path, async ({ baseUrl }) => listMessage(describe(baseUrl)));
+    addReadOnly(`${path}/:id`, async ({ baseUrl }, request) => {
+      const description = describe(baseUrl).find(({ id }) => id === idOf(request));
+      return found(description, "resource");
+    });
   }
-  add(["GET", "POST", "PUT", "PATCH", "DELETE"], "*", () => Promise.reject(nothingHere()));
+}
+
+function rejecting(status: number, detail: string, headers: Record<string, string> = {}): Handler {
+  return async (_call, _request, reply) => {
+    reply.code(status).headers(headers);
+    return errorMessage(status, detail);
+  };
 }
 
 function addResources(add: AddRoute, { directories }: Scim, path: string, resources: ScimResources): void {
   const change = <Result>(call: ScimCall, run: (current: ScimCall) => Promise<Result>) =>
     directories.change(call, (directory) => run({ ...call, ...directory }));
-  const read = async (call: ScimCall, id: string) => selected(call, await resources.read(call, id));
+  const read = async (call: ScimCall, id: string) => call.selection.of(await resources.read(call, id));
   add("GET", path, async (call, request) => {
     const filter = parameter(request, "filter");
     const startIndex = Math.max(integer(request, "startIndex") ?? 1, 1);
     const limit = Math.min(Math.max(integer(request, "count") ?? LIMITS.scimPage, 0), LIMITS.scimPage);
     const page = await resources.list(call, { filter: filter ? parseFilter(filter) : null, offset: startIndex - 1, limit });
-    const shown = page.resources.map((resource) => selected(call, resource));
+    const shown = page.resources.map((resource) => call.selection.of(resource));
     return listMessage(shown, page.total, startIndex);
   });
   add("POST", path, async (call, request, reply) => {
@@ -97,10 +121,6 @@ function addResources(add: AddRoute, { directories }: Scim, path: string, resour
   add("DELETE", `${path}/:id`, (call, request) =>
     change(call, (current) => resources.delete(current, idOf(request))).then(() => undefined),
   );
-}
-
-function selected({ wants }: ScimCall, resource: Attributes): Attributes {
-  return Object.fromEntries(Object.entries(resource).filter(([name]) => wants(name)));
 }
 
 function idOf({ params }: FastifyRequest): string {

@@ -5963,7 +5963,10 @@ export interface ScheduleTrigger {
   timeZone: TimeZone;
 }
 
-/** The token by which a directory calls the SCIM endpoints. */
+/**
+ * The token by which a directory calls the SCIM endpoints, which RFC 7644 defines. Every request below `scimUrl` needs it, and it is valid
+ * nowhere else. Any other token gets the status 401 there, or 429 beyond `authenticationAttempts`.
+ */
 export interface ScimToken {
   /** Base URL of the SCIM 2.0 endpoints. */
   scimUrl: string;

@@ -7,6 +7,7 @@ import type { Storage } from "../../../core/storage/storage.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import { AttemptLimiter } from "../auth/attempt-limiter.ts";
 import type { ProviderStore, StoredProvider } from "../providers/provider-store.ts";
 import type { Directory } from "./directory-members.ts";
 import { DirectoryStore } from "./directory-store.ts";
@@ -16,7 +17,7 @@ export interface DirectoriesOptions {
   readonly store: Pick<ProviderStore, "read">;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "storedTenants" | "isActive">;
   readonly gate: Pick<TenantGate, "check">;
-  readonly gateways: Pick<Gateways, "sync">;
+  readonly gateways: Pick<Gateways, "sync" | "publish" | "subscribe">;
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
 }
@@ -29,9 +30,11 @@ const UNKNOWN_SOURCE: Source = { address: null, correlationId: null };
 /** Finds the directories of all tenants by the IDs of their providers. */
 export class Directories {
   readonly #options: DirectoriesOptions;
+  readonly #attempts: AttemptLimiter;
 
   constructor(options: DirectoriesOptions) {
     this.#options = options;
+    this.#attempts = new AttemptLimiter(() => performance.now(), options.gateways, "scim");
   }
 
   /** Returns null if there is no such provider. */
@@ -50,8 +53,13 @@ export class Directories {
     return { tenantId, provider, store: new DirectoryStore(this.#options.storage, tenantId, provider.name), origin };
   }
 
-  /** Finds the directory that sends a SCIM request. @throws GatewayError AUTH_FAILED, TENANT_SUSPENDED, TENANT_ARCHIVED */
-  async authenticate(providerId: string, token: string, source: Source): Promise<Directory> {
+  /** Finds the directory that sends a SCIM request. @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, TENANT_SUSPENDED, TENANT_ARCHIVED */
+  authenticate(providerId: string, token: string, source: Source & { readonly address: string }): Promise<Directory> {
+    const isFault = (error: unknown) => error instanceof GatewayError && error.code === "AUTH_FAILED";
+    return this.#attempts.hear(source.address, () => this.#verify(providerId, token, source), isFault);
+  }
+
+  async #verify(providerId: string, token: string, source: Source): Promise<Directory> {
     await this.#options.gateways.sync();
     const directory = await this.find(providerId, source);
     const expected = directory?.provider.scimTokenHash ?? null;

@@ -13,7 +13,6 @@ export const ENTERPRISE_SCHEMA = "urn:ietf:params:scim:schemas:extension:enterpr
 const NOT_STORED = new Set(["id", "meta", "schemas", "groups", "password"]);
 /** Attributes that the gateway reads, as responses spell them. */
 const READ = ["userName", "displayName", "externalId", "active", "name", "emails", "members"];
-const MAX_NAME_LENGTH = 512;
 
 /** Returns the name under which an object has an attribute, or else the given one. */
 export function keyOf(attributes: Attributes, name: string): string {
@@ -30,6 +29,8 @@ export function attributeOf(value: unknown, name: string): unknown {
 
 /** Splits a path without a filter into names. The URN of an extension is the first of them; that of a core schema is dropped. */
 export function namesOf(path: string): string[] {
+  // Entra ID names the manager without the extension.
+  if (/^manager(\.|$)/i.test(path)) return [ENTERPRISE_SCHEMA, ...path.split(".")];
   if (!/^urn:/i.test(path)) return path.split(".");
   const end = path.lastIndexOf(":");
   const [schema, name] = [path.slice(0, end), path.slice(end + 1)];
@@ -49,7 +50,17 @@ export function storedAttributes(body: unknown): Attributes {
   if (!isRecord(body)) throw new ScimError("invalidSyntax", "The body must be a JSON object.");
   const kept = Object.entries(body).filter(([name, value]) => value !== null && !NOT_STORED.has(name.toLowerCase()));
   const spelled = (name: string) => READ.find((known) => known.toLowerCase() === name.toLowerCase()) ?? name;
-  return Object.fromEntries(kept.map(([name, value]) => [spelled(name), withBooleans(value)]));
+  return Object.fromEntries(
+    kept.map(([name, value]) => [spelled(name), name === ENTERPRISE_SCHEMA ? withManager(value) : withBooleans(value)]),
+  );
+}
+
+/** Makes the manager an object. Entra ID sends only the ID, which is empty for none, or a list with one object. */
+function withManager(extension: unknown): unknown {
+  if (!isRecord(extension)) return extension;
+  const { manager, ...others } = extension;
+  const one: unknown = Array.isArray(manager) && manager.length <= 1 ? manager[0] : manager;
+  return one ? { ...extension, manager: typeof one === "string" ? { value: one } : one } : others;
 }
 
 function withBooleans(value: unknown): unknown {
@@ -69,15 +80,6 @@ export function keysOf(attributes: Attributes, nameAttribute: string): { name: s
 
 function textOf(attributes: Attributes, name: string): string | null {
   const value = attributes[name] ?? "";
-  if (typeof value === "string" && value.length <= MAX_NAME_LENGTH) return value.trim() === "" ? null : value;
-  throw new ScimError("invalidValue", `${name} must be a string of at most ${MAX_NAME_LENGTH} characters.`);
-}
-
-/** Selects the attributes of a response by `attributes` and `excludedAttributes`. A part of an attribute includes all of it. */
-export function selection(included: string | undefined, excluded: string | undefined): (name: string) => boolean {
-  const paths = (list: string) => list.split(",").map((path) => namesOf(path.trim().toLowerCase()));
-  const wanted = included ? paths(included).map(([first]) => first) : null;
-  const unwanted = paths(excluded ?? "").flatMap((names) => (names.length === 1 ? names : []));
-  return (name) =>
-    name === "id" || name === "schemas" || ((wanted?.includes(name.toLowerCase()) ?? true) && !unwanted.includes(name.toLowerCase()));
+  if (typeof value === "string" && value.length <= LIMITS.scimNameLength) return value.trim() === "" ? null : value;
+  throw new ScimError("invalidValue", `${name} must be a string of at most ${LIMITS.scimNameLength} characters.`);
 }

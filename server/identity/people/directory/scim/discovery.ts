@@ -47,11 +47,17 @@ export function schemas(baseUrl: string): Description[] {
     attribute("name", { type: "complex", subAttributes: texts("formatted", "givenName", "familyName") }),
     attribute("emails", { type: "complex", multiValued: true, subAttributes: emails }),
   ];
-  const members = attribute("members", { type: "complex", multiValued: true, subAttributes: texts("value") });
+  const reference = [attribute("value"), attribute("$ref", { type: "reference", referenceTypes: ["User"] })];
+  const members = attribute("members", { type: "complex", multiValued: true, subAttributes: reference });
+  const manager = attribute("manager", { type: "complex", subAttributes: reference });
   return [
     { id: `${CORE_SCHEMAS}:User`, name: "User", attributes: user },
     { id: `${CORE_SCHEMAS}:Group`, name: "Group", attributes: [attribute("displayName", key), members] },
-    { id: ENTERPRISE_SCHEMA, name: "EnterpriseUser", attributes: texts("employeeNumber", "department", "division", "organization") },
+    {
+      id: ENTERPRISE_SCHEMA,
+      name: "EnterpriseUser",
+      attributes: [...texts("employeeNumber", "department", "division", "organization"), manager],
+    },
   ].map((schema) => ({
     schemas: [`${CORE_SCHEMAS}:Schema`],
     ...schema,

@@ -1,4 +1,5 @@
 import { type Compare, type Filter, parse } from "scim2-parse-filter";
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { attributeOf, booleanOf, namesOf } from "./attributes.ts";
 import { ScimError } from "./messages.ts";
 
@@ -6,14 +7,14 @@ import { ScimError } from "./messages.ts";
 
 export type { Filter };
 
-const MAX_LENGTH = 2000;
 const STRING = /"(?:[^"\\]|\\.)*"/g;
 /** Attributes whose values are compared with their case. */
 const CASE_EXACT = new Set(["id", "externalid"]);
 
 /** @throws ScimError */
 export function parseFilter(text: string): Filter {
-  if (text.length > MAX_LENGTH) throw new ScimError("invalidFilter", `A filter has at most ${MAX_LENGTH} characters.`);
+  if (text.length > LIMITS.scimFilterLength)
+    throw new ScimError("invalidFilter", `A filter has at most ${LIMITS.scimFilterLength} characters.`);
   try {
     // The library doubles the backslashes in strings, so it gets their positions instead.
     const strings: string[] = [];

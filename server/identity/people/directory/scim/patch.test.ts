@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
+import { storedAttributes } from "./attributes.ts";
 import { matches, parseFilter } from "./filter.ts";
 import { applyPatch } from "./patch.ts";
+import { Selection } from "./selection.ts";
 
 const ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User";
 const WORK = { type: "work", value: "Ada@acme.example" };
@@ -44,6 +46,35 @@ test.each([
   ['title ne "x" and name.givenName ge "ada"', true],
 ])("the filter %s is %s", (filter, expected) => {
   expect(matches(parseFilter(filter), ADA)).toBe(expected);
+});
+
+test.each([
+  { op: "Add", path: `${ENTERPRISE}:manager`, value: "7" },
+  { op: "Add", path: "manager", value: [{ value: "7" }] },
+  { op: "replace", value: { [`${ENTERPRISE}:manager.value`]: "7" } },
+])("the manager of %j is stored as the standard has it, and found as Entra ID asks", (operation) => {
+  const user = storedAttributes(applyPatch(ADA, { Operations: [operation] }));
+  expect([user[ENTERPRISE], matches(parseFilter('manager eq "7"'), user)]).toEqual([{ manager: { value: "7" } }, true]);
+  expect(storedAttributes(applyPatch(user, { Operations: [{ op: "Replace", path: "manager", value: "" }] }))[ENTERPRISE]).toEqual({});
+});
+
+test.each([
+  [{ op: "add", path: "emails", value: [{ value: "new", primary: true }] }, [false, undefined, true]],
+  [{ op: "Replace", path: 'emails[type eq "home"].primary', value: "True" }, [false, true]],
+  [{ op: "Replace", path: 'emails[primary eq "True"].value', value: "new" }, [true, undefined]],
+  [{ op: "Replace", path: 'emails[type eq "home"].Value', value: "new" }, [true, undefined]],
+])("one address is primary after %j", (operation, expected) => {
+  const { emails } = storedAttributes(applyPatch({ emails: [{ ...WORK, primary: true }, { type: "home" }] }, { Operations: [operation] }));
+  expect((emails as { primary?: boolean }[]).map(({ primary }) => primary)).toEqual(expected);
+});
+
+test.each([
+  [`EMAILS.type, ${ENTERPRISE}:division`, undefined, { emails: [{ type: "work" }], [ENTERPRISE]: { division: "D" } }],
+  ["emails,emails.type", undefined, { emails: [WORK] }],
+  [undefined, `id,emails,${ENTERPRISE}:division`, { [ENTERPRISE]: { department: "S" } }],
+])("a response has the attributes %s without %s", (included, excluded, expected) => {
+  const user = { id: "1", emails: [WORK], [ENTERPRISE]: { division: "D", department: "S" } };
+  expect(new Selection(included, excluded).of(user)).toEqual({ id: "1", ...expected });
 });
 
 const times = <Item>(length: number, item: (index: number) => Item) => Array.from({ length }, (_, index) => item(index));

@@ -1,5 +1,6 @@
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { isRecord } from "../../../../core/util/is-record.ts";
-import { type Attributes, attributeOf, keyOf, namesOf } from "./attributes.ts";
+import { type Attributes, attributeOf, booleanOf, keyOf, namesOf } from "./attributes.ts";
 import { demandedValues, type Filter, matches, parseFilter } from "./filter.ts";
 import { ScimError } from "./messages.ts";
 
@@ -13,7 +14,6 @@ interface Step {
   readonly filter?: Filter;
 }
 
-const MAX_OPERATIONS = 1000;
 const MAX_PATH_NAMES = 4;
 /** Maximum work of the operations of a request (see `workOf`), so that it cannot hold up the gateway. */
 const MAX_WORK = 2_000_000;
@@ -29,7 +29,8 @@ export function applyPatch(attributes: Attributes, body: unknown): Attributes {
   let [patched, work] = [attributes, 0];
   for (const { op, path, value } of changes) {
     work += workOf(patched, path, value);
-    if (changes.length > MAX_OPERATIONS || work > MAX_WORK) throw new ScimError("invalidValue", "Send fewer operations in a request.");
+    if (changes.length > LIMITS.scimOperations || work > MAX_WORK)
+      throw new ScimError("invalidValue", "Send fewer operations in a request.");
     patched = change(patched, stepsOf(path), value === null ? "remove" : op, value ?? undefined);
   }
   return patched;
@@ -78,15 +79,14 @@ function changedValue(current: unknown, { name, filter }: Step, rest: readonly S
   if (op === "remove" && current === undefined) return undefined;
   const isList = Array.isArray(current) || LISTS.has(name.toLowerCase());
   const items: unknown[] = [current ?? []].flat();
-  if (filter !== undefined || (isList && rest.length > 0)) return changedItems(items, filter, rest, op, value);
+  if (filter !== undefined || (isList && rest.length > 0)) return withNewPrimary(items, changedItems(items, filter, rest, op, value));
   if (rest.length > 0) return change(isRecord(current) ? current : {}, rest, op, value);
-  if (isList) return changedList(items, op, value);
+  if (isList) return value === undefined ? undefined : withNewPrimary(items, changedList(items, op, value));
   if (op === "remove") return undefined;
   return isRecord(current) && isRecord(value) ? merged(current, value) : value;
 }
 
-function changedList(items: readonly unknown[], op: Op, value: unknown): unknown {
-  if (value === undefined) return undefined;
+function changedList(items: readonly unknown[], op: Op, value: unknown): unknown[] {
   const given: unknown[] = [value].flat();
   if (op === "replace") return given;
   // Entra ID names the members to remove in the value, and not by a filter.
@@ -103,6 +103,14 @@ function changedItems(items: readonly unknown[], filter: Filter | undefined, res
   const created = filter === undefined ? {} : demandedValues(filter);
   if (!isMeant(created)) throw new ScimError("noTarget", "No value matches the filter of the path.");
   return [...items, change(created, rest, op, value)];
+}
+
+/** If an operation has written a primary item, the items that it has left cease to be primary. */
+function withNewPrimary(before: readonly unknown[], after: unknown[]): unknown[] {
+  const isPrimary = (item: unknown): item is Attributes => booleanOf(attributeOf(item, "primary")) === true;
+  const former = new Set(before.filter(isPrimary));
+  if (former.size === 0 || after.filter(isPrimary).every((item) => former.has(item))) return after;
+  return after.map((item) => (isPrimary(item) && former.has(item) ? merged(item, { primary: false }) : item));
 }
 
 function merged(target: Attributes, value: unknown): Attributes {

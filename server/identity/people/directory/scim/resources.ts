@@ -2,13 +2,13 @@ import type { Directory } from "../directory-members.ts";
 import type { DirectoryEntry } from "../directory-store.ts";
 import { type Attributes, CORE_SCHEMAS } from "./attributes.ts";
 import type { Filter } from "./filter.ts";
+import type { Selection } from "./selection.ts";
 
 /** A request of a directory. */
 export interface ScimCall extends Directory {
   /** URL of the directory's endpoints. */
   readonly baseUrl: string;
-  /** Whether the response is to have an attribute. */
-  readonly wants: (attribute: string) => boolean;
+  readonly selection: Selection;
 }
 
 /** Filter and page of a list. */

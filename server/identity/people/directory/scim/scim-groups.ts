@@ -1,4 +1,4 @@
-import { v7 as uuidv7 } from "uuid";
+import { validate as isUuid, v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { found } from "../../../../core/request/resource.ts";
@@ -26,12 +26,12 @@ export class ScimGroups implements ScimResources {
     for (const group of await call.store.groups()) {
       if (filter === null || matches(filter, await shown(call, group, reads(filter, "members")))) matching.push(group);
     }
-    const page = matching.slice(offset, offset + limit).map((group) => shown(call, group, call.wants("members")));
+    const page = matching.slice(offset, offset + limit).map((group) => shown(call, group, call.selection.has("members")));
     return { resources: await Promise.all(page), total: matching.length };
   }
 
   async read(call: ScimCall, id: string): Promise<Attributes> {
-    return shown(call, found(await call.store.group(id), "group"), call.wants("members"));
+    return shown(call, found(await call.store.group(id), "group"), call.selection.has("members"));
   }
 
   async create(call: ScimCall, attributes: Attributes): Promise<string> {
@@ -66,17 +66,16 @@ export class ScimGroups implements ScimResources {
     const group = { id, ...keysOf(attributes, "displayName"), attributes, createdAt, updatedAt: this.#now() };
     if (group.name !== before?.group.name) await checkRoom(call, group.name, before === null);
     const [wanted, had] = [userIdsOf(members), new Set(before?.userIds)];
-    const [added, removed] = [[...wanted].filter((one) => !had.has(one)), [...had].filter((one) => !wanted.has(one))];
-    if ((await store.knownUsers(added)).size < added.length) {
-      throw new ScimError("invalidValue", "Each member must be the id of a user. Groups cannot contain groups.");
-    }
-    if (added.length + removed.length > 0 || JSON.stringify(attributes) !== JSON.stringify(before?.group.attributes)) {
+    const [named, removed] = [[...wanted].filter((one) => !had.has(one)), [...had].filter((one) => !wanted.has(one))];
+    const added = await existingUsers(call, named);
+    const unknownMembers = named.length - added.length;
+    if (named.length + removed.length > 0 || JSON.stringify(attributes) !== JSON.stringify(before?.group.attributes)) {
       const entry = journalEntry(origin, {
         type: before === null ? "directory_group.created" : "directory_group.changed",
         subject: `directory-groups/${id}`,
         data: {},
         before: before && { name: before.group.name, members: had.size },
-        after: { name: group.name, members: wanted.size },
+        after: { name: group.name, members: wanted.size - unknownMembers, ...(unknownMembers > 0 && { unknownMembers }) },
       });
       const isRenamed = before !== null && (group.name !== before.group.name || group.externalId !== before.group.externalId);
       const forgetting = isRenamed ? await forgettingClaims(call, before.group) : [];
@@ -102,6 +101,19 @@ async function checkRoom({ store }: ScimCall, name: string, isNew: boolean): Pro
   }
 }
 
+/**
+ * Returns those of some IDs whose users exist. A directory keeps naming users who were erased here, and that must not prevent the other
+ * changes of their groups.
+ *
+ * @throws ScimError if an ID cannot have been that of a user
+ */
+async function existingUsers({ store }: ScimCall, ids: readonly string[]): Promise<string[]> {
+  const known = await store.knownUsers(ids);
+  const groups = new Set(known.size < ids.length ? (await store.groups()).map(({ id }) => id) : []);
+  if (ids.every((id) => isUuid(id) && !groups.has(id))) return [...known];
+  throw new ScimError("invalidValue", "Each member must be the id of a user. Groups cannot contain groups.");
+}
+
 function userIdsOf(members: unknown): Set<string> {
   const ids = Array.isArray(members ?? []) ? ((members ?? []) as unknown[]).map((member) => attributeOf(member, "value")) : [null];
   if (ids.every((id) => typeof id === "string")) return new Set(ids);
@@ -113,5 +125,10 @@ async function membersOf({ store }: ScimCall, id: string): Promise<{ value: stri
 }
 
 async function shown(call: ScimCall, group: DirectoryEntry, hasMembers: boolean): Promise<Attributes> {
-  return { ...toResource("Group", group, call.baseUrl), ...(hasMembers ? { members: await membersOf(call, group.id) } : {}) };
+  const resource = toResource("Group", group, call.baseUrl);
+  if (!hasMembers) return resource;
+  return {
+    ...resource,
+    members: (await membersOf(call, group.id)).map(({ value }) => ({ value, $ref: `${call.baseUrl}/Users/${value}` })),
+  };
 }

@@ -8,6 +8,7 @@ import { journalEntry } from "../../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../../core/storage/requests.ts";
 import type { Storage } from "../../../../core/storage/storage.ts";
 import type { DirectoryAccounts } from "../../../provider/directory-protocol.ts";
+import { deleteInvitation, type Invitations } from "../../invitations/invitations.ts";
 import type { MemberDirectory } from "../../members/member-directory.ts";
 import { membersWithEmail } from "../../members/member-store.ts";
 import { providerId } from "../../providers/sso-providers.ts";
@@ -23,6 +24,7 @@ export interface ScimUsersOptions {
   readonly storage: Pick<Storage, "query">;
   readonly members: Pick<MemberDirectory, "read" | "storeEmail">;
   readonly directoryMembers: DirectoryMembers;
+  readonly invitations: Pick<Invitations, "list">;
   /** Lists the existing tenants in which a person may be or have been a member. */
   readonly tenantsOf: (userId: string) => Promise<readonly string[]>;
   readonly domains: Pick<EmailDomains, "confirmedDomains">;
@@ -127,19 +129,24 @@ export class ScimUsers implements ScimResources {
   }
 
   async #deactivate(call: ScimCall, user: DirectoryUser, before: DirectoryUser | null, writing: readonly Statement[]): Promise<void> {
-    const { directoryMembers, members, tenantsOf, accounts } = this.#options;
-    const { store, tenantId } = call;
+    const { store, tenantId, origin } = call;
     const isReplaced = (await store.findUsers("userId", user.userId)).some((other) => other.isActive && other.id !== user.id);
     if (isReplaced) return store.transact(writing);
-    // The person may have joined by an invitation, or under their user name. They go first: a repeated request lacks the former names.
-    const others = user.isPending ? await this.#namesakes(call, [user, before ?? user]) : [];
-    for (const userId of others) await directoryMembers.leave(call, userId, []);
-    await directoryMembers.leave(call, user.userId, writing);
-    for (const userId of [user.userId, ...others]) {
-      const rows = await Promise.all((await tenantsOf(userId)).map((other) => members.read(other, userId)));
-      const hasOtherTenants = rows.some((row) => row?.removed === 0);
-      await accounts?.command({ kind: "end-sign-ins", userId, tenantId: hasOtherTenants ? tenantId : null });
-    }
+    const addresses = await this.#addressesOf(call, user, before ?? user);
+    const namesakes = (await Promise.all(addresses.map((address) => this.#unlisted(call, address)))).flat();
+    // Further accounts of the person go first: a repeated request lacks the former names.
+    for (const userId of namesakes) if (userId !== user.userId) await this.#remove(call, userId, []);
+    const invitations = (await this.#options.invitations.list(tenantId)).filter(({ email }) => email !== null && addresses.includes(email));
+    await this.#remove(call, user.userId, [...writing, ...invitations.flatMap(({ id }) => deleteInvitation(id, origin))]);
+  }
+
+  /** Removes a member, and ends their sign-ins. @param further statements of the same transaction */
+  async #remove(call: ScimCall, userId: string, further: readonly Statement[]): Promise<void> {
+    const { directoryMembers, members, tenantsOf, accounts } = this.#options;
+    await directoryMembers.leave(call, userId, further);
+    const rows = await Promise.all((await tenantsOf(userId)).map((other) => members.read(other, userId)));
+    const hasOtherTenants = rows.some((row) => row?.removed === 0);
+    await accounts?.command({ kind: "end-sign-ins", userId, tenantId: hasOtherTenants ? call.tenantId : null });
   }
 
   /** Passes the name and the address of a user on to their account and their membership. */
@@ -149,11 +156,17 @@ export class ScimUsers implements ScimResources {
     if (isPending || (await accounts?.command({ kind: "describe", ...account }))) await members.storeEmail(call.tenantId, userId, email);
   }
 
-  /** Returns the IDs of the unlisted members who have an address by which a sign-in finds one of some users. */
-  async #namesakes(call: ScimCall, users: readonly DirectoryUser[]): Promise<string[]> {
-    const domains = await this.#options.domains.confirmedDomains(call.tenantId);
-    const addresses = new Set(users.flatMap(({ email, name }) => [email, addressOf({ userName: name }, domains) ?? email]));
-    return (await Promise.all([...addresses].map((address) => this.#unlisted(call, address)))).flat();
+  /** Returns the addresses by which a sign-in finds a user, before or after a change. */
+  async #addressesOf({ store, tenantId }: ScimCall, user: DirectoryUser, before: DirectoryUser): Promise<string[]> {
+    const domains = await this.#options.domains.confirmedDomains(tenantId);
+    const addresses = new Set([user, before].flatMap(({ email, name }) => [email, addressOf({ userName: name }, domains) ?? email]));
+    const own: string[] = [];
+    for (const address of addresses) {
+      // The company may have given the address to somebody else.
+      const holders = [...(await store.findUsers("email", address)), ...(await store.findUsers("name", address))];
+      if (!holders.some((other) => other.isActive && other.id !== user.id)) own.push(address);
+    }
+    return own;
   }
 
   /** Returns the IDs of the members with an address that no active user stands for. */

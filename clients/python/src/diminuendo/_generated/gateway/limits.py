@@ -352,6 +352,18 @@ SCIM_BODY_BYTES: Final = 4194304
 SCIM_PAGE: Final = 200
 """Maximum number of users or groups in a page of a SCIM list. In items."""
 
+SCIM_NAME_LENGTH: Final = 512
+"""Maximum length of a `userName`, an `externalId` and the `displayName` of a group in SCIM. In characters."""
+
+SCIM_FILTER_LENGTH: Final = 2000
+"""Maximum length of a SCIM filter. In characters."""
+
+SCIM_OPERATIONS: Final = 1000
+"""Maximum number of operations in a `PATCH` request of SCIM. Fewer are accepted for groups of more than about 1,500 users. In operations."""
+
+SCIM_REQUESTS_PER_MINUTE: Final = 12000
+"""Maximum number of requests with one SCIM token in a minute. Further ones get the status 429 with `Retry-After`. In requests."""
+
 OWN_ROLES: Final = 100
 """Maximum number of custom roles of a tenant. In roles."""
 

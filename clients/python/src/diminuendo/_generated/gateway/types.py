@@ -7107,7 +7107,9 @@ class SavedFile(TypedDict):
 
 
 class ScimToken(TypedDict):
-    """The token by which a directory calls the SCIM endpoints."""
+    """The token by which a directory calls the SCIM endpoints, which RFC 7644 defines. Every request below `scimUrl` needs it, and it is valid
+    nowhere else. Any other token gets the status 401 there, or 429 beyond `authenticationAttempts`.
+    """
 
     scimUrl: str
     """Base URL of the SCIM 2.0 endpoints."""
