@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
-import { PASSWORD, type Person, shareIdentityGateway } from "../../../server/test/fixtures/identity-gateway.ts";
+import { RestClient } from "#sdk";
+import { PASSWORD, Person, shareIdentityGateway } from "../../../server/test/fixtures/identity-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { findingsInBothThemes } from "./accessibility.ts";
-import { type ConsolePage, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
+import { expectGoodPage } from "./accessibility.ts";
+import { openConsole } from "./console-page.ts";
+import { openAs } from "./open-as.ts";
 
 const gateway = shareIdentityGateway();
 
@@ -12,25 +14,6 @@ let joined: Promise<Person> | undefined;
 function owner(): Promise<Person> {
   joined ??= gateway().then((running) => running.owner());
   return joined;
-}
-
-/** Opens a page in a browser in which a person has signed in. */
-async function openAs({ url, cookies }: Person, path: string): Promise<ConsolePage> {
-  const attributes = { domain: new URL(url).hostname, path: "/auth", expires: -1, httpOnly: true, secure: false, sameSite: "Lax" } as const;
-  const storageState = {
-    cookies: [...cookies].map(([name, value]) => ({ name, value, ...attributes })),
-    origins: [{ origin: url, localStorage: [{ name: "tenant", value: "main" }] }],
-  };
-  return openConsole(await useBrowser(), url + path, { storageState });
-}
-
-/** Expects that a page fits on a phone, and that axe finds nothing in both themes. */
-async function expectGoodPage({ page }: ConsolePage): Promise<void> {
-  const viewport = page.viewportSize();
-  expect(await findingsInBothThemes(page), page.url()).toEqual([]);
-  await page.setViewportSize(PHONE);
-  await expectNoOverflow(page);
-  if (viewport !== null) await page.setViewportSize(viewport);
 }
 
 test("a colleague joins by the link that an owner hands on, gets another role, and keeps only her name once removed", async () => {
@@ -127,4 +110,25 @@ test("a credential is stored, replaced and deleted, and its value is never shown
   await act("Delete");
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
   await page.getByText("There are no credentials yet.").waitFor();
+});
+
+test("an owner opens a private session from its link, and the page follows when access is withdrawn and given again", async () => {
+  const ada = await owner();
+  // Opening requires a recent sign-in.
+  await ada.signIn("ada@example.com");
+  const creator = new Person(ada.url);
+  await creator.join(await ada.invite("rita@example.com"), "rita@example.com");
+  const rest = new RestClient({ url: ada.url, token: await creator.token() });
+  const { id: sessionId } = (await rest.sessions.create({ body: { agentType: "coding-agent", name: "Salaries", visibility: "private" } }))
+    .body;
+  const { page } = await openAs(ada, `/s/${sessionId}`);
+  await page.getByRole("link", { name: "Look among the private sessions" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Open" }).click();
+  await page.getByRole("link", { name: "Salaries" }).getByRole("img", { name: "Private" }).waitFor();
+  const conversation = page.getByText("Nothing has happened here yet.");
+  await conversation.waitFor();
+  await rest.sessionInvitations.uninvite({ sessionId, userId: "ada@example.com" });
+  await page.getByRole("heading", { name: "There is no such session" }).waitFor();
+  await rest.sessionInvitations.invite({ sessionId, userId: "ada@example.com" });
+  await conversation.waitFor();
 });

@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import type axe from "axe-core";
 import type { Page } from "playwright-core";
+import { expect } from "vitest";
+import { type ConsolePage, expectNoOverflow, PHONE } from "./console-page.ts";
 
 const AXE_SOURCE = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 
@@ -26,4 +28,13 @@ export async function findingsInBothThemes(page: Page): Promise<string[]> {
   await page.emulateMedia({ colorScheme: "dark" });
   const dark = await findings(page, { runOnly: ["color-contrast", "link-in-text-block"] });
   return [...light, ...dark.map((finding) => `dark theme, ${finding}`)];
+}
+
+/** Expects that a page fits on a phone, and that axe finds nothing in both themes. */
+export async function expectGoodPage({ page }: ConsolePage): Promise<void> {
+  const viewport = page.viewportSize();
+  expect(await findingsInBothThemes(page), page.url()).toEqual([]);
+  await page.setViewportSize(PHONE);
+  await expectNoOverflow(page);
+  if (viewport !== null) await page.setViewportSize(viewport);
 }

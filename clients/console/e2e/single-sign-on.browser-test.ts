@@ -53,6 +53,10 @@ test("an owner sets up single sign-on as the manual says, and people sign in by 
   await page.getByRole("alert").getByText("outside of the company's email domains").waitFor();
   expect(await page.content()).not.toContain("hotline");
 
+  await page.goto(`${gateway.url}/join#${await owner.invite("kim@acme.example")}`);
+  await page.getByRole("button", { name: "Create account" }).waitFor();
+  await page.getByRole("button", { name: "Continue with Acme" }).waitFor();
+
   // A password opens nothing once the tenant requires single sign-on.
   await new Person(gateway.url).join(await owner.invite("rita@acme.example"), "rita@acme.example");
   const requiring = ["directory", "set", "acme", "--require-sso", "--emergency-owner", "ada@example.com"];

@@ -24,6 +24,7 @@ export * from "./search/pages.ts";
 export * from "./settings/pages.ts";
 export * from "./setup/pages.ts";
 export * from "./sharing/pages.ts";
+export * from "./single-sign-on/pages.ts";
 export * from "./skills/pages.ts";
 export * from "./tenants/pages.ts";
 export * from "./terminal/pages.ts";

@@ -37,13 +37,14 @@ function hasAll(person: Person, { permissions }: RoleDefinition): boolean {
   return permissions.every((permission) => own.has(permission) || permission.endsWith("_own"));
 }
 
-function isOwner({ role, customRole }: Pick<Member, "role" | "customRole">): boolean {
+/** Returns whether somebody has the predefined role of owners. */
+export function isOwner({ role, customRole }: Pick<Member, "role" | "customRole">): boolean {
   return role === "owner" && customRole === undefined;
 }
 
-/** Returns the members who can take over the automations of another. */
-export function successorsOf(leaver: Member, members: readonly Member[], roles: readonly RoleDefinition[]): Member[] {
+/** Returns the members who can take over the automations of another. @param leaver null if not yet known */
+export function successorsOf(leaver: Member | null, members: readonly Member[], roles: readonly RoleDefinition[]): Member[] {
   const needed = ["automation:write", "session:create", "session:write"] as const;
   const able = roles.filter(({ permissions }) => needed.every((one) => permissions.includes(one))).map(({ name }) => name);
-  return members.filter(({ userId, role, customRole = role }) => userId !== leaver.userId && able.includes(customRole));
+  return members.filter(({ userId, role, customRole = role }) => userId !== leaver?.userId && able.includes(customRole));
 }

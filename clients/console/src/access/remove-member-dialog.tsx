@@ -51,7 +51,7 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
         <li>{isSelf ? text.ends.ownConnections : text.ends.connections}</li>
         {[...Map.groupBy(holdings.value ?? [], ({ kind }) => kind)].map(([kind, ofKind]) => (
           <li key={kind}>
-            {text.holdings[kind]?.(ofKind.length) ?? kind} <span class="soft">{namesOf(ofKind)}</span>
+            {text.holdings[kind]?.(ofKind.length) ?? kind} <p class="soft breakable">{namesOf(ofKind)}</p>
           </li>
         ))}
         <li>{isSelf ? text.ends.onlyOthers : text.ends.sessions}</li>

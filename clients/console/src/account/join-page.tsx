@@ -7,6 +7,7 @@ import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
 import { fragment, go, type TenantOfPerson } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
+import { SingleSignOn } from "./single-sign-on.tsx";
 import { SocialSignIn } from "./social-sign-in.tsx";
 
 /** In place of the invitation's token, after a sign-in on another site. The browser has the token in a cookie since then. */
@@ -54,6 +55,7 @@ export function JoinPage(): JSX.Element {
           <NewPassword />
         </Form>
       )}
+      {isValid && isNew && <SingleSignOn returnTo={returnTo} />}
       {isValid && isNew && <SocialSignIn returnTo={returnTo} />}
       {isValid && !isNew && <SignInForm action={text.signInAndJoin} onSignedIn={accept} returnTo={returnTo} />}
       {isValid && (

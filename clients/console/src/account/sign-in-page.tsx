@@ -114,8 +114,8 @@ export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignI
       <button type="button" class="button wide" disabled={isBusy} onClick={() => run(usePasskey)}>
         {text.withPasskey}
       </button>
-      <SocialSignIn {...(returnTo === undefined ? {} : { returnTo })} />
       <SingleSignOn {...(returnTo === undefined ? {} : { returnTo })} />
+      <SocialSignIn {...(returnTo === undefined ? {} : { returnTo })} />
     </>
   );
 }

@@ -57,15 +57,16 @@ const TWICE_MS = 1000;
 /** A session: its conversation with the text field below, and the pane with its workspace. */
 export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   const { sessionId } = route;
-  const opened = useMemo(() => openSession(sessionId), [sessionId]);
-  const view = opened.view.value;
   const session = sessions.value?.get(sessionId)?.session;
+  // A session that was missing is opened again once the person is invited.
+  const opened = useMemo(() => openSession(sessionId), [sessionId, session === undefined]);
+  const view = opened.view.value;
   const versioned = useMemo(() => (view === null ? 0 : changesOf(view, false).length), [view?.files]);
   const changes = session?.changes?.files ?? versioned;
   const pane = usePane(route, changes > 0 || (session !== undefined && hasRepository(session)));
   useEffect(() => () => rewind(null), [route]);
   useTurnAnnouncements(view);
-  if (opened.problem.value !== null) return <Missing error={opened.problem.value} />;
+  if (opened.problem.value !== null) return <Missing sessionId={sessionId} error={opened.problem.value} />;
   const isBeside = pane.isOpen && !pane.isCovering;
   return (
     <div class={`session ${isBeside ? "with-pane" : ""}`} style={{ "--pane": `${paneWidth.current.value}%` }}>
@@ -241,12 +242,17 @@ function NotDrawn(): JSX.Element {
   return <p class="bad not-drawn">{text.notDrawn}</p>;
 }
 
-function Missing({ error }: { error: Error }): JSX.Element {
+function Missing({ sessionId, error }: { sessionId: string; error: Error }): JSX.Element {
   const isGone = error instanceof GatewayError && error.code === "SESSION_NOT_FOUND";
   return (
     <div class="missing">
       <h1>{isGone ? text.noSuchSession : text.sessionFailed}</h1>
       <p class="soft">{isGone ? text.noSuchSessionWhy : error.message}</p>
+      {isGone && may("session:manage") && (
+        <Link to={{ page: "privateSessions", query: `?open=${encodeURIComponent(sessionId)}` }} class="button">
+          {text.findPrivate}
+        </Link>
+      )}
       <Link to={{ page: "home" }} class="button">
         {text.toHome}
       </Link>

@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import type { Attachment, Cursor, DurableEvent, History, JoinedSession, TurnStarted } from "#sdk";
+import { type Attachment, type Cursor, type DurableEvent, GatewayError, type History, type JoinedSession, type TurnStarted } from "#sdk";
 import { advance, EMPTY_VIEW, keepLatest, prepend, type SessionView, type ViewEvent } from "#sdk/view";
 import { oncePerFrame } from "../page/frames.ts";
 import { showProblem } from "../page/problems.ts";
@@ -145,6 +145,10 @@ export class OpenSession {
     if (!sessions.peek()?.has(this.id)) put(joined.snapshot.session);
     this.#earlier.value = { ...this.#earlier.peek(), requests: joined.snapshot.pendingRequests };
     this.#receive(joined.snapshot);
+    // Also sent when the person loses access to a private session.
+    joined.on("session_deleted", () => {
+      this.problem.value = new GatewayError({ code: "SESSION_NOT_FOUND", message: text.noSuchSession });
+    });
     for await (const item of joined.events()) {
       if (item.type === "reset") {
         this.#syncedAt = item.snapshot.lastSeq;

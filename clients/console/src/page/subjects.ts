@@ -21,6 +21,8 @@ export function routeAbout(subject: string): Route | null {
       return { page: "importExport" };
     case "webhooks":
       return { page: "webhooks" };
+    case "sign-in-providers":
+      return { page: "singleSignOn" };
     case "billing":
       return { page: "usage" };
     default:

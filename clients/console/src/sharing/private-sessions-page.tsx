@@ -10,6 +10,7 @@ import { open } from "../page/router.ts";
 import { Section } from "../settings/row.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { ago } from "../texts/format.ts";
+import { containsWords } from "../texts/search.ts";
 import { sharingText as text } from "../texts/sharing.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -18,6 +19,7 @@ import { requested } from "../ui/requested.ts";
 import { Switch } from "../ui/switch.tsx";
 import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { Person, useAddresses } from "./person.tsx";
 
 const SETTING = "sessions.defaultVisibility";
 
@@ -39,7 +41,7 @@ function DefaultVisibility(): JSX.Element {
     run(async () => void (await rest.tenantSettings.update({ body: { settings: { [SETTING]: chosen } } })));
   return (
     <Section title={text.newSessions}>
-      <div class="setting">
+      <div class="setting wraps">
         <div>
           <span>{text.defaultLabel}</span>
           <p class="soft">{text.defaultWhy}</p>
@@ -55,22 +57,32 @@ function PrivateSessions(): JSX.Element {
   const list = useListed(async () =>
     (await all(rest.privateSessions.list({ limit: PAGE }))).toSorted((one, other) => other.updatedAt.localeCompare(one.updatedAt)),
   );
-  const [asked, setAsked] = useState<PrivateSession | null>(null);
+  const addresses = useAddresses();
+  const [askedId, setAskedId] = useState(() => new URLSearchParams(location.search).get("open"));
+  const asked = list.value?.find(({ id }) => id === askedId);
+  const matches = ({ id, createdBy }: PrivateSession, search: string) =>
+    containsWords([id, displayName(createdBy), addresses.get(createdBy)].join(" "), search);
   const choose = (session: PrivateSession) => {
     const isInvited = [session.createdBy, ...(session.members ?? [])].includes(identity.value?.userId ?? "");
     if (isInvited) open({ page: "conversation", sessionId: session.id });
-    else setAsked(session);
+    else setAskedId(session.id);
   };
   return (
     <>
-      <ListSection title={text.list} description={text.listWhy} list={list} empty={text.empty}>
+      {askedId !== null && list.value !== null && asked === undefined && <Problem message={text.notListed} />}
+      <ListSection title={text.list} description={text.listWhy} list={list} empty={text.empty} searchLabel={text.find} matches={matches}>
         {(session) => (
           <div key={session.id} class="setting">
             <div>
-              <span>{displayName(session.createdBy)}</span>
+              <Person userId={session.createdBy} addresses={addresses} />
               <p class="soft">
                 {[agentTitle(session.agentType), text.usage(session), ago(Date.parse(session.updatedAt), now.value)].join(" · ")}
               </p>
+              {(session.members ?? []).length > 0 && (
+                <p class="soft breakable">
+                  {text.sharedWith((session.members ?? []).map((userId) => addresses.get(userId) ?? displayName(userId)))}
+                </p>
+              )}
             </div>
             <button type="button" class="button" onClick={() => choose(session)}>
               {text.open}
@@ -78,13 +90,13 @@ function PrivateSessions(): JSX.Element {
           </div>
         )}
       </ListSection>
-      {asked !== null && (
+      {asked !== undefined && (
         <ConfirmDialog
           title={text.openTitle}
           action={text.open}
           cancel={text.cancel}
           onConfirm={() => join(asked)}
-          onClose={() => setAsked(null)}
+          onClose={() => setAskedId(null)}
         >
           <p>{text.openWhy(displayName(asked.createdBy))}</p>
         </ConfirmDialog>

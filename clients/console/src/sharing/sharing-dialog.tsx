@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
+import { useId } from "preact/hooks";
 import type { Session } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
-import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { put } from "../gateway/sessions.ts";
 import { sharingText as text } from "../texts/sharing.ts";
@@ -9,11 +9,15 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Switch } from "../ui/switch.tsx";
+import { Person, useAddresses } from "./person.tsx";
 
 /** Shows who can see a session, and lets its creator change that. */
 export function SharingDialog({ session, onClose }: { session: Session; onClose: () => void }): JSX.Element {
   const { id: sessionId, createdBy, visibility = "tenant", members = [] } = session;
   const { run, isBusy, problem } = useAction();
+  const addresses = useAddresses();
+  const listId = useId();
+  const others = [...addresses].filter(([userId]) => userId !== createdBy && !members.includes(userId));
   const me = identity.value?.userId;
   const mayShare = may("session:write") && (createdBy === me || may("session:manage"));
   const choose = (chosen: typeof visibility) =>
@@ -29,12 +33,12 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
       {visibility === "private" && (
         <div class="card rows">
           <div class="setting">
-            <span class="cut">{displayName(createdBy)}</span>
+            <Person userId={createdBy} addresses={addresses} />
             <span class="soft">{text.creator}</span>
           </div>
           {members.map((userId) => (
             <div key={userId} class="setting">
-              <span class="cut">{displayName(userId)}</span>
+              <Person userId={userId} addresses={addresses} />
               {(mayShare || userId === me) && (
                 <button type="button" class="button" disabled={isBusy} onClick={() => remove(userId)}>
                   {userId === me ? text.leave : text.remove}
@@ -46,7 +50,12 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
       )}
       {visibility === "private" && mayShare && (
         <Form key={members.length} action={text.invite} onSubmit={invite}>
-          <Field label={text.person} name="person" autocomplete="off" />
+          <Field label={text.person} name="person" autocomplete="off" autocapitalize="off" inputMode="email" list={listId} />
+          <datalist id={listId}>
+            {others.map(([userId, address]) => (
+              <option key={userId} value={address} />
+            ))}
+          </datalist>
         </Form>
       )}
     </Dialog>

@@ -2,6 +2,7 @@ import CircleX from "lucide/dist/esm/icons/circle-x.mjs";
 import GitMerge from "lucide/dist/esm/icons/git-merge.mjs";
 import GitPullRequest from "lucide/dist/esm/icons/git-pull-request.mjs";
 import GitPullRequestClosed from "lucide/dist/esm/icons/git-pull-request-closed.mjs";
+import Lock from "lucide/dist/esm/icons/lock.mjs";
 import type { JSX } from "preact";
 import type { SessionActivity, SessionPullRequest } from "#sdk";
 import { Counts } from "../content/counts.tsx";
@@ -38,6 +39,11 @@ export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace }: Sessio
         </span>
         <time>{ago(pendingRequests[0]?.ts ?? activeTurn?.startedAt ?? Date.parse(session.updatedAt), now.value)}</time>
         <span class="row-details">
+          {session.visibility === "private" && (
+            <span class="private-mark" role="img" aria-label={text.private} title={text.private}>
+              <Drawing node={Lock} size={12} />
+            </span>
+          )}
           <span class="cut">
             {(hasPlace ? placeOf(session)?.name : undefined) ?? agentTitle(session.agentType)}
             {word !== "" && <span class={state === "failed" ? "bad" : state === "working" ? "unseen" : ""}> · {word}</span>}

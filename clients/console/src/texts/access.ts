@@ -36,7 +36,7 @@ export const accessText = {
   leave: "Leave",
   remove: "Remove",
   successor: "Who gets the automations and webhooks",
-  erase: "Also erase their account and personal data",
+  erase: "Also erase their account and personal data. This cannot be undone.",
   holdings: {
     turn: (turns) => `${count(turns, "running or queued turn is", "running or queued turns are")} stopped.`,
     terminal: (terminals) => `${count(terminals, "terminal is", "terminals are")} closed.`,

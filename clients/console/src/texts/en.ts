@@ -173,7 +173,8 @@ export const text = {
   wholeOutput: (size: string) => `Save all output (${size})`,
   notDrawn: "This part of the page cannot be shown because of an error in it. The rest works.",
   noSuchSession: "There is no such session",
-  noSuchSessionWhy: "It was deleted, or it belongs to another tenant.",
+  noSuchSessionWhy: "It was deleted, is private, or belongs to another tenant.",
+  findPrivate: "Look among the private sessions",
   sessionFailed: "The session cannot be shown",
 
   // Panel and menu

@@ -21,6 +21,9 @@ export const sharingText = {
   list: "Private sessions",
   listWhy: "Their names and contents are hidden from everybody who is not invited.",
   empty: "There are no private sessions.",
+  find: "Find by creator or session ID",
+  notListed: "The session is not among the private sessions. It was deleted, or it belongs to another tenant.",
+  sharedWith: (people: readonly string[]) => `Shared with ${people.join(", ")}`,
   usage: ({ usage: { inputTokens, outputTokens, cost } }: PrivateSession) =>
     `${number(inputTokens + outputTokens)} tokens${cost === null ? "" : ` · ${cost.amount} ${cost.currency}`}`,
   open: "Open",

@@ -21,8 +21,8 @@ export function Dialog({ title, onClose, isForm = false, class: className = "", 
   useLayoutEffect(() => {
     const { current } = element;
     current?.showModal();
-    // The browser has chosen the first button, which closes the dialog.
-    current?.querySelector<HTMLElement>(":is(input, textarea):not([readonly])")?.focus();
+    // The browser has chosen the first button, which closes the dialog. Space would select an unchecked radio button.
+    current?.querySelector<HTMLElement>(":is(input, textarea):not([readonly], [type=radio]:not(:checked))")?.focus();
     // The focus returns to where it was.
     return () => current?.close();
   }, []);

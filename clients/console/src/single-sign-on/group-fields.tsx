@@ -1,0 +1,69 @@
+import type { JSX } from "preact";
+import type { GroupRole, RoleDefinition } from "#sdk";
+import { roleName } from "../texts/en.ts";
+import { ssoText as text } from "../texts/single-sign-on.ts";
+import { Icon } from "../ui/icon.tsx";
+
+interface GroupFieldsProps {
+  readonly rules: readonly GroupRole[];
+  readonly roles: readonly RoleDefinition[];
+  readonly onChange: (rules: readonly GroupRole[]) => void;
+}
+
+/** The ordered list of groups and their roles. */
+export function GroupFields({ rules, roles, onChange }: GroupFieldsProps): JSX.Element {
+  const names = roles.map(({ name }) => name);
+  return (
+    <fieldset class="group-rules">
+      <legend>{text.fields.groupRoles}</legend>
+      <p class="soft">
+        {text.groupsWhy} {text.groupsHint}
+      </p>
+      {rules.map((rule, index) => (
+        <div key={index} class="group-rule">
+          <input
+            class="input"
+            required
+            aria-label={text.groupNumber(index + 1)}
+            placeholder={text.fields.group}
+            value={rule.group}
+            onInput={({ currentTarget }) => onChange(rules.with(index, { ...rule, group: currentTarget.value }))}
+          />
+          <select
+            class="input"
+            aria-label={text.roleNumber(index + 1)}
+            value={rule.role}
+            onChange={({ currentTarget }) => onChange(rules.with(index, { ...rule, role: currentTarget.value }))}
+          >
+            {[...new Set([...names, rule.role])].map((name) => (
+              <option key={name} value={name}>
+                {roleName(name)}
+              </option>
+            ))}
+          </select>
+          <button
+            type="button"
+            class="icon-button"
+            aria-label={text.moveUp(index + 1)}
+            disabled={index === 0}
+            onClick={() => onChange(rules.toSpliced(index, 1).toSpliced(index - 1, 0, rule))}
+          >
+            <Icon name="up" />
+          </button>
+          <button
+            type="button"
+            class="icon-button"
+            aria-label={text.removeGroup(index + 1)}
+            onClick={() => onChange(rules.toSpliced(index, 1))}
+          >
+            <Icon name="close" />
+          </button>
+        </div>
+      ))}
+      <button type="button" class="button small" onClick={() => onChange([...rules, { group: "", role: "member" }])}>
+        <Icon name="plus" size={14} />
+        {text.addGroup}
+      </button>
+    </fieldset>
+  );
+}

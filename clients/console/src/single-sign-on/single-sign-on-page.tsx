@@ -1,0 +1,109 @@
+import "../styles/single-sign-on.css";
+import { Fragment, type JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Identity } from "#sdk";
+import { invitableRoles, isOwner } from "../access/member-rules.ts";
+import { hasAccounts } from "../gateway/authorization.ts";
+import { identity } from "../gateway/client.ts";
+import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { roleName } from "../texts/en.ts";
+import { ssoText as text } from "../texts/single-sign-on.ts";
+import { Failure } from "../ui/failure.tsx";
+import { ListSection } from "../ui/list-section.tsx";
+import { Menu } from "../ui/menu.tsx";
+import { useMembers, useRoles } from "../ui/use-lists.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { ConnectionSection } from "./connection-section.tsx";
+import { DeleteProviderDialog, ProviderDialog } from "./provider-dialogs.tsx";
+import { loadProviders, type Provider } from "./providers.ts";
+import { RulesDialog } from "./rules-dialog.tsx";
+import { RulesSection } from "./rules-section.tsx";
+
+/** The open dialog, with the provider as it was when the dialog opened. Without one, the person adds it. */
+type Task = { readonly name: "edit"; readonly provider?: Provider } | { readonly name: "rules" | "delete"; readonly provider: Provider };
+
+/** The tenant's single sign-on providers, and the directory behind each. */
+export function SingleSignOnPage(): JSX.Element {
+  const person = identity.value;
+  return <SettingsFrame>{person !== null && <Providers person={person} />}</SettingsFrame>;
+}
+
+function Providers({ person }: { person: Identity }): JSX.Element {
+  // Not `useListed`, which would load them again for each member that a directory creates.
+  const [changes, setChanges] = useState(0);
+  const providers = { ...useLoaded(loadProviders, [changes]), reload: () => setChanges((count) => count + 1) };
+  const members = useMembers();
+  const roles = useRoles();
+  const [task, setTask] = useState<Task | null>(null);
+  const close = () => {
+    setTask(null);
+    providers.reload();
+  };
+  const failed = [members, roles].find(({ problem }) => problem !== null);
+  return (
+    <>
+      {failed?.problem && <Failure message={failed.problem.message} onRetry={failed.reload} />}
+      <ListSection
+        title={text.title}
+        description={text.why}
+        list={providers}
+        empty={hasAccounts ? text.none : text.needsAccounts}
+        action={
+          hasAccounts && (
+            <button type="button" class="button primary" disabled={providers.value === null} onClick={() => setTask({ name: "edit" })}>
+              {text.add}
+            </button>
+          )
+        }
+      >
+        {(provider) => <ProviderRow key={provider.name} provider={provider} tenantId={person.tenantId} onTask={setTask} />}
+      </ListSection>
+      {providers.value?.map((provider) => (
+        <Fragment key={provider.name}>
+          <RulesSection
+            provider={provider}
+            members={members.value ?? []}
+            roles={roles.value ?? []}
+            mayChange={isOwner(person)}
+            onEdit={() => setTask({ name: "rules", provider })}
+          />
+          <ConnectionSection provider={provider} mayChange={isOwner(person)} onChanged={providers.reload} />
+        </Fragment>
+      ))}
+      {task?.name === "edit" && roles.value !== null && (
+        <ProviderDialog provider={task.provider} tenantId={person.tenantId} roles={invitableRoles(person, roles.value)} onClose={close} />
+      )}
+      {task?.name === "rules" && members.value !== null && roles.value !== null && (
+        <RulesDialog provider={task.provider} person={person} members={members.value} roles={roles.value} onClose={close} />
+      )}
+      {task?.name === "delete" && <DeleteProviderDialog provider={task.provider} onClose={close} />}
+    </>
+  );
+}
+
+function ProviderRow({ provider, tenantId, onTask }: { provider: Provider; tenantId: string; onTask: (task: Task) => void }): JSX.Element {
+  const { company, issuer, domains, role } = provider;
+  return (
+    <div class="setting">
+      <div class="breakable">
+        <span dir="auto">{company}</span>
+        <p class="soft">{issuer}</p>
+        {domains.length > 0 ? (
+          <p class="soft">{text.joining(domains, role && roleName(role))}</p>
+        ) : (
+          <p class="bad">
+            {text.noDomain} <code>{text.confirmCommand(tenantId)}</code>
+          </p>
+        )}
+      </div>
+      <Menu label={text.actionsFor(company)} icon="more">
+        <button type="button" onClick={() => onTask({ name: "edit", provider })}>
+          {text.edit}
+        </button>
+        <button type="button" onClick={() => onTask({ name: "delete", provider })}>
+          {text.delete}
+        </button>
+      </Menu>
+    </div>
+  );
+}
