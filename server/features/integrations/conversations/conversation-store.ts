@@ -13,6 +13,8 @@ export interface Conversation {
 /** Time for which messages are remembered after they were handled, in ms. Services deliver them again for some hours. */
 const REMEMBERED_MS = 30 * 24 * 60 * 60 * 1000;
 const SELECT = 'SELECT thread, session_id AS "sessionId", shown_seq AS "shownSeq" FROM conversations';
+/** Condition for a thread of the bot and one person. Earlier versions did not set `is_direct`; the ID of such a Slack channel starts with D. */
+const IS_DIRECT = "(is_direct = 1 OR (integration = 'slack' AND substr(thread, 1, 1) = 'D'))";
 
 /** Conversations of a tenant at one service, with the messages that are not handled and the posts that are not complete. */
 export class ConversationStore {
@@ -29,6 +31,14 @@ export class ConversationStore {
   async ofThread(thread: string): Promise<Conversation | null> {
     const [found] = await this.#query<Conversation>(`${SELECT} WHERE integration = ? AND thread = ?`, [this.#integration, thread]);
     return found ?? null;
+  }
+
+  /** Returns the member whose direct message has started a session; null if several people can read its thread. */
+  async recipientOf(sessionId: string): Promise<string | null> {
+    // @reads sessions: the creator is needed also if another gateway owns the session.
+    const sql = `SELECT created_by AS id FROM conversations JOIN sessions ON sessions.id = session_id WHERE session_id = ? AND ${IS_DIRECT}`;
+    const [recipient] = await this.#query<{ id: string }>(sql, [sessionId]);
+    return recipient?.id ?? null;
   }
 
   /** Lists the conversations whose sessions have events that the thread may not show yet. */
@@ -125,6 +135,6 @@ export class ConversationStore {
 
 /** Whether a thread that several people can read shows a session. */
 export async function isInSharedThread(storage: Pick<Storage, "query">, tenantId: string, sessionId: string): Promise<boolean> {
-  const sql = "SELECT 1 FROM conversations WHERE session_id = ? AND is_direct = 0";
+  const sql = `SELECT 1 FROM conversations WHERE session_id = ? AND NOT ${IS_DIRECT}`;
   return (await storage.query({ kind: "registry", tenantId }, sql, [sessionId])).length > 0;
 }

@@ -7,6 +7,7 @@ import { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import { toGatewayError } from "../../../core/request/report-error.ts";
+import { isReader } from "../../../core/request/session-access.ts";
 import { excerpt, lengthOf } from "../../../core/util/excerpt.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import { DEFAULT_NAME } from "../../../sessions/default-name.ts";
@@ -93,7 +94,7 @@ export class Conversations {
    */
   choose(thread: string, personId: string, requestId: string, index: number): Promise<void> {
     return this.#act(thread, personId, async (conversation, member) => {
-      const session = await this.#find(conversation);
+      const session = await this.#find(conversation, member);
       const request = session.requests.find((open) => open.requestId === requestId);
       const answer = request === undefined ? undefined : requestPost(request).choices[index]?.answer;
       if (answer === undefined) throw new GatewayError("QUESTION_NOT_FOUND", "This has been answered already, or the turn has ended.");
@@ -104,8 +105,10 @@ export class Conversations {
   /** Stops a turn of the thread's session. Does nothing if it has ended. */
   stop(thread: string, personId: string, turnId: string): Promise<void> {
     const { tenantId, background } = this.#options;
-    return this.#act(thread, personId, async ({ sessionId }, member) => {
+    return this.#act(thread, personId, async (conversation, member) => {
+      const { sessionId } = conversation;
       requirePermission(member, "session:write");
+      await this.#find(conversation, member);
       await background.stopTurn({ tenantId, sessionId, turnId, userId: member.userId }, this.#closing.signal);
     });
   }
@@ -151,7 +154,7 @@ export class Conversations {
       return;
     }
     const conversation = known ?? (await this.#begin(message, member));
-    const session = await this.#find(conversation);
+    const session = await this.#find(conversation, member);
     const history = await channel.threadHistory(message, session.lastSeq === 0);
     const { addressee = "agent", after } = history;
     if (addressee === "unclear") return this.#notify(thread, author, STAYING_OUT);
@@ -183,9 +186,12 @@ export class Conversations {
     return { thread, sessionId: session.id, shownSeq: 0 };
   }
 
-  #find({ sessionId }: Conversation): Promise<SessionSummary> {
-    const { tenantId, background } = this.#options;
-    return background.summary({ tenantId, sessionId }, this.#closing.signal);
+  /** @throws GatewayError SESSION_NOT_FOUND if the member cannot see the session, or the thread would not show the answers */
+  async #find({ sessionId }: Conversation, { userId }: Member): Promise<SessionSummary> {
+    const { tenantId, background, participants, store } = this.#options;
+    const session = await background.summary({ tenantId, sessionId }, this.#closing.signal);
+    if (isReader(session.readers ?? null, userId) && (await participants.mayShowTo(await store.recipientOf(sessionId)))) return session;
+    throw new GatewayError("SESSION_NOT_FOUND", "You have no access to the session of this thread. Start a new thread.");
   }
 
   /** The message comes first, so that a new session is named after it. */

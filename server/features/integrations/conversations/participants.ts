@@ -31,6 +31,11 @@ export class Participants {
     return userId === null || userId === undefined ? null : this.#members.current(this.#tenantId, userId);
   }
 
+  /** Whether a thread may show its session now. @param recipient see `ConversationStore.recipientOf` */
+  async mayShowTo(recipient: string | null): Promise<boolean> {
+    return recipient === null || ((await this.#members.current(this.#tenantId, recipient))?.may("session:read") ?? false);
+  }
+
   /** Returns the name by which people know a member; the ID if the member has no address. */
   async nameOf(userId: string): Promise<string> {
     return (await this.#members.read(this.#tenantId, userId))?.email || userId;

@@ -17,7 +17,7 @@ export interface ThreadFollowersOptions {
   readonly tenantId: string;
   readonly channel: Channel;
   readonly store: ConversationStore;
-  readonly participants: Pick<Participants, "nameOf">;
+  readonly participants: Pick<Participants, "nameOf" | "mayShowTo">;
   readonly owners: Pick<OwnerCalls, "reach">;
   readonly background: Pick<BackgroundSessions, "summary" | "awaitEvents">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
@@ -113,7 +113,9 @@ export class ThreadFollowers {
     const posts = new ThreadPosts(isFromThread);
     const url = publicUrl === null ? null : `${publicUrl.replace(/\/$/, "")}/s/${sessionId}`;
     const contextOf = async (post: Post) => ({ author: await this.#authorOf(post), url });
-    const writer = new ThreadWriter({ channel, store, thread, sessionId, posts, contextOf, url, onCall, signal });
+    const recipient = await store.recipientOf(sessionId);
+    const mayShow = () => this.#options.participants.mayShowTo(recipient);
+    const writer = new ThreadWriter({ channel, store, thread, sessionId, posts, mayShow, contextOf, url, onCall, signal });
     await new SessionFollower({ broadcaster, events, store, posts, writer, signal }).follow(log, conversation);
   }
 

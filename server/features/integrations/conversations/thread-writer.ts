@@ -10,6 +10,8 @@ export interface ThreadWriterOptions {
   readonly thread: string;
   readonly sessionId: string;
   readonly posts: ThreadPosts;
+  /** Whether the readers of the thread still have access to the session. Otherwise posts are skipped. */
+  readonly mayShow: () => Promise<boolean>;
   /** Returns what posts need to be shown. */
   readonly contextOf: (post: Post) => Promise<PostContext>;
   /** See `PostContext`. */
@@ -83,12 +85,13 @@ export class ThreadWriter {
    * @throws the reason of the signal once it is aborted
    */
   async write(): Promise<number | null> {
-    const { onCall, signal } = this.#options;
+    const { mayShow, onCall, signal } = this.#options;
     const backoff = new Backoff(BACKOFF);
     for (;;) {
       signal.throwIfAborted();
       const call = await this.#next();
       if (call === null || typeof call === "number") return call;
+      if (!(await mayShow())) return null;
       try {
         await call();
         onCall(null);

@@ -1,6 +1,7 @@
 import { createHmac } from "node:crypto";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { changeRows, readRows, registryPath } from "../../../test/fixtures/disk-state.ts";
 import { buttonsOf, isOpenRequest, MockSlack, shownText } from "./testing/mock-slack.ts";
 import { ADA, answered, connectSlack, sessionsOf, startWithSlack } from "./testing/slack-gateway.ts";
 
@@ -177,4 +178,24 @@ test("settings that cannot work are not stored", async () => {
     expect([response.status, await response.json()]).toMatchObject([400, { details: [{ path: `/body/${field}` }] }]);
   }
   await answered(slack, await slack.say("UADA", "C1", "<@UBOT> still here"), "still here");
+});
+
+test.each([1, 0])("a direct message can become private, and shows nothing after its member has left (is_direct = %i)", async (flag) => {
+  const { gateway, slack } = await startWithSlack();
+  const [ada] = [await gateway.connect(ADA), await gateway.connect("acme~bob")];
+  slack.addPerson("UBOB", "bob@example.com");
+  const message = await slack.say("UBOB", "D1", "before");
+  await answered(slack, message, "before");
+  const sessionId = (await sessionsOf(gateway, "acme~bob"))[0]?.id ?? "";
+  const registry = registryPath(gateway.dataDir, "acme");
+  // Earlier versions have left it at 0.
+  changeRows(registry, "UPDATE conversations SET is_direct = ?", flag);
+  for (const visibility of ["tenant", "private", "tenant"]) {
+    expect((await gateway.request("PATCH", `/api/v1/sessions/${sessionId}`, { token: "acme~bob", body: { visibility } })).status).toBe(200);
+  }
+  await ada.request({ type: "manage_members", action: "remove", userId: "bob" }, "member_list");
+  await ada.join(sessionId);
+  const { seq } = await ada.runTurn(sessionId, "afterwards");
+  await expect.poll(() => readRows(registry, `SELECT 1 FROM conversations WHERE shown_seq >= ${seq}`), { timeout: 20_000 }).toHaveLength(1);
+  expect(slack.answersIn(message).map(shownText).join()).not.toContain("afterwards");
 });
