@@ -116,3 +116,21 @@ test("an import of somebody who may not approve chooses no mode", async () => {
   expect(await transfers.call("GET", `sessions/${copy}/settings`)).toMatchObject({ modes: { currentModeId: "ask" } });
   expect(problems).toEqual([expect.stringContaining("you may not choose the mode")]);
 });
+
+test("only approvers discard the mode of a session or a project", async () => {
+  const { gateway, ada, bob, status, restrict } = await asking();
+  await restrict(["role:owner"]);
+  const sessionId = await bob.createSession("coding-agent", { settings: { options: { greeting: "good-day" } } });
+  const reset = (token: string, values = {}) => status(token, "PATCH", `sessions/${sessionId}/settings`, { reset: true, ...values });
+  const { lastSeq } = await bob.join(sessionId);
+  expect(await reset(BOB, { modeId: "auto" })).toBe(403);
+  expect(await ada.join(sessionId)).toMatchObject({ lastSeq });
+  expect(await reset(BOB)).toBe(200);
+  await ada.request({ type: "set_mode", sessionId, modeId: "auto" }, "ack");
+  expect([await reset(BOB), await reset(ADA)]).toEqual([403, 200]);
+
+  const created = await gateway.request("POST", "/api/v1/projects", { token: ADA, body: { name: "Safe", settings: { modeId: "ask" } } });
+  const path = `projects/${((await created.json()) as { id: string }).id}`;
+  for (const settings of [null, { options: { model: "small" } }]) expect(await status(BOB, "PATCH", path, { settings })).toBe(403);
+  expect([await status(BOB, "PATCH", path, { name: "Slow" }), await status(ADA, "PATCH", path, { settings: null })]).toEqual([200, 200]);
+});

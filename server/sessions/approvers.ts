@@ -1,12 +1,11 @@
 import type { SettingValues } from "../../generated/gateway/types.ts";
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
+import type { Setting } from "./agent/chosen-settings.ts";
 
 /** People who may approve the permission requests of agents: `session_creator`, `turn_starter`, and `role:` with the name of a role. */
 export type ApproverList = readonly string[];
 
-/** Key of the tenant's setting. Without it, everybody with `session:write` may approve. */
-export const APPROVERS_KEY = "sessions.approvers";
 const MAX_ENTRIES = 50;
 const ENTRY = /^(session_creator|turn_starter|role:[a-z][a-z0-9_-]{0,63})$/;
 /** Describes the valid values of the setting. */
@@ -31,6 +30,11 @@ export function isApproverList(value: unknown): value is ApproverList {
   return Array.isArray(value) && value.length > 0 && value.length <= MAX_ENTRIES && value.every(isEntry);
 }
 
+/** Whether a setting may decide whether an agent asks at all. */
+export function isMode({ optionId, category }: Omit<Setting, "value">): boolean {
+  return optionId === null || category === "mode" || MODE_OPTION.test(optionId);
+}
+
 /**
  * Returns the values that may decide whether an agent asks at all.
  *
@@ -39,7 +43,7 @@ export function isApproverList(value: unknown): value is ApproverList {
 export function modeChoices({ modeId, options = {} }: SettingValues = {}, reported: AgentSettings | null = null): [string, unknown][] {
   const chosen = Object.entries(options).filter(([id, value]) => {
     const option = reported?.options.find(({ optionId }) => optionId === id);
-    return option?.value !== value && (option?.category === "mode" || MODE_OPTION.test(id));
+    return option?.value !== value && isMode({ optionId: id, category: option?.category });
   });
   return modeId === undefined || modeId === reported?.modes?.currentModeId ? chosen : [["", modeId], ...chosen];
 }

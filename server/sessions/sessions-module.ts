@@ -174,7 +174,7 @@ export function sessionsModule(
       sessionInvitations: new SessionInvitationsOperations(sharing),
       privateSessions: new PrivateSessionsOperations(sharing),
       sessionQueue: new SessionQueueOperations(turns),
-      sessionSettings: new SessionSettingsOperations(),
+      sessionSettings: new SessionSettingsOperations(storage, approvers),
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
       mcpServers: new TenantMcpServersOperations(tenantServers),

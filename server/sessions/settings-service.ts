@@ -1,6 +1,11 @@
 import type { SetModeReceived, SetOptionReceived, SettingsHandlers } from "../../generated/gateway/handlers.ts";
 import type * as rest from "../../generated/gateway/operations.ts";
+import type { SettingValues } from "../../generated/gateway/types.ts";
 import { checkSettingFields } from "../core/request/known-fields.ts";
+import type { Storage } from "../core/storage/storage.ts";
+import { NO_CHOICES, wantedSettings } from "./agent/chosen-settings.ts";
+import { readChoices } from "./agent/read-choices.ts";
+import { type Approvers, isMode } from "./approvers.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { checkMode } from "./state/setting-checks.ts";
@@ -25,6 +30,14 @@ export class SettingsService implements SettingsHandlers<SessionCall> {
 
 /** REST operations of `/api/v1/sessions/{sessionId}/settings`. */
 export class SessionSettingsOperations implements rest.SessionSettingsOperations<SessionCall> {
+  readonly #storage: Storage;
+  readonly #approvers: Pick<Approvers, "admit">;
+
+  constructor(storage: Storage, approvers: Pick<Approvers, "admit">) {
+    this.#storage = storage;
+    this.#approvers = approvers;
+  }
+
   async read(_input: rest.SessionSettingsReadInput, { session }: SessionCall) {
     await session.lastSettings.load();
     return { status: 200, body: session.lastSettings.current } as const;
@@ -34,9 +47,24 @@ export class SessionSettingsOperations implements rest.SessionSettingsOperations
     const { reset, ...values } = body;
     checkSettingFields(Object.fromEntries(Object.entries(values).filter(([name]) => SETTING_NAME.test(name))), "");
     await call.session.scope.admit(call);
-    if (reset) await resetSettings(call.session, call.membership.userId, values.modeId);
+    if (reset) {
+      await this.#admitReset(call, values);
+      await resetSettings(call.session, call.membership.userId, values.modeId);
+    }
     await call.session.agent.changeSettings(values, call.membership.userId);
     return this.read({ sessionId: call.session.record.id }, call);
+  }
+
+  /** Only approvers discard a mode, or choose one after the reset. @throws GatewayError as `Approvers.admit` */
+  async #admitReset(call: SessionCall, next: SettingValues): Promise<void> {
+    const { lastSettings, record, log } = call.session;
+    const { tenantId, userId } = call.membership;
+    await lastSettings.load();
+    const until = { epoch: record.epoch, seq: log.committedSeq };
+    const warn = (message: string, error: unknown) => call.log.warn({ error }, message);
+    const choices = lastSettings.mayBeLogged ? await readChoices(this.#storage, record.id, until, warn) : NO_CHOICES;
+    if (!wantedSettings(choices, next).some(isMode)) return;
+    await this.#approvers.admit({ tenantId, userId, creator: record.createdBy, action: "choose the mode" });
   }
 }
 

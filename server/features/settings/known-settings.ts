@@ -1,19 +1,20 @@
 import type { SessionVisibility } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { APPROVERS_FORM, APPROVERS_KEY, isApproverList } from "../../sessions/approvers.ts";
+import { APPROVERS_FORM, type ApproverList, isApproverList } from "../../sessions/approvers.ts";
 import { settingsNamespace } from "./namespaces.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
-/** A setting of the tenant that the gateway itself uses: a whole number. */
-interface KnownSetting<Default extends number | null = number | null> {
+/** A setting of the tenant that the gateway itself uses. */
+interface KnownSetting<Value> {
   readonly key: string;
-  readonly least: number;
-  readonly most: number;
-  readonly byDefault: Default;
+  /** Description of the valid values, for errors. */
+  readonly form: string;
+  readonly isValid: (value: unknown) => boolean;
+  readonly byDefault: Value;
 }
 
 /** Number of days for which the journal is kept. */
-export const RETENTION_DAYS: KnownSetting<number> = { key: "journal.retentionDays", least: 30, most: 3650, byDefault: 400 };
+export const RETENTION_DAYS = { key: "journal.retentionDays", ...wholeNumber(30, 3650), byDefault: 400 };
 
 /** Maximum numbers of REST requests that each caller of the tenant can send in a minute, by class. No limit by default. */
 export const RATE_LIMITS = { read: rateLimit("read"), write: rateLimit("write"), expensive: rateLimit("expensive") };
@@ -21,22 +22,27 @@ export const RATE_LIMITS = { read: rateLimit("read"), write: rateLimit("write"),
 /** Maximum total size of the uploaded files of the tenant, in bytes. */
 export const FILE_QUOTA: KnownSetting<number> = {
   key: "files.quotaBytes",
-  least: 0,
-  most: Number.MAX_SAFE_INTEGER,
+  ...wholeNumber(0, Number.MAX_SAFE_INTEGER),
   byDefault: 10 * 1024 ** 3,
 };
 
-/** A setting of the tenant that the gateway itself uses: one of some words, by default the first. */
-interface KnownChoice<Value extends string = string> {
-  readonly key: string;
-  readonly values: readonly [Value, ...Value[]];
-}
-
 /** Audience of new sessions that name none. */
-export const DEFAULT_VISIBILITY: KnownChoice<SessionVisibility> = { key: "sessions.defaultVisibility", values: ["tenant", "private"] };
+export const DEFAULT_VISIBILITY: KnownSetting<SessionVisibility> = {
+  key: "sessions.defaultVisibility",
+  form: "one of: tenant, private",
+  isValid: (value) => value === "tenant" || value === "private",
+  byDefault: "tenant",
+};
 
-const CHOICES: readonly KnownChoice[] = [DEFAULT_VISIBILITY];
-const KNOWN = [RETENTION_DAYS, FILE_QUOTA, ...Object.values(RATE_LIMITS)];
+/** People who approve the requests of agents. By default, everybody with `session:write`. */
+export const APPROVERS: KnownSetting<ApproverList | null> = {
+  key: "sessions.approvers",
+  form: APPROVERS_FORM,
+  isValid: isApproverList,
+  byDefault: null,
+};
+
+const KNOWN: readonly KnownSetting<unknown>[] = [RETENTION_DAYS, FILE_QUOTA, DEFAULT_VISIBILITY, APPROVERS, ...Object.values(RATE_LIMITS)];
 
 /**
  * Checks the new value of an entry, if it is a setting that the gateway uses. All other entries can have any value.
@@ -44,43 +50,23 @@ const KNOWN = [RETENTION_DAYS, FILE_QUOTA, ...Object.values(RATE_LIMITS)];
  * @throws GatewayError INVALID_MESSAGE
  */
 export function checkSetting(tenantId: string, namespace: string, key: string, value: unknown): void {
-  if (key === APPROVERS_KEY && namespace === settingsNamespace(tenantId) && !isApproverList(value)) {
-    throw new GatewayError("INVALID_MESSAGE", `The setting ${key} must be ${APPROVERS_FORM}.`);
-  }
-  const choice = namespace === settingsNamespace(tenantId) ? CHOICES.find((known) => known.key === key) : undefined;
-  if (choice !== undefined && !choice.values.some((one) => one === value)) {
-    throw new GatewayError("INVALID_MESSAGE", `The setting ${key} must be one of: ${choice.values.join(", ")}.`);
-  }
   const setting = KNOWN.find((known) => known.key === key);
-  if (setting === undefined || namespace !== settingsNamespace(tenantId) || isValid(setting, value)) return;
-  throw new GatewayError("INVALID_MESSAGE", `The setting ${key} must be a whole number from ${setting.least} to ${setting.most}.`);
+  if (setting === undefined || namespace !== settingsNamespace(tenantId) || setting.isValid(value)) return;
+  throw new GatewayError("INVALID_MESSAGE", `The setting ${key} must be ${setting.form}.`);
 }
 
 /** Reads a setting. @throws GatewayError CONFIG_UNAVAILABLE */
-export async function readSetting<Default extends number | null>(
-  tenant: TenantConfiguration,
-  tenantId: string,
-  setting: KnownSetting<Default>,
-): Promise<number | Default> {
+export async function readSetting<Value>(tenant: TenantConfiguration, tenantId: string, setting: KnownSetting<Value>): Promise<Value> {
   const { entry } = await tenant.read(settingsNamespace(tenantId), setting.key);
   // A version without this check may have stored another value.
-  return isValid(setting, entry?.value) ? (entry?.value as number) : setting.byDefault;
+  return setting.isValid(entry?.value) ? (entry?.value as Value) : setting.byDefault;
 }
 
-/** Reads a choice. @throws GatewayError CONFIG_UNAVAILABLE */
-export async function readChoice<Value extends string>(
-  tenant: TenantConfiguration,
-  tenantId: string,
-  { key, values }: KnownChoice<Value>,
-): Promise<Value> {
-  const { entry } = await tenant.read(settingsNamespace(tenantId), key);
-  return values.find((value) => value === entry?.value) ?? values[0];
+function rateLimit(requestClass: string): KnownSetting<number | null> {
+  return { key: `rateLimits.${requestClass}`, ...wholeNumber(1, 999_999_999), byDefault: null };
 }
 
-function rateLimit(requestClass: string): KnownSetting<null> {
-  return { key: `rateLimits.${requestClass}`, least: 1, most: 999_999_999, byDefault: null };
-}
-
-function isValid({ least, most }: KnownSetting, value: unknown): boolean {
-  return Number.isInteger(value) && (value as number) >= least && (value as number) <= most;
+function wholeNumber(least: number, most: number): Pick<KnownSetting<number>, "form" | "isValid"> & { readonly least: number } {
+  const isValid = (value: unknown) => typeof value === "number" && Number.isInteger(value) && value >= least && value <= most;
+  return { least, form: `a whole number from ${least} to ${most}`, isValid };
 }

@@ -76,7 +76,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     return retryOnConflict(async () => {
       const before = await find(tenant, places, id);
       checkPreconditions(preconditions, before.version, "project");
-      await this.#admitMode(membership, settings ?? undefined, projectOf(before).settings);
+      if (settings !== undefined) await this.#admitMode(membership, settings ?? undefined, projectOf(before).settings);
       const changed = Object.entries({ ...projectOf(before), ...changes, updatedAt: this.#instant() });
       const project = Object.fromEntries(changed.filter(([, value]) => value !== null));
       // The version also prevents that a project is created again that was deleted meanwhile.
@@ -101,10 +101,9 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     return this.#options.store.tenant(tenantId);
   }
 
-  /** The mode of a project holds in the sessions of others. @throws GatewayError FORBIDDEN for a new one of somebody who may not approve there */
+  /** The mode of a project holds in the sessions of others. @throws GatewayError FORBIDDEN for a change by somebody who may not approve there */
   async #admitMode({ tenantId, userId }: Call["membership"], settings: Project["settings"], before: Project["settings"]): Promise<void> {
-    const chosen = modeChoices(settings);
-    if (chosen.length === 0 || isDeepStrictEqual(chosen, modeChoices(before))) return;
+    if (isDeepStrictEqual(modeChoices(settings), modeChoices(before))) return;
     await this.#options.approvers.admit({ tenantId, userId, creator: null, action: "choose the mode" });
   }
 

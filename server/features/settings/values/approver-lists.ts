@@ -1,6 +1,6 @@
-import { APPROVERS_KEY, type ApproverList, isApproverList } from "../../../sessions/approvers.ts";
+import type { ApproverList } from "../../../sessions/approvers.ts";
 import type { ConfigStore } from "../config-store.ts";
-import { settingsNamespace } from "../namespaces.ts";
+import { APPROVERS, readSetting } from "../known-settings.ts";
 import { lastKnown } from "./last-known.ts";
 
 /**
@@ -8,9 +8,7 @@ import { lastKnown } from "./last-known.ts";
  * applies. If there is none, the function throws, so that a failure lifts no restriction.
  */
 export function approverLists(store: Pick<ConfigStore, "tenant" | "mayHaveEntries">) {
-  return lastKnown<ApproverList | null>(async (tenantId) => {
-    const tenant = (await store.mayHaveEntries()) ? await store.tenant(tenantId) : null;
-    const value = (await tenant?.read(settingsNamespace(tenantId), APPROVERS_KEY))?.entry?.value;
-    return isApproverList(value) ? value : null;
-  });
+  return lastKnown<ApproverList | null>(async (tenantId) =>
+    (await store.mayHaveEntries()) ? readSetting(await store.tenant(tenantId), tenantId, APPROVERS) : APPROVERS.byDefault,
+  );
 }

@@ -1,6 +1,6 @@
 import type { SessionVisibility } from "../../../../generated/gateway/types.ts";
 import type { ConfigStore } from "../config-store.ts";
-import { DEFAULT_VISIBILITY, readChoice } from "../known-settings.ts";
+import { DEFAULT_VISIBILITY, readSetting } from "../known-settings.ts";
 import { lastKnown } from "./last-known.ts";
 
 /**
@@ -9,6 +9,6 @@ import { lastKnown } from "./last-known.ts";
  */
 export function defaultVisibilities(store: Pick<ConfigStore, "tenant" | "mayHaveEntries">) {
   const read = async (tenantId: string): Promise<SessionVisibility> =>
-    (await store.mayHaveEntries()) ? readChoice(await store.tenant(tenantId), tenantId, DEFAULT_VISIBILITY) : "tenant";
+    (await store.mayHaveEntries()) ? readSetting(await store.tenant(tenantId), tenantId, DEFAULT_VISIBILITY) : DEFAULT_VISIBILITY.byDefault;
   return lastKnown(read, "private");
 }
