@@ -8,6 +8,19 @@ export const OWN_SESSION_NEEDS = {
   "session:delete": ["session:delete_own"],
 } as const satisfies Readonly<Record<string, readonly Permission[]>>;
 
+/**
+ * Permissions that API keys and custom roles of earlier versions lack. A custom role counts as a predefined one without them. To assign a
+ * role that has one, it suffices that the caller's member has the permissions listed here.
+ */
+export const LATER_PERMISSION_NEEDS = {
+  /** Concerns only the holder's own sessions. */
+  "session:delete_own": [],
+  /** Concerns only the holder's own usage. */
+  "billing:read_own": [],
+  /** An API key does not need it itself, because no key can open a private session. */
+  "session:manage": ["session:manage"],
+} as const satisfies Readonly<Record<string, readonly Permission[]>>;
+
 /** Methods of the Agent Client Protocol that clients can call, with the permissions that they require. */
 export const ACP_METHOD_NEEDS = {
   /** Exchanges capabilities. A connection can be initialized only once. */

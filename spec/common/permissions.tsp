@@ -127,6 +127,22 @@ enum OwnSession {
   @needs(Permission.sessionDeleteOwn) sessionDelete: "session:delete",
 }
 
+/**
+ * Permissions that API keys and custom roles of earlier versions lack. A custom role counts as a predefined one without them. To assign a
+ * role that has one, it suffices that the caller's member has the permissions listed here.
+ */
+@accessTable
+enum LaterPermission {
+  /** Concerns only the holder's own sessions. */
+  @needs() sessionDeleteOwn: "session:delete_own",
+
+  /** Concerns only the holder's own usage. */
+  @needs() billingReadOwn: "billing:read_own",
+
+  /** An API key does not need it itself, because no key can open a private session. */
+  @needs(Permission.sessionManage) sessionManage: "session:manage",
+}
+
 /** Role of a member in a tenant. */
 @roles
 enum Role {

@@ -1,5 +1,8 @@
+import { LATER_PERMISSION_NEEDS } from "../../../generated/gateway/access-tables.ts";
 import { PERMISSIONS_OF, ROLES } from "../../../generated/gateway/permissions.ts";
 import type { Permission, Role } from "../../../generated/gateway/types.ts";
+
+const LATER: Partial<Record<Permission, readonly Permission[]>> = LATER_PERMISSION_NEEDS;
 
 /** A role with its permissions. */
 export interface RoleGrant {
@@ -21,25 +24,20 @@ export function predefinedGrant(role: Role): RoleGrant {
 }
 
 /**
- * Returns the permissions that somebody needs to assign a role. Those that concern only the holder's own sessions and usage are left out:
- * API keys and custom roles of earlier versions lack them, and could otherwise not assign `member`. Such keys also lack
- * `session:manage`, with which no key can open a session, so it suffices that their member has it.
+ * Returns the permissions that somebody needs to assign a role. `LaterPermission` in the spec has the exceptions.
  *
  * @param member who assigns the role, or owns the key that does
  */
 export function neededToGrant(permissions: Iterable<Permission>, member?: { may(permission: Permission): boolean }): Permission[] {
-  return [...permissions].filter(
-    (permission) => !permission.endsWith("_own") && !(permission === "session:manage" && member?.may(permission)),
-  );
+  return [...permissions].filter((permission) => !LATER[permission]?.every((needed) => member?.may(needed)));
 }
 
 /** Returns a custom role with its permissions. */
 export function customGrant(name: string, permissions: readonly Permission[]): RoleGrant {
   const granted = new Set(permissions);
-  // Roles of earlier versions lack `session:manage`, and still count as `admin`.
-  const isCovered = (permission: Permission) => granted.has(permission) || permission === "session:manage";
+  const isCovered = (permission: Permission) => granted.has(permission) || permission in LATER;
   // Only members with the role `owner` count as owners.
-  const covered = ROLES.find((role) => role !== "owner" && neededToGrant(PERMISSIONS_OF[role]).every(isCovered));
+  const covered = ROLES.find((role) => role !== "owner" && PERMISSIONS_OF[role].every(isCovered));
   return { name, predefined: covered ?? "viewer", permissions: granted };
 }
 

@@ -95,7 +95,8 @@ enum EntryOrder {
 interface Journal {
   /**
    * Returns the entries of the tenant's journal, or streams them. Callers without `audit:read` receive only entries about sessions. A page
-   * can be empty although more follow: `nextCursor` is null at the end.
+   * can be empty although more follow: `nextCursor` is null at the end. Of a private session that they cannot see, callers with
+   * `audit:read` receive only the entries without names or texts, here and in the audit.
    *
    * With `Accept: text/event-stream`, the response is a stream of server-sent events: one for each new entry, with its `type` as name and
    * its position as `id`. Events without data have only an `id`, by which the position moves past entries that the filter omits. After a
