@@ -52,7 +52,7 @@ async function auditFaults(names: readonly AuditName[], filter: { search?: strin
   };
   const reader = new JournalReader({ query }, () => names);
   for (const order of ["oldest", "newest"] as const)
-    await reader.read("acme", { ...filter, scope: "audit", order, start: undefined, limit: 1 });
+    await reader.read("acme", { ...filter, scope: { kind: "audit", userId: "ada" }, order, start: undefined, limit: 1 });
   const registry = gatewaySchemas().slice(0, 1);
   const problems = texts.flatMap((text) => sqliteProblems({ path: "", line: 0, texts: [text] }, registry));
   return [...new Set(problems.map(({ fault }) => fault.replace(/ by .+/, "")))];

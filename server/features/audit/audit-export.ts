@@ -1,5 +1,6 @@
 import { serializeAuditEntry } from "../../../generated/gateway/serializers.ts";
 import type { AuditEntry } from "../../../generated/gateway/types.ts";
+import type { Person } from "../../core/request/membership.ts";
 import { csvCell } from "../../core/util/csv-cell.ts";
 import type { EntryFilter, JournalReader } from "./journal-reader.ts";
 import { toAuditEntry } from "./present-entry.ts";
@@ -25,19 +26,25 @@ const COLUMNS = [
 type Format = (entry: AuditEntry) => string;
 
 /** Yields the audit as JSON Lines, oldest entry first. */
-export function exportJsonLines(reader: JournalReader, tenantId: string, filter: EntryFilter): AsyncGenerator<string> {
-  return exportLines(reader, tenantId, filter, (entry) => `${serializeAuditEntry(entry)}\n`);
+export function exportJsonLines(reader: JournalReader, auditor: Person, filter: EntryFilter): AsyncGenerator<string> {
+  return exportLines(reader, auditor, filter, (entry) => `${serializeAuditEntry(entry)}\n`);
 }
 
 /** Yields the audit as CSV (RFC 4180), oldest entry first. */
-export async function* exportCsv(reader: JournalReader, tenantId: string, filter: EntryFilter): AsyncGenerator<string> {
+export async function* exportCsv(reader: JournalReader, auditor: Person, filter: EntryFilter): AsyncGenerator<string> {
   yield `${COLUMNS.join(",")}\r\n`;
-  yield* exportLines(reader, tenantId, filter, (entry) => `${COLUMNS.map((column) => csvCell(textOf(entry[column]))).join(",")}\r\n`);
+  yield* exportLines(reader, auditor, filter, (entry) => `${COLUMNS.map((column) => csvCell(textOf(entry[column]))).join(",")}\r\n`);
 }
 
-async function* exportLines(reader: JournalReader, tenantId: string, filter: EntryFilter, format: Format): AsyncGenerator<string> {
+async function* exportLines(
+  reader: JournalReader,
+  { tenantId, userId }: Person,
+  filter: EntryFilter,
+  format: Format,
+): AsyncGenerator<string> {
+  const scope = { kind: "audit", userId } as const;
   for (let start = 0, isAtEnd = false; !isAtEnd; ) {
-    const { rows, reached, isComplete } = await reader.read(tenantId, { ...filter, scope: "audit", order: "oldest", start, limit: PAGE });
+    const { rows, reached, isComplete } = await reader.read(tenantId, { ...filter, scope, order: "oldest", start, limit: PAGE });
     if (rows.length > 0) yield rows.map((row) => format(toAuditEntry(tenantId, row, false))).join("");
     start = reached;
     isAtEnd = isComplete;

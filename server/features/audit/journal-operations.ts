@@ -5,7 +5,7 @@ import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
 import { SSE_TYPE } from "../../sessions/event-streams.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { exportCsv, exportJsonLines } from "./audit-export.ts";
-import type { EntryRun, JournalReader, JournalRow } from "./journal-reader.ts";
+import type { EntryRun, EntryScope, JournalReader, JournalRow } from "./journal-reader.ts";
 import type { JournalStreams } from "./journal-streams.ts";
 import { toAuditEntry, toEntry } from "./present-entry.ts";
 
@@ -23,7 +23,7 @@ export class JournalOperations implements rest.JournalOperations<SessionCall> {
     const { membership } = call;
     const { tenantId } = membership;
     const isAuditor = () => membership.may("audit:read");
-    const scope = () => (isAuditor() ? "all" : { sessionsOf: membership.userId });
+    const scope = (): EntryScope => ({ kind: isAuditor() ? "all" : "sessions", userId: membership.userId });
     if (call.accepts(SSE_TYPE)) {
       const serialize = (row: JournalRow) => serializeJournalEntry(toEntry(tenantId, row, isAuditor()));
       const body = await this.#streams.open({ tenantId, filter, scope, serialize }, lastEventId, call.http);
@@ -48,20 +48,21 @@ export class AuditOperations implements rest.AuditOperations<SessionCall> {
     { limit, cursor, order, diff, lastEventId, ...filter }: rest.AuditListInput,
     call: SessionCall,
   ): Promise<rest.AuditListResult> {
-    const { tenantId } = call.membership;
+    const { tenantId, userId } = call.membership;
+    const scope: EntryScope = { kind: "audit", userId };
     if (call.accepts(SSE_TYPE)) {
       const serialize = (row: JournalRow) => serializeAuditEntry(toAuditEntry(tenantId, row, diff));
-      const body = await this.#streams.open({ tenantId, filter, scope: () => "audit", serialize }, lastEventId, call.http);
+      const body = await this.#streams.open({ tenantId, filter, scope: () => scope, serialize }, lastEventId, call.http);
       return { status: 200, contentType: SSE_TYPE, body };
     }
-    const run = await this.#reader.read(tenantId, { ...filter, scope: "audit", order, start: positionOf(cursor), limit });
+    const run = await this.#reader.read(tenantId, { ...filter, scope, order, start: positionOf(cursor), limit });
     return { status: 200, body: pageOf(run, (row) => toAuditEntry(tenantId, row, diff)) };
   }
 
-  async export({ format, ...filter }: rest.AuditExportInput, { membership: { tenantId } }: SessionCall): Promise<rest.AuditExportResult> {
+  async export({ format, ...filter }: rest.AuditExportInput, { membership }: SessionCall): Promise<rest.AuditExportResult> {
     return format === "csv"
-      ? { status: 200, contentType: "text/csv", body: exportCsv(this.#reader, tenantId, filter) }
-      : { status: 200, contentType: "application/x-ndjson", body: exportJsonLines(this.#reader, tenantId, filter) };
+      ? { status: 200, contentType: "text/csv", body: exportCsv(this.#reader, membership, filter) }
+      : { status: 200, contentType: "application/x-ndjson", body: exportJsonLines(this.#reader, membership, filter) };
   }
 }
 

@@ -1,4 +1,4 @@
-import type { EntryOrder } from "../../../generated/gateway/types.ts";
+import type { EntryOrder, JournalData } from "../../../generated/gateway/types.ts";
 import type { AuditName } from "../../core/modules/module.ts";
 import { foldText } from "../../core/storage/fold-text.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
@@ -26,8 +26,12 @@ export interface EntryFilter {
   search?: string;
 }
 
-/** Entries that a caller may read: all, those of the audit, or those about the sessions that a user can see. */
-export type EntryScope = "all" | "audit" | { readonly sessionsOf: string };
+/** Entries that a caller may read: all, those of the audit, or those about sessions. */
+export interface EntryScope {
+  readonly kind: "all" | "audit" | "sessions";
+  /** The caller. Of a session that is hidden from them, auditors get the entries of `WITHOUT_CONTENT`, and others none. */
+  readonly userId: string;
+}
 
 export interface ReadOptions extends EntryFilter {
   scope: EntryScope;
@@ -50,6 +54,35 @@ export interface EntryRun {
 const EXAMINED = 100_000;
 /** Maximum number of queries for a page. */
 const QUERIES = 5;
+
+/** Types of entries about sessions that contain no chosen name, no text and no hash of a file. A new type is hidden until it is listed. */
+const WITHOUT_CONTENT: readonly (keyof JournalData)[] = [
+  "session.created",
+  "session.imported",
+  "session.updated",
+  "session.access_changed",
+  "session.opened",
+  "session.archived",
+  "session.unarchived",
+  "session.deleted",
+  "session.rewound",
+  "session.committed",
+  "session.delivered",
+  "session.queue_changed",
+  "session.process_started",
+  "session.process_removed",
+  "turn.started",
+  "turn.steered",
+  "turn.completed",
+  "turn.stopped",
+  "turn.withdrawn",
+  "turn.failed",
+  "question.asked",
+  "question.answered",
+  "permission.asked",
+  "permission.answered",
+  "credits.spent",
+];
 
 /** Reads the journal of a tenant. */
 export class JournalReader {
@@ -95,7 +128,7 @@ export class JournalReader {
     for (let query = 0; query < QUERIES; query++) {
       if (isForward ? position >= newest : position <= oldest) return { rows, reached: position, isComplete: true };
       const [low, high] = isForward ? [position + 1, position + EXAMINED] : [position - EXAMINED, position - 1];
-      const columns = scope === "audit" ? `*, ${nameColumns(subjects)}` : "*";
+      const columns = scope.kind === "audit" ? `*, ${nameColumns(subjects)}` : "*";
       // @reads sessions: entries are filtered in the query that pages through them.
       const sql = `SELECT ${columns} FROM journal WHERE sequence BETWEEN ? AND ? AND ${conditions.join(" AND ")}
         ORDER BY sequence ${isForward ? "ASC" : "DESC"} LIMIT ?`;
@@ -119,8 +152,10 @@ function conditionsOf(
 ): { conditions: string[]; params: SqlValue[] } {
   const types = type?.split(",").filter((name) => name !== "") ?? [];
   const parts: [condition: string, ...SqlValue[]][] = [];
-  if (typeof scope === "string") parts.push([scope === "all" ? "TRUE" : "change IS NOT NULL"]);
-  else parts.push(["subject >= 'sessions/' AND subject < 'sessions0'"], entryVisibleTo(scope.sessionsOf));
+  const [isVisible, ...user] = entryVisibleTo(scope.userId);
+  if (scope.kind === "audit") parts.push(["change IS NOT NULL"]);
+  if (scope.kind === "sessions") parts.push([`subject >= 'sessions/' AND subject < 'sessions0' AND ${isVisible}`, ...user]);
+  else parts.push([`(type IN (SELECT value FROM json_each(?)) OR ${isVisible})`, JSON.stringify(WITHOUT_CONTENT), ...user]);
   if (types.length > 0)
     parts.push([`(${types.map(() => "substr(type, 1, length(?)) = ?").join(" OR ")})`, ...types.flatMap((name) => [name, name])]);
   if (subject !== undefined) parts.push(["subject = ?", subject]);

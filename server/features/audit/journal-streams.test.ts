@@ -29,7 +29,7 @@ test("a stream whose client has gone reads no further", async () => {
   const streams = new JournalStreams(reader, { onEntries: () => () => undefined }, new EventStreams({} as never, {} as never));
   const closing = new AbortController();
   const response = { closed: closing.signal, end: async () => undefined, log: () => ({}) as never };
-  const entries = { tenantId: "acme", filter: {}, scope: () => "all" as const, serialize: () => "{}" };
+  const entries = { tenantId: "acme", filter: {}, scope: () => ({ kind: "all", userId: "ada" }) as const, serialize: () => "{}" };
   const stream = (await streams.open(entries, "0", response))[Symbol.asyncIterator]();
   expect((await stream.next()).value).toBe("id: 0\n\n");
   expect((await stream.next()).value).toContain("id: 1:");

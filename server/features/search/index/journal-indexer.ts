@@ -74,12 +74,12 @@ export class JournalIndexer {
     return sessionAudience(row === undefined ? null : (JSON.parse(row.readers) as string[]));
   }
 
-  /** Gives the indexed entries about a session its current audience. */
+  /** Gives the indexed entries about a session, and about the keys of its configuration, its current audience. */
   #renew(subject: string): void {
     const audience = this.#audienceOf(subject);
-    const sql = "SELECT * FROM journal WHERE subject = ? AND sequence <= ?";
+    const sql = "SELECT * FROM journal WHERE subject >= ? AND subject < ? AND +sequence <= ?";
     const isOutdated = this.#index.statement("SELECT 1 FROM documents WHERE source = ? AND seq = ? AND audience <> ?");
-    for (const entry of this.#registry.statement(sql).all(subject, this.sequence) as StoredEntry[]) {
+    for (const entry of this.#registry.statement(sql).all(subject, `${subject}0`, this.sequence) as StoredEntry[]) {
       if (isOutdated.get(JOURNAL, entry.sequence, audience) === undefined) continue;
       this.#writer.removeSome(JOURNAL, entry.sequence, entry.sequence);
       this.#writer.add(JOURNAL, documentOf(entry, audience));

@@ -67,7 +67,8 @@ export class Matcher {
     const period = this.#period;
     const inPeriod = `AND EXISTS (SELECT 1 FROM documents WHERE id = ${table}.rowid AND time >= ? AND time < ?)`;
     const hidden = this.#hidden;
-    const isShown = `AND (SELECT subject FROM documents WHERE id = ${table}.rowid) NOT IN (SELECT value FROM json_each(?))`;
+    // The first 45 characters are the path of a session, also in an entry about one of its keys.
+    const isShown = `AND (SELECT substr(subject, 1, 45) FROM documents WHERE id = ${table}.rowid) NOT IN (SELECT value FROM json_each(?))`;
     const sql = `SELECT rowid FROM ${table} WHERE ${table} MATCH ? AND rowid BETWEEN ? AND ? ${period === null ? "" : inPeriod}
       ${hidden === null ? "" : isShown} ORDER BY rowid DESC LIMIT ?`;
     // FTS5 ignores bounds that are not integers, and numbers are bound as floating-point values.
