@@ -1,10 +1,11 @@
 import type { TurnCharges } from "../billing/turn-charges.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
+import type { SessionAccess } from "../core/request/session-access.ts";
 import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
-import { userOfTurn } from "./leavers/has-left.ts";
+import { hasLostAccess, userOfTurn } from "./leavers/has-left.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import { isUrgent } from "./state/session-machine.ts";
@@ -20,6 +21,8 @@ export interface EffectRunnerOptions {
   readonly beforeTurn: (turn: AcceptedTurn, stop: AbortSignal) => Promise<void> | null;
   /** Whether a user was removed from the tenant. */
   readonly hasLeft: (userId: string) => Promise<boolean>;
+  /** The current audience of the session. */
+  readonly access: SessionAccess;
   readonly onTitle: (title: string) => void;
   readonly logger: Logger;
 }
@@ -33,6 +36,7 @@ export class EffectRunner {
   readonly #hosts: TurnHosts;
   readonly #beforeTurn: EffectRunnerOptions["beforeTurn"];
   readonly #hasLeft: EffectRunnerOptions["hasLeft"];
+  readonly #access: SessionAccess;
   readonly #onTitle: (title: string) => void;
   readonly #logger: Logger;
   #effects: Promise<void> = Promise.resolve();
@@ -47,6 +51,7 @@ export class EffectRunner {
     this.#hosts = options.hosts;
     this.#beforeTurn = options.beforeTurn;
     this.#hasLeft = options.hasLeft;
+    this.#access = options.access;
     this.#onTitle = options.onTitle;
     this.#logger = options.logger;
   }
@@ -92,12 +97,13 @@ export class EffectRunner {
 
   /**
    * Reserves credits for a turn that has none, because the agent has started it by itself or the gateway was restarted since it was accepted.
-   * Then runs it. If its user has left, or no credits can be reserved, the agent is not called, or stopped at once.
+   * Then runs it. If its user has lost access, or no credits can be reserved, the agent is not called, or stopped at once.
    */
-  async #promptUnreserved(turn: AcceptedTurn): Promise<void> {
+  async #promptIfAdmitted(turn: AcceptedTurn): Promise<void> {
     const { turnId, startedBy } = turn;
     let rejection: GatewayError | null = null;
     try {
+      if (hasLostAccess(turn, this.#access)) throw new GatewayError("FORBIDDEN", "The user has no access to the session any more.");
       if (await this.#hasLeft(userOfTurn(turn))) throw new GatewayError("FORBIDDEN", "The user is not a member of the tenant any more.");
       await this.#charges.reserve(turn);
     } catch (error) {
@@ -125,8 +131,8 @@ export class EffectRunner {
         this.#onTitle(effect.title);
         break;
       case "prompt":
-        if (this.#charges.has(effect.turn.turnId)) this.#prompt(effect.turn);
-        else void this.#promptUnreserved(effect.turn);
+        if (this.#charges.has(effect.turn.turnId) && !hasLostAccess(effect.turn, this.#access)) this.#prompt(effect.turn);
+        else void this.#promptIfAdmitted(effect.turn);
         break;
       case "make_way":
         this.#driver.finishSoon();

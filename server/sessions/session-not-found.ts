@@ -25,3 +25,8 @@ export async function unlessDeleted(error: unknown, session: SessionRef | null):
     () => error,
   );
 }
+
+/** Returns the error for an automation or a room that would publish the work of a private session. */
+export function sessionMadePrivate(): GatewayError {
+  return new GatewayError("INVALID_STATE", "The session has become private, so its result is not published.");
+}

@@ -180,6 +180,7 @@ export class SessionRuntime {
       hosts: this.#hosts,
       beforeTurn: options.checkpoints.beforeTurn,
       hasLeft: options.hasLeft,
+      access: options.record,
       onTitle: options.onTitle,
       logger: options.logger,
     });

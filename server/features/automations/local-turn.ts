@@ -10,6 +10,7 @@ import { readLastMessage } from "../../sessions/history/turn-report.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
 import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { sessionMadePrivate } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { TurnFollower } from "../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
@@ -57,6 +58,10 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     const end = await endOf(session, follower, { turnId, isRepeated }, turn.owner.userId, AbortSignal.any([signal, overspent.signal]));
     if (end === null) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId });
     const ended = outcomeOf(end);
+    if (ended.outcome !== "stopped" && session.record.visibility === "private") {
+      const { code, message } = sessionMadePrivate();
+      return { sessionId, turnId, ...ended, outcome: "failed", text: "", error: { code, message } };
+    }
     const text = ended.outcome === "completed" ? await readLastMessage(await upToDateQuery(storage, sessionId), end) : "";
     const result = { sessionId, turnId, ...ended, text };
     if (!overspent.signal.aborted || result.outcome === "completed") return result;

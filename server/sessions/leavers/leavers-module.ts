@@ -5,11 +5,11 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Peer } from "../../core/util/gateways.ts";
-import { nullIfDeleted, stopTurn } from "../owners/background-sessions.ts";
+import { nullIfDeleted } from "../owners/background-sessions.ts";
 import type { SessionParts } from "../session-parts.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
-import { SYSTEM_USER } from "../state/session-state.ts";
 import { hasLeft, userOfTurn } from "./has-left.ts";
+import { openTurnsOf, stopTurns } from "./stop-turns.ts";
 
 interface Leaver {
   readonly userId: string;
@@ -73,14 +73,12 @@ export function leaversModule({ storage, gateways, log, now }: ModuleContext, { 
   } satisfies Module;
 }
 
-/** Returns the turns of a user, the running one last. */
-function turnsOf({ state: { queue, active } }: SessionRuntime, userId: string): AcceptedTurn[] {
-  return [...queue, ...(active === null ? [] : [active.turn])].filter((turn) => userOfTurn(turn) === userId);
+function turnsOf(session: SessionRuntime, userId: string): AcceptedTurn[] {
+  return openTurnsOf(session).filter((turn) => userOfTurn(turn) === userId);
 }
 
-/** Stops all turns in one tick, so that none starts in between. */
 async function stopTurnsOf(session: SessionRuntime, userId: string): Promise<null> {
-  await Promise.all(turnsOf(session, userId).map(({ turnId }) => stopTurn(session, turnId, SYSTEM_USER)));
+  await stopTurns(session, (turn) => userOfTurn(turn) === userId);
   return null;
 }
 

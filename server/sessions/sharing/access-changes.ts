@@ -4,6 +4,8 @@ import { requirePermission } from "../../core/request/authorize.ts";
 import { type Readers, readersOf } from "../../core/request/session-access.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { ActivityFeed } from "../activity/activity-feed.ts";
+import { hasLostAccess } from "../leavers/has-left.ts";
+import { stopTurns } from "../leavers/stop-turns.ts";
 import type { Broadcaster, Restriction } from "../log/broadcaster.ts";
 import type { SessionCall } from "../session-call.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
@@ -44,7 +46,7 @@ export class AccessChanges {
 
   /**
    * Presents a session as deleted to those who have lost access, and as new to those who have gained it. Call it in the same tick as the
-   * record is changed, so that no later event reaches the former.
+   * record is changed, so that no later event reaches the former. Also stops their turns.
    */
   async announce(tenantId: string, session: SessionRuntime, before: Readers): Promise<void> {
     const broadcaster = this.#broadcaster;
@@ -56,6 +58,8 @@ export class AccessChanges {
       const deleted = textFrame(serializeSessionDeleted({ sessionId }));
       sent.push(broadcaster.announceEverywhere(deleted, { tenantId, sessionId, only: before, without: readers }));
       sent.push(broadcaster.restrict({ tenantId, sessionId, readers }));
+      // A stalled log must not fail the committed change. A turn that stays queued is rejected when it starts.
+      sent.push(stopTurns(session, (turn) => hasLostAccess(turn, record)).catch(() => undefined));
     }
     if (before !== null) {
       const created = textFrame(serializeSessionCreated({ session: toSession(record) }));

@@ -1,16 +1,23 @@
 import { expect, test } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { TransferClient } from "../../features/import-export/testing/transfer-client.ts";
 import { changeRows, registryPath } from "../../test/fixtures/disk-state.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { RawClient } from "../../transports/acp/testing/raw-client.ts";
+import { openTestSessions } from "../testing/test-sessions.ts";
 
 const SECRET = "salaries";
 
 /** A tenant with the owner `ada`, and the members `pia`, `ben` and `eve`. `pia` has a session. */
 async function setUp(visibility: "tenant" | "private") {
-  const gateway = await startTestGateway({ withTokens: true, config: { webhookNetworks: ["127.0.0.1"] } });
+  const agents = new ScriptedAgents();
+  const gateway = await startTestGateway({
+    withTokens: true,
+    catalogue: agents.catalogue,
+    config: { webhookNetworks: ["127.0.0.1"], integrationNetworks: ["127.0.0.1"] },
+  });
   const ada = await gateway.connect("acme~ada");
   const [pia, ben, eve] = await Promise.all([gateway.connect("acme~pia"), gateway.connect("acme~ben"), gateway.connect("acme~eve")]);
   const sessionId = await pia.createSession("echo", { visibility, name: SECRET });
@@ -18,7 +25,7 @@ async function setUp(visibility: "tenant" | "private") {
   const as = async (user: string, method: string, path: string, body?: object) => {
     const response = await gateway.request(method, `/api/v1/${path}`, { token: `acme~${user}`, body });
     const text = await response.text();
-    return { status: response.status, text, body: text.startsWith("{") ? JSON.parse(text) : null };
+    return { status: response.status, text, body: text.endsWith("}") ? JSON.parse(text) : null };
   };
   const stream = (user: string, path: string) =>
     SseClient.open(`${gateway.url}/api/v1/${path}`, { authorization: `Bearer acme~${user}`, accept: "text/event-stream" });
@@ -38,7 +45,7 @@ async function setUp(visibility: "tenant" | "private") {
     await expect.poll(async () => (await as(user, "GET", `exports/${id}`)).body.report, { timeout: 30_000 }).toBeDefined();
     return (await as(user, "GET", `exports/${id}`)).body;
   };
-  return { gateway, ada, pia, ben, eve, sessionId, path: `sessions/${sessionId}`, as, stream, upload, attach, exported };
+  return { gateway, agents, ada, pia, ben, eve, sessionId, path: `sessions/${sessionId}`, as, stream, upload, attach, exported };
 }
 
 test("who is invited learns of the session and works in it; who is removed loses all that they have open", async () => {
@@ -217,4 +224,66 @@ test("an import does not get the ID of a deleted private session, and with it it
   const { report } = await ben.import(archive);
   expect(report?.sessionIds).toHaveLength(1);
   expect((await as("ben", "GET", `files/${fileId}/content`)).text).not.toContain(SECRET);
+});
+
+test.each(["private", "tenant"] as const)(
+  "the turns of somebody who loses a %s session end, and those of others run",
+  async (visibility) => {
+    const { agents, pia, ben, as } = await setUp(visibility);
+    const sessionId = await pia.createSession("scripted", { visibility });
+    const path = `sessions/${sessionId}`;
+    if (visibility === "private") await as("pia", "PUT", `${path}/members/ben`);
+    await pia.join(sessionId);
+    const turn = { type: "run_turn", sessionId, text: "of Ben", whenBusy: "queue" };
+    const { turnId = "" } = await ben.request(turn, "ack");
+    await agents.next();
+    await ben.request(turn, "ack");
+    await pia.request({ ...turn, text: "of Pia" }, "ack");
+    await (visibility === "private" ? as("pia", "DELETE", `${path}/members/ben`) : as("pia", "PATCH", path, { visibility: "private" }));
+    expect(await pia.turnEnd(turnId)).toMatchObject({ type: "turn_stopped" });
+    const next = await agents.next();
+    expect(next.input.text).toBe("of Pia");
+    next.complete();
+  },
+);
+
+test("a turn that was being accepted while its user lost access does not reach the agent", async () => {
+  const { session, accept, events } = await openTestSessions();
+  const { begin } = await accept("ben");
+  session.record.visibility = "private";
+  begin();
+  await expect.poll(events).toContainEqual(expect.objectContaining({ type: "turn_error", code: "FORBIDDEN" }));
+});
+
+test("an auditor learns no setting, key or MCP server of a private session before opening it", async () => {
+  const { gateway, pia, as } = await setUp("private");
+  const mcpServers = { payroll: { url: `${gateway.url}/health` } };
+  const sessionId = await pia.createSession("scripted", { mcpServers, settings: { options: { payslip: true } } });
+  const editor = await RawClient.initialized(gateway.url, { token: "acme~pia" });
+  await editor.result("config/set", { scope: "session", sessionId, key: "payday", value: 1 });
+  const read = async (path: string) => (await as("ada", "GET", path)).text;
+  const found = async () => (await as("ada", "GET", "search?q=payday")).body.total;
+  await expect.poll(found, { timeout: 20_000 }).toBe(1);
+  await as("pia", "PATCH", `sessions/${sessionId}`, { visibility: "private" });
+  for (const path of ["journal", "audit", "audit/export?format=csv", "audit/export"]) {
+    expect(await read(path), path).toContain("session.access_changed");
+    expect(await read(path), path).not.toMatch(/payroll|payslip|payday/);
+  }
+  expect(await read("audit?search=payday")).not.toContain(sessionId);
+  expect(await read("search/suggest?q=payd")).not.toContain("payday");
+  expect(await found()).toBe(0);
+  await as("ada", "POST", `private-sessions/${sessionId}/open`);
+  for (const word of ["payroll", "payslip", "payday"]) expect(await read("audit")).toContain(word);
+});
+
+test("a run does not show the answer from a session that has become private meanwhile", async () => {
+  const { agents, as } = await setUp("private");
+  const triggers = [{ type: "event", types: ["job.dead"] }];
+  const { id } = (await as("ada", "POST", "automations", { name: "Review", agentType: "scripted", prompt: "Look", triggers })).body;
+  await as("ada", "POST", `automations/${id}/run`);
+  const turn = await agents.next();
+  const run = async () => (await as("ben", "GET", `automations/${id}/runs`)).body.items[0];
+  await as("ada", "PATCH", `sessions/${(await run()).sessionId}`, { visibility: "private" });
+  turn.complete();
+  await expect.poll(run, { timeout: 20_000 }).toMatchObject({ status: "failed", error: { code: "INVALID_STATE" } });
 });

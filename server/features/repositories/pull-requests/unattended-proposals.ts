@@ -7,6 +7,7 @@ import { type Comparisons, reportingGitErrors } from "../../../sessions/changes/
 import { treeOf } from "../../../sessions/changes/store-queries.ts";
 import type { OwnerCalls, SessionKey, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import { sessionMadePrivate } from "../../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
 import type { CommitsOperations } from "../deliveries/commits-operations.ts";
 import type { PullRequests } from "./pull-requests.ts";
@@ -52,6 +53,7 @@ export function unattendedProposals({ owners, comparisons, commits, pullRequests
   return {
     commit: owners.define("session.commit_work", (session, work) =>
       reportingGitErrors(async () => {
+        if (session.record.visibility === "private") throw sessionMadePrivate();
         const { store, from, checkpoint } = await comparisons.ofBranch(work.tenantId, session);
         const { tree, head } = checkpoint;
         if (tree === from) return null;
@@ -65,6 +67,7 @@ export function unattendedProposals({ owners, comparisons, commits, pullRequests
       const known = session.record.pullRequest;
       // Somebody may have closed it since the answer was lost.
       if (known?.commit === commit) return known.url;
+      if (session.record.visibility === "private") throw sessionMadePrivate();
       const call = await callFor(session, work);
       const proposed = await pullRequests.propose({ commit, title, body }, call);
       await recordProposal(storage, call, proposed);
