@@ -30,7 +30,7 @@ export function checkBudget(budget: Budget, stored: Budget, { hasPrices, isMembe
     const before = ownLimits(stored, userId);
     const own = checkLimits(path, limits, before);
     if ((before === undefined || own.length > 0) && !isMember(userId)) {
-      const message = "The budget names a user who is not a member. Use a user ID from the list of members.";
+      const message = "The budget names a user who is not a member. Use an email address or user ID from the list of members.";
       throw new GatewayError("MEMBER_NOT_FOUND", message, { details: [{ path, message: "names no member" }] });
     }
     added.push(...own);

@@ -1,6 +1,7 @@
 import type { LedgerEntry } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
+import { memberNames } from "../member-names.ts";
 import { listing, printBody } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
@@ -43,6 +44,10 @@ export const COMMANDS = [
         if (entry.kind === "grant" || entry.kind === "spending") found.push(entry);
         if (found.length === limit) break;
       }
+      const nameOf = await memberNames(
+        rest,
+        found.map(({ userId }) => userId),
+      );
       return listing(
         found,
         ["TIME (UTC)", "KIND", "CREDITS", "USER", "FOR"],
@@ -50,7 +55,7 @@ export const COMMANDS = [
           createdAt.slice(0, 19).replace("T", " "),
           kind,
           amount,
-          oneLine(userId, NOTE_LENGTH),
+          nameOf(userId),
           oneLine(note === "" ? sessionId : note, NOTE_LENGTH),
         ],
       );

@@ -1,11 +1,9 @@
 import type { Budget, SpendingLimits } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
+import { memberNames, type NameOf } from "../member-names.ts";
 import { columns } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
-import { oneLine } from "../style.ts";
-
-const NAME_LENGTH = 60;
 
 export const COMMANDS = [
   command({
@@ -15,13 +13,14 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       const { body } = await rest.billing.readBudget();
-      return { json: body, text: columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...rowsOf(body)], process.stdout.columns) };
+      const nameOf = await memberNames(rest, Object.keys(body.members ?? {}));
+      return { json: body, text: columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...rowsOf(body, nameOf)], process.stdout.columns) };
     },
   }),
   command({
     name: "billing limit",
     about: "limit the credits that turns spend in a day or month",
-    example: "diminuendo billing limit day 100 --member jonas.brandt",
+    example: "diminuendo billing limit day 100 --member jonas@acme.example",
     details:
       "Without CREDITS, removes the limit. A turn that would exceed it fails; a soft limit only notifies. Limits count the turns of agents with a price, also if no credits were granted.",
     arguments: [
@@ -54,12 +53,12 @@ export const COMMANDS = [
   }),
 ];
 
-function rowsOf({ tenant, eachMember, members = {} }: Budget): string[][] {
+function rowsOf({ tenant, eachMember, members = {} }: Budget, nameOf: NameOf): string[][] {
   const row = (name: string, { day, month }: SpendingLimits = {}) => [
     name,
     ...[day?.hard, day?.soft, month?.hard, month?.soft].map((amount) => amount ?? "-"),
   ];
-  const own = Object.entries(members).map(([userId, limits]) => row(oneLine(userId, NAME_LENGTH), limits));
+  const own = Object.entries(members).map(([userId, limits]) => row(nameOf(userId), limits));
   return [row("the tenant", tenant), row("each member", eachMember), ...own];
 }
 

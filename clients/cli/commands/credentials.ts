@@ -2,6 +2,7 @@ import type { Credential, RestClient } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
+import { memberNames, type NameOf } from "../member-names.ts";
 import { listing } from "../output.ts";
 import { readSecret } from "../secret-input.ts";
 import { COMMON } from "../shared-options.ts";
@@ -23,10 +24,14 @@ export const COMMANDS = [
     options: OPTIONS,
     async run({ options, rest }) {
       const found = await collect(resourceOf(rest, options).list());
+      const nameOf = await memberNames(
+        rest,
+        found.map(({ updatedBy }) => updatedBy),
+      );
       return listing(
         found,
         ["NAME", "USED BY", "LAST USED", "CHANGED", "BY"],
-        rowOf,
+        (credential) => rowOf(credential, nameOf),
         `No credentials. Store one with: diminuendo credentials set${options.personal ? " --personal" : ""}`,
       );
     },
@@ -83,7 +88,9 @@ function resourceOf(rest: RestClient, { personal }: { personal?: boolean | undef
   return personal ? rest.personalCredentials : rest.credentials;
 }
 
-function rowOf({ name, usedBy, lastUsedAt = "never", updatedAt, updatedBy }: Credential): string[] {
+function rowOf({ name, usedBy, lastUsedAt = "never", updatedAt, updatedBy }: Credential, nameOf: NameOf): string[] {
   const day = (time: string) => time.slice(0, 10);
-  return [name, usedBy.join(", ") || "nothing", day(lastUsedAt), day(updatedAt), updatedBy].map((text) => oneLine(text, NAME_LENGTH));
+  return [name, usedBy.join(", ") || "nothing", day(lastUsedAt), day(updatedAt), nameOf(updatedBy)].map((text) =>
+    oneLine(text, NAME_LENGTH),
+  );
 }

@@ -6,6 +6,7 @@ import type { OptionValues } from "../command-line.ts";
 import { isConfirmed } from "../confirmation.ts";
 import { EXIT } from "../exit-codes.ts";
 import { readJson } from "../json-file.ts";
+import { memberNames } from "../member-names.ts";
 import { columns } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
@@ -52,6 +53,7 @@ export const COMMANDS = [
       const { body: room } = await rooms.read({ roomId });
       const { body: present } = await rooms.participants({ roomId, limit: PAGE });
       const { agents = [] } = present;
+      const nameOf = await memberNames(rest, [...room.members, ...present.items.map(({ userId }) => userId)]);
       const stateOf = ({ agentType }: RoomAgent) => agents.find((state) => state.agentType === agentType);
       const text = table([
         ["Name", room.name],
@@ -63,10 +65,10 @@ export const COMMANDS = [
           "Agents",
           room.agents.flatMap((agent) => agentLines(agent, stateOf(agent))),
         ),
-        ...rowsOf("Invited", room.members),
+        ...rowsOf("Invited", room.members.map(nameOf)),
         ...rowsOf(
           "Present",
-          present.items.map(({ userId }) => userId),
+          present.items.map(({ userId }) => nameOf(userId)),
         ),
       ]);
       return { json: { ...room, size: present.size, participants: present.items, agentStates: agents }, text };

@@ -3,6 +3,7 @@ import type { MarkedText, RestClient, SearchHit, SearchPage } from "#sdk";
 import { type Options, UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
+import { memberNames, type NameOf } from "../member-names.ts";
 import { styleOf } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { harmless, type Style } from "../style.ts";
@@ -52,7 +53,11 @@ export const COMMANDS = [
       }
       const warning = page.complete ? {} : { warning: "The index is not complete yet. Search again later for more results." };
       if (hits.length === 0) return { json: hits, note: "Nothing found.", ...warning };
-      const text = hits.map((hit) => linesOf(hit, styleOf(process.stdout))).join("\n\n");
+      const nameOf = await memberNames(
+        rest,
+        hits.map(({ userId }) => userId),
+      );
+      const text = hits.map((hit) => linesOf(hit, styleOf(process.stdout), nameOf)).join("\n\n");
       const total = `${page.total}${page.truncated ? "+" : ""}`;
       const footer = page.total > hits.length ? { footer: `\n${hits.length} of ${total} results. Show more with --limit.` } : {};
       return { json: hits, text, ...footer, ...warning };
@@ -86,11 +91,15 @@ function requestOf(words: readonly string[], options: OptionValues<typeof SEARCH
   return { q, ...Object.fromEntries(Object.entries(filters).filter(([, value]) => value !== undefined)) };
 }
 
-function linesOf({ type, subject, sessionId, title, snippet, time, role, userId, matchedBy }: SearchHit, style: Style): string {
+function linesOf(
+  { type, subject, sessionId, title, snippet, time, role, userId, matchedBy }: SearchHit,
+  style: Style,
+  nameOf: NameOf,
+): string {
   const safe = (text: string) => harmless(text).replace(/\s/g, " ");
   const marked = (pieces: readonly MarkedText[], isTitle: boolean) =>
     pieces.map(({ text, marked }) => (marked ? style("yellow", safe(text)) : isTitle ? style("bold", safe(text)) : safe(text))).join("");
-  const kind = role === undefined ? type : `message from ${role === "agent" ? "the agent" : userId}`;
+  const kind = role === undefined ? type : `message from ${role === "agent" ? "the agent" : nameOf(userId ?? "")}`;
   const facts = [kind, time.slice(0, 16).replace("T", " "), sessionId ?? subject, ...(matchedBy === "meaning" ? ["similar"] : [])];
   const heading = `${marked(title, true)}  ${style("dim", safe(facts.join(" · ")))}`;
   return snippet.length === 0 ? heading : `${heading}\n  ${marked(snippet, false)}`;

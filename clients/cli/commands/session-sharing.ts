@@ -1,5 +1,6 @@
-import type { PrivateSession, Session } from "#sdk";
+import type { PrivateSession, RestClient, Session } from "#sdk";
 import { command } from "../command.ts";
+import { memberNames, type NameOf } from "../member-names.ts";
 import { VISIBILITY_OPTION } from "../new-session.ts";
 import { columns, type Result } from "../output.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
@@ -14,9 +15,10 @@ export const COMMANDS = [
     example: "diminuendo sessions access $ID --visibility private",
     arguments: [SESSION],
     options: { visibility: { ...VISIBILITY_OPTION, about: "the whole tenant, or only its creator and those invited" }, ...COMMON },
-    async run({ args: [sessionId], options: { visibility }, rest: { sessions } }) {
+    async run({ args: [sessionId], options: { visibility }, rest }) {
+      const { sessions } = rest;
       const answer = visibility === undefined ? sessions.read({ sessionId }) : sessions.update({ sessionId, body: { visibility } });
-      return access((await answer).body);
+      return access(rest, (await answer).body);
     },
   }),
   command({
@@ -26,7 +28,7 @@ export const COMMANDS = [
     arguments: [SESSION, USER],
     options: COMMON,
     async run({ args: [sessionId, userId], rest }) {
-      return access((await rest.sessionInvitations.invite({ sessionId, userId })).body);
+      return access(rest, (await rest.sessionInvitations.invite({ sessionId, userId })).body);
     },
   }),
   command({
@@ -49,7 +51,12 @@ export const COMMANDS = [
       const found: PrivateSession[] = [];
       for await (const session of rest.privateSessions.list({ limit: 100 })) found.push(session);
       if (found.length === 0) return { json: found, note: "No private sessions." };
-      return { json: found, text: columns([["ID", "CREATOR", "AGENT", "UPDATED (UTC)", "TOKENS", "COST"], ...found.map(rowOf)]) };
+      const nameOf = await memberNames(
+        rest,
+        found.map(({ createdBy }) => createdBy),
+      );
+      const rows = found.map((session) => rowOf(session, nameOf));
+      return { json: found, text: columns([["ID", "CREATOR", "AGENT", "UPDATED (UTC)", "TOKENS", "COST"], ...rows]) };
     },
   }),
   command({
@@ -59,22 +66,26 @@ export const COMMANDS = [
     arguments: [{ name: "ID" }],
     options: COMMON,
     async run({ args: [privateSessionId], rest }) {
-      return access((await rest.privateSessions.open({ privateSessionId })).body);
+      return access(rest, (await rest.privateSessions.open({ privateSessionId })).body);
     },
   }),
 ];
 
-function access(session: Session): Result {
+async function access(rest: RestClient, session: Session): Promise<Result> {
   const { visibility = "tenant", createdBy, members = [] } = session;
+  const nameOf = await memberNames(rest, [createdBy, ...members]);
   const rows = [
     ["Visibility", visibility],
-    ["Creator", harmless(createdBy)],
-    ["Invited", members.length === 0 ? "nobody" : harmless(members.join(", "))],
+    ["Creator", nameOf(createdBy)],
+    ["Invited", members.length === 0 ? "nobody" : members.map(nameOf).join(", ")],
   ];
   return { json: session, text: columns(rows) };
 }
 
-function rowOf({ id, createdBy, agentType, updatedAt, usage: { inputTokens, outputTokens, cost } }: PrivateSession): string[] {
+function rowOf(
+  { id, createdBy, agentType, updatedAt, usage: { inputTokens, outputTokens, cost } }: PrivateSession,
+  nameOf: NameOf,
+): string[] {
   const price = cost === null ? "" : harmless(`${cost.amount} ${cost.currency}`);
-  return [id, harmless(createdBy), agentType, updatedAt.slice(0, 16).replace("T", " "), String(inputTokens + outputTokens), price];
+  return [id, nameOf(createdBy), agentType, updatedAt.slice(0, 16).replace("T", " "), String(inputTokens + outputTokens), price];
 }

@@ -9,6 +9,7 @@ import { command } from "../command.ts";
 import { isConfirmed } from "../confirmation.ts";
 import { EXIT } from "../exit-codes.ts";
 import { history } from "../listings.ts";
+import { memberNames } from "../member-names.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { columns, printBody, styleOf } from "../output.ts";
 import { shortId } from "../session-reference.ts";
@@ -105,12 +106,14 @@ export const COMMANDS = [
       const { body: page } = await rest.sessions.messages({ sessionId, limit: SHOWN_MESSAGES });
       const style = styleOf(process.stdout);
       const { inputTokens, outputTokens, cost } = session.usage;
+      const people = [session.createdBy, ...(session.members ?? [])];
+      const nameOf = await memberNames(rest, people);
       const facts = columns([
         ["Status", session.archived ? "archived" : session.status],
         ["Agent", session.agentType],
         ...sourceRows(session),
-        ["Created", `${session.createdAt} by ${harmless(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
-        ...(session.visibility === "private" ? [["Private", harmless([session.createdBy, ...(session.members ?? [])].join(", "))]] : []),
+        ["Created", `${session.createdAt} by ${nameOf(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
+        ...(session.visibility === "private" ? [["Private", people.map(nameOf).join(", ")]] : []),
         ["Updated", session.updatedAt],
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
       ]);

@@ -45,7 +45,7 @@ test("limits are set and removed one by one", async () => {
     ["FOR", "DAY", "SOFT", "MONTH", "SOFT"],
     ["the tenant", "-", "-", "-", "800"],
     ["each member", "20", "-", "-", "-"],
-    ["dev-user-001", "-", "-", "90", "-"],
+    ["developer@example.com", "-", "-", "90", "-"],
     [""],
   ]);
   const removed = await run("billing", "limit", "month", "--member", "dev-user-001", "--json");
