@@ -63,7 +63,11 @@ export interface Module {
   dependencies?(): readonly Dependency[];
   /** Lists what acts in a member's name. */
   holdingsOf?(tenantId: string, userId: string): Promise<readonly Holding[]>;
-  /** Returns statements for the transaction that removes a member. @param successor member who gets what is transferred */
+  /**
+   * Returns statements for the transaction that removes a member. Runs again soon after if `holdingsOf` still lists something.
+   *
+   * @param successor member who gets what is transferred
+   */
   onMemberRemoval?(tenantId: string, userId: string, origin: Origin, successor: string | null): Promise<readonly Statement[]>;
   /** Deletes the personal data of a former member, and returns the statements for that in the registry. Runs in a job. */
   onMemberErasure?(tenantId: string, userId: string): Promise<readonly Statement[]>;

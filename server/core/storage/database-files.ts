@@ -129,6 +129,8 @@ export function openForWriting(path: string, kind: DatabaseKind, migrations: rea
     database.pragma("wal_autocheckpoint = 0");
     database.pragma(`journal_size_limit = ${EMPTY_LOG_BYTES}`);
     database.pragma("foreign_keys = ON");
+    // The address of an erased member must not stay in the free space of the file.
+    if (kind === "registry") database.pragma("secure_delete = ON");
     keepTemporaryInMemory(database);
     migrate(database, migrations);
   } catch (error) {

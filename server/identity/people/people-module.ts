@@ -105,7 +105,7 @@ export function peopleModule(
   const changes = gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
   const onRemoved = (tenantId: string, userId: string) => void apiKeys.forgetOwner(tenantId, userId);
-  const departures = new Departures({ storage, members, roleChanges, modules, onRemoved, now });
+  const departures = new Departures({ storage, members, roleChanges, modules, changes, onRemoved, now });
   const tenantsOf = async (userId: string) => {
     const stored = await sessions.storedTenants();
     return (await index.tenantsOf(userId)).filter((tenantId) => stored.includes(tenantId));
@@ -119,7 +119,18 @@ export function peopleModule(
     tenantsOf,
     isOperator: async (userId) => config.operators?.includes(userId) || isOperator(platform, userId),
   });
-  const service = new MembersService({ storage, members, index, roleChanges, changes, roles, departures, erasures, hasAccounts, now });
+  const service = new MembersService({
+    storage,
+    members,
+    index,
+    roleChanges,
+    changes,
+    roles,
+    departures,
+    erasures,
+    accounts: identity,
+    now,
+  });
   const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
   const invitations = new Invitations({ storage, sessions, roles, index, changes, now, onJoined });
   const autoJoin = new AutoJoin({ storage, gateways, members, index, roles, invitations, changes, onJoined, now });
@@ -183,7 +194,7 @@ export function peopleModule(
       directories: directory.operations,
     },
     messages: { members: service },
-    jobs: [erasures.job],
+    jobs: [departures.job, erasures.job],
     holdingsOf: async (tenantId, userId) => [
       ...(await keys.store.ofUser(tenantId, userId)).map(({ id, name }) => ({ kind: "apiKey", id, name, outcome: "deleted" }) as const),
       ...(await invitations.ofMember(tenantId, userId)).map(

@@ -32,11 +32,14 @@ test("no queued turn of a member reaches the agent if the gateway was killed rig
 
 test("an account is erased although the gateway is killed, and its address is free again", async () => {
   const { gateway, owner, ada } = await start();
-  expect((await ada("POST", "members", { userId: "new@example.com", role: "member" })).status).toBe(400);
+  for (const userId of ["new@example.com", "ben"]) expect((await ada("POST", "members", { userId, role: "owner" })).status).toBe(400);
   const { userId } = (await ada("GET", "members/ben@example.com")).body;
   await ada("DELETE", "members/ben@example.com");
   expect((await ada("DELETE", "members/ben@example.com/account")).status).toBe(204);
   await gateway.process.kill();
+  const registry = new Database(join(gateway.process.dataDir, "tenants/main/registry.db"));
+  expect(registry.serialize().includes("ben@example.com")).toBe(false);
+  registry.close();
   await gateway.process.restart();
   await gateway.ready();
   const accounts = () => readRows(join(gateway.process.dataDir, "identity/identity.db"), `SELECT id FROM "user" WHERE id = '${userId}'`);

@@ -133,8 +133,11 @@ export class Invitations {
 
   /** Lists the open invitations that a member has made, and those for their address, which would let them in again. */
   async ofMember(tenantId: string, userId: string): Promise<InvitationRow[]> {
-    const address = (await readMember(this.#options.storage, tenantId, userId))?.email?.toLowerCase();
-    return (await this.list(tenantId)).filter((row) => row.created_by === userId || row.email === address);
+    const member = await readMember(this.#options.storage, tenantId, userId);
+    // An invitation from after the removal is meant to let them in again.
+    const until = member?.removed === 1 ? member.updated_at : Number.POSITIVE_INFINITY;
+    const isForThem = (row: InvitationRow) => row.email === member?.email?.toLowerCase() && row.created_at < until;
+    return (await this.list(tenantId)).filter((row) => row.created_by === userId || isForThem(row));
   }
 
   /** Whether somebody can join by a token. @param email address of the person; null if not known yet */

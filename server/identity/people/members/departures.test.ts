@@ -62,6 +62,20 @@ test("a removal deletes or transfers all that was listed, and the successor can 
   expect((await mia("POST", `${automation}/resume`)).body).toMatchObject({ state: "active" });
 });
 
+test("a removal also ends what is created meanwhile, but not a later invitation of the person", async () => {
+  const { gateway, ada, bob, holdings } = await start();
+  const create = () => [
+    bob("POST", "automations", { name: "Late", prompt: "go", agentType: "scripted" }),
+    bob("POST", "webhooks", { url: `${gateway.url}/late`, types: ["turn."] }),
+    bob("POST", "invitations", { role: "member" }),
+  ];
+  await Promise.all([...create(), ada("DELETE", `${BOB}?successor=mia`), ...create(), ...create()]);
+  const { id } = (await ada("POST", "invitations", { role: "member", email: "bob@example.com" })).body;
+  await expect.poll(holdings).toEqual([]);
+  expect((await ada("GET", "invitations")).body.items).toMatchObject([{ id }]);
+  for (const webhook of (await ada("GET", "webhooks")).body.items) expect(webhook).toMatchObject({ enabled: false, createdBy: "mia" });
+});
+
 test("an erasure leaves no address, preference or device", async () => {
   const { ada, bob } = await start();
   await bob("PATCH", "me/preferences", { preferences: { theme: "dark" } });

@@ -1,9 +1,12 @@
 import type { Holding, Permission } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
+import { addJob } from "../../../core/jobs/add-job.ts";
+import type { JobDefinition } from "../../../core/jobs/job.ts";
 import type { Module } from "../../../core/modules/module.ts";
 import { journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
 import { grantOf, type MemberDirectory } from "./member-directory.ts";
 import { lastOwner, notAMember } from "./member-errors.ts";
 import { type MemberRow, removeMember } from "./member-store.ts";
@@ -14,6 +17,8 @@ export interface DeparturesOptions {
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly roleChanges: Pick<RoleChanges, "applyRemoval">;
   readonly modules: readonly Module[];
+  /** Runs changes of the members and roles of a tenant one after the other. */
+  readonly changes: Queue;
   /** Called after a member was removed. */
   readonly onRemoved: (tenantId: string, userId: string) => void;
   readonly now: () => number;
@@ -28,6 +33,16 @@ export interface Removal {
   readonly afterReply?: (close: () => void) => void;
 }
 
+/** A removal that has been committed. */
+interface Departure {
+  readonly userId: string;
+  readonly successor: string | undefined;
+  readonly origin: Origin;
+}
+
+/** Times after a removal at which it is repeated, in ms. The second one is for requests that wait for another service. */
+const REPEAT_AFTER_MS = [1000, 45_000];
+
 /** Permissions that the creator of an automation needs. */
 export const SUCCESSOR_NEEDS: readonly Permission[] = ["automation:write", "session:create", "session:write"];
 
@@ -38,6 +53,14 @@ export class Departures {
   constructor(options: DeparturesOptions) {
     this.#options = options;
   }
+
+  /** Ends what a member's requests have created while the member was being removed. */
+  readonly job: JobDefinition<Departure> = {
+    type: "member.finish_removal",
+    timeLimit: 120_000,
+    removeWhenDone: true,
+    run: (departure, { tenantId }) => this.#options.changes.run(tenantId, () => this.#repeat(tenantId, departure)),
+  };
 
   /**
    * Removes a member in one transaction, which also adds the jobs for what is outside of the registry. Checks no permission. Call it in
@@ -54,6 +77,8 @@ export class Departures {
     const entry = { type: "member.removed", subject: `members/${userId}`, data: {}, before: { role: row.role }, after: null } as const;
     const statements = [removeMember(userId, now()), journalEntry(origin, entry)];
     for (const module of modules) statements.push(...((await module.onMemberRemoval?.(tenantId, userId, origin, successor ?? null)) ?? []));
+    const repetition = { type: this.job.type, input: { userId, successor, origin }, priority: "high" } as const;
+    for (const delay of REPEAT_AFTER_MS) statements.push(...addJob({ ...repetition, runAt: now() + delay }));
     try {
       await storage.transact({ kind: "registry", tenantId }, [...statements, ...further]);
     } catch (error) {
@@ -61,6 +86,19 @@ export class Departures {
     }
     onRemoved(tenantId, userId);
     await roleChanges.applyRemoval(tenantId, userId, origin, afterReply);
+  }
+
+  async #repeat(tenantId: string, { userId, successor: preferred, origin }: Departure): Promise<void> {
+    const { storage, members, modules } = this.#options;
+    if ((await members.read(tenantId, userId))?.removed !== 1) return;
+    const successor = (await this.defaultSuccessor(tenantId, userId, preferred)) ?? null;
+    for (const module of modules) {
+      if (module.onMemberRemoval === undefined) continue;
+      // A module that cannot list its holdings now may have some.
+      const holdings = await module.holdingsOf?.(tenantId, userId).catch(() => null);
+      if (holdings !== null && !holdings?.some(({ outcome }) => outcome !== "kept")) continue;
+      await storage.transact({ kind: "registry", tenantId }, await module.onMemberRemoval(tenantId, userId, origin, successor));
+    }
   }
 
   /** Lists what acts in a member's name. */

@@ -5,7 +5,7 @@ import { journalEntry, type Origin } from "../../../core/storage/journal-entry.t
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "./member-directory.ts";
-import { eraseMember, type MemberRow } from "./member-store.ts";
+import { eraseMember, isErased, type MemberRow } from "./member-store.ts";
 
 /** The built-in accounts. */
 export interface ErasableAccounts {
@@ -61,6 +61,6 @@ export class Erasures {
   async #needsAccount(userId: string): Promise<boolean> {
     const { members, tenantsOf, isOperator } = this.#options;
     const rows = await Promise.all((await tenantsOf(userId)).map((tenantId) => members.read(tenantId, userId)));
-    return rows.some((row) => row !== undefined && (row.removed === 0 || row.email !== null)) || isOperator(userId);
+    return rows.some((row) => row !== undefined && !isErased(row)) || isOperator(userId);
   }
 }

@@ -111,6 +111,11 @@ export function eraseMember(userId: string): Statement {
   return { sql: "UPDATE members SET email = NULL WHERE user_id = ? AND removed = 1", params: [userId], expectChanges: 1 };
 }
 
+/** Whether a row is that of a former member of whom the tenant knows only the ID. */
+export function isErased({ removed, email }: MemberRow): boolean {
+  return removed === 1 && email === null;
+}
+
 function insertion({ userId, email, role }: NewMember, now: number, clauses: string): Statement {
   const sql = `INSERT INTO members (user_id, email, role, created_at, updated_at) SELECT ?, ?, ?, ?, ? ${clauses}`;
   return { sql, params: [userId, email === "" ? null : email, role, now, now] };

@@ -17,6 +17,7 @@ import { grantOf, type MemberDirectory } from "./member-directory.ts";
 import { lastOwner, notAMember } from "./member-errors.ts";
 import { addMember, type MemberRow, setRole } from "./member-store.ts";
 import type { RoleChanges } from "./role-changes.ts";
+import type { AccountNames } from "./users-operations.ts";
 
 export interface MembersServiceOptions {
   storage: Storage;
@@ -29,8 +30,8 @@ export interface MembersServiceOptions {
   roles: { read: (tenantId: string, name: string) => Promise<{ readonly permissions: readonly Permission[] } | null> };
   departures: Departures;
   erasures: Erasures;
-  /** Whether people have accounts at the gateway, whose IDs are never email addresses. */
-  hasAccounts: boolean;
+  /** Null if people sign in elsewhere. */
+  accounts: AccountNames | null;
   now: () => number;
 }
 
@@ -119,8 +120,8 @@ export class MembersService implements MembersHandlers<Call> {
   async #add(userId: string, grant: RoleGrant, call: Call): Promise<void> {
     const { name: role } = grant;
     rejectOwnersToAdmins(call, role);
-    if (this.#options.hasAccounts && userId.includes("@")) {
-      const reason = "No current or former member has this email address. Invite the person.";
+    if (!(await this.#canSignIn(call.membership.tenantId, userId))) {
+      const reason = "No account with this ID was found, and no former member with this email address. Invite the person.";
       throw invalidField("/userId", "must be a user ID, or the address of a former member", reason);
     }
     const statement = addMember(userId, role, this.#options.now());
@@ -132,6 +133,13 @@ export class MembersService implements MembersHandlers<Call> {
       () => new GatewayError("CONFLICT", "The user is already a member. Change their role instead."),
     );
     this.#applied(call, userId, grant);
+  }
+
+  /** Whether an ID can belong to a person. A mistyped one must not count as an owner, or the last real one could leave. */
+  async #canSignIn(tenantId: string, userId: string): Promise<boolean> {
+    const { accounts, members } = this.#options;
+    if (accounts === null || (await members.read(tenantId, userId))?.email) return true;
+    return (await accounts.nameOf(userId)) !== null;
   }
 
   async #setRole(userId: string, grant: RoleGrant, call: Call): Promise<void> {

@@ -8,16 +8,18 @@ import { UsersOperations } from "./users-operations.ts";
 const ROWS: Record<string, Partial<MemberRow>> = {
   "acme/ada": { email: "ada@acme.example" },
   "acme/eve": { email: "eve@acme.example", removed: 1 },
+  "acme/kim": { email: null, removed: 1 },
   "acme/bot": { email: null },
   "other/max": { email: "max@other.example" },
 };
-const NAMES: Record<string, string> = { ada: "Ada Quill", max: "Max Other" };
+const NAMES: Record<string, string> = { ada: "Ada Quill", kim: "Kim Erased", max: "Max Other" };
 
 test.each([
   ["viewer", "ada", "Ada Quill"],
   ["viewer", "eve", "eve"],
   ["admin", "eve", "eve@acme.example"],
   ["admin", "bot", undefined],
+  ["owner", "kim", undefined],
   ["owner", "max", undefined],
 ] satisfies [Role, string, string | undefined][])("for a %s, %s has the name %j", async (role, userId, name) => {
   const members = { read: async (tenantId: string, id: string) => ROWS[`${tenantId}/${id}`] as MemberRow | undefined };
