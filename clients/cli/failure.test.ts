@@ -15,6 +15,12 @@ test("who has no token is told how to get one, and who had one that it has expir
   expect(failureOf(closed, { ...GATEWAY, token: "expired" }).message).toBe("The token has expired. Set DIMINUENDO_TOKEN to a new one.");
 });
 
+test("a login that the gateway has ended asks for a new login, and a rejected token for another token", () => {
+  const ended = new GatewayError({ code: "AUTH_FAILED", message: "The session was ended." });
+  expect(failureOf(ended, GATEWAY).message).toContain("Run: diminuendo login");
+  expect(failureOf(ended, { ...GATEWAY, token: "old" }).message).toContain("Set DIMINUENDO_TOKEN");
+});
+
 test("a gateway that does not answer is named without its password, unless the request may have had an effect", () => {
   const gateway = { url: "https://ada:secret@gateway.example/below/?x=1", token: null };
   const lost = (code: string) =>

@@ -38,7 +38,8 @@ export function failureOf(error: unknown, gateway: Gateway): { message: string; 
       return { message: problem, exitCode: EXIT.unauthorized };
     }
     if (TOKEN_CODES.includes(error.code)) {
-      return { message: `${message}\nSet DIMINUENDO_TOKEN to a valid token.`, exitCode: EXIT.unauthorized };
+      const remedy = gateway.token === null ? "Run: diminuendo login" : "Set DIMINUENDO_TOKEN to a valid token.";
+      return { message: `${message}\n${remedy}`, exitCode: EXIT.unauthorized };
     }
     const replaced = replacedCommit(error);
     if (replaced !== undefined) {
