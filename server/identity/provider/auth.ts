@@ -17,7 +17,8 @@ import type { SignInEvents } from "./sign-in-events.ts";
 import { signInRecorder } from "./sign-in-recorder.ts";
 import { SocialAccounts } from "./social/social-accounts.ts";
 import { socialSignIn } from "./social/social-sign-in.ts";
-import { allowUserResolution, SsoAccounts } from "./sso-accounts.ts";
+import { allowUserResolution, noteSignedInAccount, SsoAccounts } from "./sso-accounts.ts";
+import { ssoFailureLog } from "./sso-failure-log.ts";
 import { isSsoSignIn, type SsoRegistry } from "./sso-registry.ts";
 import { WrongPasswords } from "./wrong-passwords.ts";
 
@@ -190,7 +191,10 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
           const token = String(body?.token || context.query?.["token"]);
           if (!(await prepareReset(database.store, token, Date.now()))) throw new APIError("BAD_REQUEST", INVALID_TOKEN);
         }
-        if (path === "/sign-in/sso") return { context: { body: await origins.askProvider(context) } };
+        if (path === "/sign-in/sso") {
+          await noteSignedInAccount(context);
+          return { context: { body: await origins.askProvider(context) } };
+        }
         // Somebody else may know the old password.
         return path === "/change-password" ? { context: { body: { ...body, revokeOtherSessions: true } } } : undefined;
       }),
@@ -220,6 +224,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
         domainVerification: { enabled: true },
         resolveUser: (input) => ssoAccounts.resolve(input),
       }),
+      ssoFailureLog((message) => onProblem("warn", message)),
       endpoints({ gateway, services, socialAccounts, database, refreshTokens, companies, signing }),
       // Behind the second factor, which withdraws sessions.
       signInRecorder(events),

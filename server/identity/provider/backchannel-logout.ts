@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { createRemoteJWKSet, customFetch, errors, type JWTPayload, jwtVerify } from "jose";
 import { isRecord } from "../../core/util/is-record.ts";
 import { LOGOUT_PATH } from "./directory-protocol.ts";
@@ -9,6 +10,8 @@ const EVENT = "http://schemas.openid.net/event/backchannel-logout";
 /** Maximum age of a logout token, and tolerated difference of clocks, in seconds. Their IDs are kept for longer. */
 const MAX_AGE_S = 600;
 const CLOCK_TOLERANCE_S = 60;
+/** Minimum time between two requests for the keys of a provider, in ms. */
+const KEYS_COOLDOWN_MS = 1000;
 
 /** Subject of a logout token: a person, a session at the provider, or both. */
 interface Logout {
@@ -49,7 +52,15 @@ export class BackchannelLogout {
   async #verify(provider: SsoProvider, token: string): Promise<Logout | string> {
     const expected = { issuer: provider.issuer, audience: provider.clientId, maxTokenAge: MAX_AGE_S, clockTolerance: CLOCK_TOLERANCE_S };
     try {
-      return logoutOf((await jwtVerify(token, this.#keysOf(provider), expected)).payload) ?? "The token is no logout token.";
+      const keys = this.#keysOf(provider);
+      const isCached = keys.coolingDown;
+      const { payload } = await jwtVerify(token, keys, expected).catch(async (error: unknown) => {
+        if (!(isCached && error instanceof errors.JWKSNoMatchingKey)) throw error;
+        // The key may be new, and providers do not retry a logout. Timers can fire slightly early.
+        await delay(KEYS_COOLDOWN_MS + 10);
+        return jwtVerify(token, keys, expected);
+      });
+      return logoutOf(payload) ?? "The token is no logout token.";
     } catch (error) {
       return error instanceof errors.JOSEError ? `The logout token is not valid (${error.code}).` : "The provider's keys cannot be read.";
     }
@@ -58,7 +69,7 @@ export class BackchannelLogout {
   #keysOf({ id, endpoints: { keys: url } }: SsoProvider): ReturnType<typeof createRemoteJWKSet> {
     const known = this.#keys.get(id);
     if (known?.url === url) return known.set;
-    const set = createRemoteJWKSet(new URL(url), { [customFetch]: this.#fetch });
+    const set = createRemoteJWKSet(new URL(url), { [customFetch]: this.#fetch, cooldownDuration: KEYS_COOLDOWN_MS });
     this.#keys.set(id, { url, set });
     return set;
   }

@@ -15,6 +15,7 @@ import { runCommand } from "./directory-commands.ts";
 import { endAgedSessions } from "./directory-sign-ins.ts";
 import { GatewayLink } from "./gateway-link.ts";
 import { httpHandler } from "./http-handler.ts";
+import { keepingPendingSignIns } from "./pending-sign-ins.ts";
 import { AUTH_PATH, type IdentitySettings, type ToIdentity } from "./protocol.ts";
 import { type CountShared, RateLimits } from "./rate-limits.ts";
 import { RefreshTokens } from "./refresh-tokens.ts";
@@ -22,6 +23,7 @@ import { readSecrets, SECRETS_FILE } from "./secrets.ts";
 import { SignInEvents } from "./sign-in-events.ts";
 import { reachingServices } from "./social/services.ts";
 import { isSsoSignIn, SsoRegistry } from "./sso-registry.ts";
+import { readingUserInfo } from "./sso-user-info.ts";
 import type { AccountStore } from "./store/account-store.ts";
 import { DATABASE_FILE } from "./store/sqlite-accounts.ts";
 import { SqliteStore } from "./store/sqlite-store.ts";
@@ -80,9 +82,9 @@ async function setUp(settings: IdentitySettings, store: AccountStore, isNew: boo
   const database = new IdentityDatabase(store);
   const refreshTokens = new RefreshTokens(store);
   const events = new SignInEvents(store, gateway, onError);
-  // The library has no option for the requests that it sends to single sign-on providers. Nothing else in this process uses `fetch`.
-  globalThis.fetch = reachingServices(settings.socialClients ?? [], restrictedFetch(settings.providerNetworks));
   const companies = new SsoRegistry(store, gateway, settings.providerNetworks);
+  // The library has no option for the requests that it sends to single sign-on providers. Nothing else in this process uses `fetch`.
+  globalThis.fetch = reachingServices(settings.socialClients ?? [], readingUserInfo(companies, restrictedFetch(settings.providerNetworks)));
   const countShared: CountShared = (counting) =>
     gateway.ask("count", counting).catch((error: unknown) => {
       onError(error);
@@ -114,12 +116,13 @@ async function serve(settings: IdentitySettings, parts: Awaited<ReturnType<typeo
   const report = reporter(store, events);
   const refreshCompanies = () => companies.refresh().then(report, onError);
   const logout = new BackchannelLogout(store, companies, restrictedFetch(providerNetworks));
+  const library = keepingPendingSignIns((await auth.$context).createAuthCookie("state").name, auth.handler);
   const handle = async (request: Request) => {
     const path = new URL(request.url).pathname.slice(new URL(`${publicUrl}${AUTH_PATH}`).pathname.length);
     return limits.limited({ request, path, address: getIP(request, auth.options) ?? "" }, async () => {
       // An operator may have confirmed or removed an email domain.
       if (isSsoSignIn(request)) await companies.refresh();
-      return (await logout.handle(request)) ?? auth.handler(request);
+      return (await logout.handle(request)) ?? library(request);
     });
   };
   const ended = await database.recentlyEnded(Date.now());

@@ -1,5 +1,6 @@
 import type { SSOUserResolution, SSOUserResolutionInput } from "@better-auth/sso";
-import type { BetterAuthPlugin } from "better-auth";
+import type { BetterAuthPlugin, GenericEndpointContext } from "better-auth";
+import { addOAuthServerContext, getOAuthState, getSessionFromCtx } from "better-auth/api";
 import { creating, linking, SOCIAL_LINK } from "./account-links.ts";
 import { endEmailedResets } from "./account-recovery.ts";
 import { arrive } from "./directory-sign-ins.ts";
@@ -31,6 +32,12 @@ export const allowUserResolution = {
     if (adapter.options !== undefined) adapter.options.adapterConfig.transaction = (run) => run(adapter);
   },
 } satisfies BetterAuthPlugin;
+
+/** Notes, in the state of a single sign-on that begins, the account to which its browser is signed in by other means. */
+export async function noteSignedInAccount(context: GenericEndpointContext): Promise<void> {
+  const current = await getSessionFromCtx(context);
+  if (current !== null && !current.session["provider"]) await addOAuthServerContext({ signedInAs: current.user.id });
+}
 
 /** Finds, links and creates the accounts of people who use single sign-on. */
 export class SsoAccounts {
@@ -84,7 +91,9 @@ export class SsoAccounts {
     if (holder === null) return this.#create(signIn, name, newId);
     // The links were read after the search for the subject.
     if (holder.links.some((link) => link.issuer === issuer && link.sub === sub)) return null;
-    const code = linkError(signIn, holder);
+    // Whoever has signed in both to the account and at the provider needs no email to prove that they are one person.
+    const isOwn = (await getOAuthState())?.serverContext?.["signedInAs"] === holder.id;
+    const code = linkError(signIn, { ...holder, isConfirmed: holder.isConfirmed || isOwn });
     if (code !== null) return { action: "reject", code, message: LINK_ERRORS[code] };
     const isFree = `NOT EXISTS (SELECT 1 FROM ${LINKS} WHERE user_id = ? AND (provider IS NOT NULL OR sub <> ?))`;
     const isLinked = await this.#accounts.transact([linking(signIn, holder.id, isFree, holder.id, sub)], holder.id);

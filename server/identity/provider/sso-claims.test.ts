@@ -15,6 +15,17 @@ test.each([
 });
 
 test.each([
+  ["realm_access.roles", { realm_access: { roles: ["staff"] } }, ["staff"]],
+  ["access.agents.example.roles", { access: { agents: {}, "agents.example": { roles: "staff" } } }, ["staff"]],
+  ["https://acme.example/groups", { "https://acme.example/groups": ["staff"] }, ["staff"]],
+  ["realm_access.roles", { realm_access: null, roles: ["staff"] }, null],
+  ["constructor", {}, null],
+])("the groups at %s of %j are %j", (path, claims, groups) => {
+  expect(readReportedSignIn(claims, {}, NOW, path).groups).toEqual(groups);
+  expect(readReportedSignIn({}, claims, NOW, path).groups).toEqual(groups);
+});
+
+test.each([
   [{ amr: ["pwd", "mfa"] }, true],
   [{ amr: ["pwd", "otp"] }, true],
   [{ amr: "http://schemas.microsoft.com/claims/multipleauthn" }, true],

@@ -1,5 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 
+import { isRecord } from "../../core/util/is-record.ts";
+
 /* Reads what a single sign-on provider reports about a person and their sign-in. Pure. */
 
 /** Claims of a verified ID token, or of the UserInfo endpoint. */
@@ -52,7 +54,7 @@ export function readName(idToken: ProviderClaims, userInfo: ProviderClaims): str
 /** Reads how and when a person has signed in. Only the ID token counts for that. @param now Unix milliseconds */
 export function readReportedSignIn(idToken: ProviderClaims, userInfo: ProviderClaims, now: number, groupsClaim = "groups"): ReportedSignIn {
   const { iss, sid, auth_time: seconds } = idToken;
-  const groups = idToken[groupsClaim] ?? userInfo[groupsClaim] ?? null;
+  const groups = claimAt(idToken, groupsClaim) ?? claimAt(userInfo, groupsClaim) ?? null;
   const reported = typeof seconds === "number" && seconds > 0 ? Math.min(seconds * 1000, now) : null;
   return {
     sid: texts(sid)[0] ?? null,
@@ -81,6 +83,14 @@ function hasSecondFactor(methods: readonly string[], levels: readonly string[]):
   if ([...methods, ...levels].some((value) => SEVERAL_FACTORS.has(value))) return true;
   if (levels.some((level) => HIGHER_LEVEL.test(level))) return true;
   return FACTORS.filter((kind) => kind.some((method) => methods.includes(method))).length > 1;
+}
+
+/** Returns a claim by its name or path, such as `realm_access.roles`. Names may contain dots, as URLs and client IDs do. */
+function claimAt(claims: ProviderClaims, path: string): unknown {
+  if (Object.hasOwn(claims, path)) return claims[path];
+  return Object.entries(claims)
+    .map(([name, value]) => (isRecord(value) && path.startsWith(`${name}.`) ? claimAt(value, path.slice(name.length + 1)) : undefined))
+    .find((value) => value !== undefined);
 }
 
 /** Returns the texts of a claim. Providers send a list of one as a text, and the reverse. */

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
-import { CLIENT, CompanyProvider, type Employee } from "../fixtures/company-provider.ts";
+import { CLIENT, CompanyProvider, type Employee, SIGNED_CLIENT } from "../fixtures/company-provider.ts";
 import { deviceOf, IdentityGateway, Person } from "../fixtures/identity-gateway.ts";
 import { operator } from "../fixtures/operator-command.ts";
 
@@ -61,6 +61,43 @@ test("claims may be in the ID token alone, invitations decide the role, and the 
   await max.auth("invitation", { token: link });
   expect(await me(max)).toMatchObject({ role: "member" });
   expect((await (await api(owner))("GET", "invitations")).body.items).toEqual([]);
+});
+
+test("tabs sign in at once, members link their own accounts, UserInfo may be signed, and failures are logged", async () => {
+  const { gateway, owner, provider, api, signIn, me } = await company();
+  const failure = async (person = new Person(gateway.url), fields = {}) =>
+    (await provider.signIn(person, { ...CHOICE, ...fields })).headers.get("location");
+
+  const kim = new Person(gateway.url);
+  const tabs: string[] = [];
+  for (let tab = 0; tab < 9; tab++) tabs.push((await kim.auth("sign-in/sso", { ...CHOICE, callbackURL: `/${tab}` })).body.url);
+  const complete = async (tab: number) => (await kim.auth(await provider.visit(String(tabs[tab])))).headers.get("location");
+  expect([await complete(1), await complete(8)]).toEqual(["/1", "/8"]);
+  for (const replacedOrUsed of [0, 1]) expect(await complete(replacedOrUsed)).toContain("error=state_mismatch");
+
+  // Without an email server, no account has confirmed its address.
+  const eva = new Person(gateway.url);
+  await eva.join(await owner.invite("eva@acme.example", "viewer"), "eva@acme.example");
+  const { userId } = await me(eva);
+  provider.employee = employee("eva");
+  expect(await failure(owner)).toContain("error=account+not+linked");
+  expect(await failure(undefined, { additionalData: { serverContext: { signedInAs: userId } } })).toContain("error=account+not+linked");
+  provider.employee = { ...employee("eva"), email_verified: false };
+  expect(await failure(eva)).toContain("error=ADDRESS_UNVERIFIED");
+  await signIn(employee("eva"), eva);
+  expect(await me(await signIn(employee("eva")))).toMatchObject({ userId, role: "viewer" });
+
+  const body = { ...SIGNED_CLIENT, issuer: provider.issuer, role: "member" };
+  expect((await (await api(owner))("PUT", "sign-in-providers/acme", body)).status).toBe(200);
+  expect(await me(await signIn(employee("leo")))).toMatchObject({ email: "leo@acme.example" });
+
+  provider.isUserInfoDown = true;
+  expect(await failure()).toContain("error=invalid_provider");
+  const { url } = (await kim.auth("sign-in/sso", { ...CHOICE, callbackURL: "/" })).body;
+  await kim.auth((await provider.visit(url)).replace("code=", "code=wrong"));
+  await expect
+    .poll(() => gateway.process.output.filter((line) => line.includes("main.acme failed: invalid_provider")))
+    .toEqual([expect.stringContaining("UserInfo endpoint cannot be reached"), expect.stringContaining("grant request is invalid")]);
 });
 
 test("a sign-in is recent only if the provider says so, and its second factor counts", async () => {

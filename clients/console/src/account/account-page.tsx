@@ -9,7 +9,7 @@ import { NewPassword } from "./join-page.tsx";
 import { addPasskey } from "./passkeys.ts";
 import { go, type TenantOfPerson, tenants } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
-import type { SsoProvider } from "./single-sign-on.tsx";
+import { SingleSignOn, type SsoProvider, ssoProblem } from "./single-sign-on.tsx";
 import type { Service } from "./social-sign-in.tsx";
 import { TwoFactor } from "./two-factor.tsx";
 
@@ -69,7 +69,7 @@ export function AccountPage(): JSX.Element {
         <p class="soft">
           {user.name} · {user.email}
         </p>
-        <Problem message={problem} />
+        <Problem message={problem ?? ssoProblem()} />
         <p class="actions">
           <a class="button" href="./">
             {text.backToConsole}
@@ -100,6 +100,7 @@ export function AccountPage(): JSX.Element {
           </div>
         </section>
       )}
+      {account.ssoProviders.length === 0 && <SingleSignOn isInAccount />}
       {account.ssoProviders.length > 0 && (
         <section>
           <h2>{text.sso}</h2>

@@ -23,6 +23,11 @@ export function SignInPage(): JSX.Element {
     if (SIGN_IN?.isOpen && user?.emailVerified === false) setUnconfirmed(user.email);
     else setState("no tenant");
   };
+  const signedIn = () => {
+    // The error of an earlier attempt would hide the next step.
+    history.replaceState(null, "", location.pathname + location.hash);
+    return enter();
+  };
   useEffect(() => {
     // The person may have a session, and only have left their tenant.
     signedInUser()
@@ -47,7 +52,7 @@ export function SignInPage(): JSX.Element {
       <h1>{text.signIn}</h1>
       <Problem message={socialProblem() ?? ssoProblem() ?? (state === "needs sso" ? text.ssoRequired : null)} />
       {state === "too old" && <p role="status">{text.tooOld}</p>}
-      <SignInForm action={text.signIn} onSignedIn={enter} />
+      <SignInForm action={text.signIn} onSignedIn={signedIn} />
       {state === "too old" && <a href="account">{text.account}</a>}
       {SIGN_IN?.canSendMail && <a href="reset-password">{text.forgot}</a>}
       {SIGN_IN?.isOpen && <a href="join">{text.createAccount}</a>}

@@ -34,6 +34,11 @@ export const accountText = {
   companyAccount: "Your company manages the account with your address. Use single sign-on.",
   otherDirectory: "Accounts of your organization cannot sign in here. Choose another Microsoft account.",
   failedAt: (service: string) => `The sign-in with ${service} was not completed. Try again.`,
+  ssoNotLinked:
+    "There is an account with your address already. Sign in with its password or a passkey, then continue with your company: here, or on the page of your account.",
+  ssoDenied: "Single sign-on was cancelled, or your company has not given you access to this application.",
+  ssoBroken:
+    "The single sign-on provider is unavailable or not set up correctly. Ask your administrator: the gateway's log has the reason.",
   ssoFailed: "Single sign-on was not completed. Try again.",
   noTenant: "You are signed in, but not a member of any tenant. Ask a colleague for an invitation.",
 

@@ -1,7 +1,9 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
+import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
+import { companyCertificate } from "../../../test/fixtures/company-network.ts";
 import { checkProvider } from "./provider-check.ts";
 
 test.each(["token_endpoint", "jwks_uri", "userinfo_endpoint"])(
@@ -28,3 +30,12 @@ test.each(["token_endpoint", "jwks_uri", "userinfo_endpoint"])(
     expect([...arrived]).toEqual([new URL(issuer).host]);
   },
 );
+
+test("the error for a certificate of an unknown authority names the variable that adds it", async () => {
+  const server = createSecureServer(await companyCertificate()).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  onTestFinished(() => void server.close());
+  const issuer = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const client = { issuer, clientId: "diminuendo", clientSecret: "a secret", redirectUrl: "http://localhost/" };
+  await expect(checkProvider(client, ["127.0.0.1"])).rejects.toThrow("NODE_EXTRA_CA_CERTS");
+});

@@ -14,6 +14,7 @@ export interface ProviderClient {
 
 /** A code that no provider has issued. The error says whether client ID and secret are right. */
 const NO_CODE = "diminuendo-checks-the-client";
+const UNKNOWN_AUTHORITY = /SELF_SIGNED_CERT|^UNABLE_TO_(VERIFY_LEAF_SIGNATURE|GET_ISSUER_CERT)/;
 const WRONG_CLIENT = new Set(["invalid_client", "unauthorized_client"]);
 
 /**
@@ -78,6 +79,9 @@ async function request(
     }
     if (error instanceof OperatorProxyError) throw wrongIssuer(error.message);
     const { code } = error as { readonly code?: unknown };
+    if (UNKNOWN_AUTHORITY.test(String(code))) {
+      throw wrongIssuer(`The certificate of ${url} is not trusted (${code}). The operator can add its authority with NODE_EXTRA_CA_CERTS.`);
+    }
     throw wrongIssuer(`${url} gave no usable answer ${typeof code === "string" ? `(${code})` : `within ${REQUEST_MS / 1000} s`}.`);
   }
 }
