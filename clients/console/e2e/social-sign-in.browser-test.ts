@@ -1,15 +1,15 @@
-import { join } from "node:path";
-import Database from "better-sqlite3";
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
+import { startDirectory } from "../../../server/test/fixtures/company-directory.ts";
 import { IdentityGateway, PASSWORD } from "../../../server/test/fixtures/identity-gateway.ts";
+import { operator } from "../../../server/test/fixtures/operator-command.ts";
 import { SocialServices } from "../../../server/test/fixtures/social-services.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
 test("an invited person joins with GitHub, a stranger learns what is missing, and an account with codes is asked for one", async () => {
   const services = await SocialServices.start();
-  const gateway = await IdentityGateway.start(services.env);
+  const gateway = await IdentityGateway.start({ ...services.env, SIGN_IN_PROVIDER_NETWORKS: "127.0.0.1" });
   const owner = await gateway.owner();
   const token = await owner.invite("kim@acme.example");
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/sign-in`);
@@ -32,13 +32,22 @@ test("an invited person joins with GitHub, a stranger learns what is missing, an
   await page.getByRole("button", { name: "Sign out" }).first().click();
   await button.waitFor();
 
-  const database = new Database(join(gateway.process.dataDir, "identity", "identity.db"));
-  database.exec("UPDATE user SET emailVerified = 1");
-  database.close();
+  user = { id: 2, emails: [{ email: "ada@example.com", primary: true, verified: true, visibility: "private" }] };
+  await button.click();
+  await page.getByRole("alert").getByText("link GitHub on your account page").waitFor();
+  await page.goto(`${gateway.url}/account`);
+  await page.locator("input[name=email]").fill("ada@example.com");
+  await page.locator("input[name=password]").fill(PASSWORD);
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Link GitHub" }).click();
+  await page.getByRole("button", { name: "Remove" }).waitFor();
+  await expectNoOverflow(page);
+  await page.getByRole("button", { name: "Sign out" }).first().click();
+  await button.waitFor();
+
   const { totpURI } = (await owner.auth("two-factor/enable", { password: PASSWORD })).body;
   const codes = new TOTP({ secret: new URL(totpURI).searchParams.get("secret") ?? "" });
   await owner.auth("two-factor/verify-totp", { code: codes.generate() });
-  user = { id: 2, emails: [{ email: "ada@example.com", primary: true, verified: true, visibility: "private" }] };
   await page.goto(`${gateway.url}/account`);
   await button.click();
   await page.locator("input[name=code]").fill(codes.generate({ timestamp: Date.now() + 30_000 }));
@@ -46,4 +55,11 @@ test("an invited person joins with GitHub, a stranger learns what is missing, an
   await page.getByText("ada@example.com").waitFor();
   expect(page.url()).toBe(`${gateway.url}/account`);
   expect(complaints).toEqual([]);
+
+  // Beyond the tenant's maximum age, the browser still has its session, and must not bounce between the console and this page.
+  await operator(gateway, "domains", "confirm", "acme.example");
+  await (await startDirectory(gateway, owner, "acme")).setRules({ maxAgeMinutes: 5 });
+  gateway.ageSessions();
+  await page.goto(gateway.url);
+  await page.getByRole("status").getByText("older than this tenant allows").waitFor();
 });

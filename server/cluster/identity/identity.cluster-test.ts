@@ -60,13 +60,13 @@ test("people sign in across gateways that started together, and an ended session
   await owner.join(linkOf(first), EMAIL);
   expect(await opened()).toEqual([403, 403]);
 
-  // Somebody joins with GitHub, and comes back with Google.
+  // Somebody joins with GitHub, and links Google.
   const [kim, email] = [person(), "kim@example.com"];
   const asOwner = apiOf(first.url, await owner.token());
   await kim.auth("invitation", { token: (await asOwner("POST", "invitations", { role: "viewer" })).body.token });
   expect(await services.signIn(kim, "github", { id: 1, emails: [{ email, primary: true, verified: true }] })).toBe("/");
   expect((await kim.auth("accept", {})).status).toBe(200);
-  expect(await services.signIn(kim, "google", { email, email_verified: true })).toBe("/");
+  expect(await services.signIn(kim, "google", { email, email_verified: true }, "services/link")).toBe("/");
   expect((await kim.auth("services/linked")).body.services).toEqual(["github", "google"]);
   await expect.poll(async () => (await asOwner("GET", "audit?type=member.signed_in")).body.items[0]?.data.method).toBe("google");
 

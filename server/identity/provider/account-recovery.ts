@@ -18,10 +18,11 @@ const BY_OPERATOR = [
 ];
 /**
  * Changes of an account whose password is reset by email. That confirms the address, unless the account has passkeys or codes: they may
- * belong to somebody who has created it in another's name.
+ * belong to somebody who has created it in another's name. For that reason, an unconfirmed account loses its links to services.
  */
 const BY_EMAIL = [
   UNLOCK,
+  `DELETE FROM account WHERE "userId" IN (SELECT id FROM "user" WHERE id = ? AND NOT "emailVerified") AND ${SOCIAL_LINK}`,
   `UPDATE "user" SET "emailVerified" = TRUE WHERE id = ? AND "twoFactorEnabled" IS NOT TRUE AND id NOT IN (SELECT "userId" FROM passkey)`,
 ];
 

@@ -35,13 +35,13 @@ interface SignedIn {
 }
 
 /** Endpoints that would turn an old session into a new one. */
-const NEEDS_RECENT_SIGN_IN = new Set(["/device/approve", "/passkey/generate-register-options"]);
+const NEEDS_RECENT_SIGN_IN = new Set(["/device/approve", "/services/link", "/services/unlink", "/passkey/generate-register-options"]);
 /**
  * Endpoints that would give access to all tenants of a person. A session that began with single sign-on opens only the company's
  * tenant, so it cannot use them.
  */
 const NEEDS_OWN_SIGN_IN =
-  /^\/(change-password|two-factor\/(enable|disable|generate-backup-codes)|passkey\/(generate-register|verify-registration|delete|update).*)$/;
+  /^\/(change-password|services\/(un)?link|two-factor\/(enable|disable|generate-backup-codes)|passkey\/(generate-register|verify-registration|delete|update).*)$/;
 
 /** Endpoints that add something to an account which a reset by email does not remove. */
 const ADDS_FACTOR = new Set(["/two-factor/enable", "/passkey/generate-register-options"]);
@@ -235,7 +235,8 @@ async function asked<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   }
 }
 
-async function signedIn(context: GenericEndpointContext): Promise<SignedIn> {
+/** Returns the caller by their cookie. @throws APIError 401 */
+export async function signedIn(context: GenericEndpointContext): Promise<SignedIn> {
   const found = await getSessionFromCtx(context);
   if (!found) throw notSignedIn();
   return found as SignedIn;

@@ -43,7 +43,25 @@ test("invited people join with GitHub, Google and Microsoft, and nobody else get
   expect(await services.signIn(browser(), "github", { id: 9, emails: [primary("9+x@users.noreply.github.com")] })).toBe("NO_ADDRESS");
   expect(await services.signIn(browser(), "google", { ...leo, aud: "another-client" })).toBe("FAILED");
   // The owner has never confirmed her address.
-  expect(await services.signIn(browser(), "github", { id: 9, emails: [primary("ada@example.com")] })).toBe("account not linked");
+  const ada = { sub: "9", email: "ada@example.com", email_verified: true, hd: "example.com" };
+  expect(await services.signIn(browser(), "google", ada)).toBe("LINK_REQUIRED");
+  expect(await services.signIn(owner, "google", leo, "services/link")).toBe("LINKED_ELSEWHERE");
+  expect(await services.signIn(owner, "google", ada, "services/link")).toBe("/");
+  const [linked, onlyLinked] = [browser(), browser()];
+  await services.signIn(linked, "google", ada);
+  expect(await me(linked)).toMatchObject({ role: "owner" });
+  const begun = await linked.auth("services/link", { provider: "github", callbackURL: "/" });
+  expect((await owner.auth("services/unlink", { provider: "google" })).status).toBe(200);
+  // That has ended the session which was about to add a link.
+  await linked.auth(services.authorize("github", begun.body.url, { id: 9, emails: [] }).replace(/^.*?\/auth\//, ""));
+  expect((await owner.auth("services/linked")).body.services).toEqual([]);
+  await services.signIn(onlyLinked, "google", leo);
+  expect((await onlyLinked.auth("services/unlink", { provider: "google" })).body.code).toBe("LAST_LINK");
+  gateway.ageSessions();
+  for (const path of ["services/link", "services/unlink"]) {
+    const answers = await Promise.all([owner, browser()].map((one) => one.auth(path, { provider: "google", callbackURL: "/" })));
+    expect(answers.map(({ body }) => body.code)).toEqual(["STEP_UP_REQUIRED", "NOT_SIGNED_IN"]);
+  }
 
   const person = browser();
   const begin = (body: object) => person.auth("sign-in/social", { provider: "github", callbackURL: "/", ...body });
@@ -63,7 +81,7 @@ test("invited people join with GitHub, Google and Microsoft, and nobody else get
   }
 });
 
-test("with open sign-up, only a verified address creates or opens an account, and codes and companies still apply", async () => {
+test("with open sign-up, only a current address confirms or opens an account, and codes and companies still apply", async () => {
   const [services, mail] = [await SocialServices.start(), await startMailServer()];
   mail.accept();
   const gateway = await IdentityGateway.start({
@@ -74,7 +92,13 @@ test("with open sign-up, only a verified address creates or opens an account, an
   });
   const browser = () => new Person(gateway.url);
   const owner = await gateway.owner();
-  const token = () => /verify-email#([\w.-]+)/.exec(mail.messages.join().replace(/=\r?\n/g, ""))?.[1];
+  const token = () =>
+    /verify-email#([\w.-]+)/.exec(
+      mail.messages
+        .slice(-1)
+        .join()
+        .replace(/=\r?\n/g, ""),
+    )?.[1];
   await expect.poll(token).toBeDefined();
   await owner.auth(`verify-email?token=${token()}`);
 
@@ -92,11 +116,33 @@ test("with open sign-up, only a verified address creates or opens an account, an
     }
   }
 
+  // These were verified once, and may have changed hands.
+  const atGitHub = { id: 5, emails: [primary("ada@home.example"), secondary("ada@example.com")] };
+  expect(await services.signIn(browser(), "github", atGitHub)).toBe("LINK_REQUIRED");
+  expect(await services.signIn(browser(), "google", { email: "ada@example.com", email_verified: true })).toBe("LINK_REQUIRED");
+  const [newcomer, earlier] = [browser(), token()];
+  expect(await services.signIn(newcomer, "github", { id: 6, emails: [primary("new@example.com")] })).toBe("/");
+  expect((await newcomer.auth("tenants", {})).body.tenants).toEqual([]);
+  await expect.poll(token).not.toBe(earlier);
+  await newcomer.auth(`verify-email?token=${token()}`);
+  expect(await me(newcomer)).toMatchObject({ role: "member" });
+
+  // A link that somebody adds to an account in another's name ends when the owner of the address resets the password.
+  const [squatter, eve] = [browser(), { id: 7, emails: [primary("bo@example.com")] }];
+  await squatter.auth("sign-up/email", { name: "Bo", email: "bo@example.com", password: PASSWORD });
+  await squatter.signIn("bo@example.com");
+  expect(await services.signIn(squatter, "github", eve, "services/link")).toBe("/");
+  await browser().auth("request-password-reset", { email: "bo@example.com" });
+  const reset = () => /reset-password#([\w.-]+)/.exec(mail.messages.join().replace(/=\r?\n/g, ""))?.[1];
+  await expect.poll(reset).toBeDefined();
+  await browser().auth("reset-password", { token: reset(), newPassword: "seven quiet owls at noon" });
+  expect(await services.signIn(browser(), "github", eve)).toBe("LINK_REQUIRED");
+
   const kim = { tid: DIRECTORY, oid: "2", email: "kim@example.com", xms_edov: true };
   const tabs = [browser(), browser(), browser()];
   expect(await Promise.all(tabs.map((tab) => services.signIn(tab, "microsoft", kim)))).toEqual(["/", "/", "/"]);
   const second = browser();
-  expect(await services.signIn(second, "google", { sub: "2", email: kim.email, email_verified: true })).toBe("/");
+  expect(await services.signIn(second, "google", { sub: "2", email: kim.email, email_verified: true, hd: "example.com" })).toBe("/");
   const members = await Promise.all([...tabs, second].map(me));
   expect(members).toMatchObject(Array(4).fill({ userId: members[0].userId, email: kim.email, role: "member" }));
   expect(await services.signIn(browser(), "microsoft", { ...kim, oid: "3" })).toBe("ADDRESS_TAKEN");
@@ -108,13 +154,15 @@ test("with open sign-up, only a verified address creates or opens an account, an
   const employee = { sub: "4", email: "leo@acme.example", name: "Leo" };
   const provider = await CompanyProvider.start(`${gateway.url}/auth/sso/callback/main.acme`, employee);
   await apiOf(gateway.url, await owner.token())("PUT", "sign-in-providers/acme", { ...CLIENT, issuer: provider.issuer, role: "member" });
-  await provider.signIn(browser(), { providerId: "main.acme" });
+  const leo = browser();
+  await provider.signIn(leo, { providerId: "main.acme" });
+  expect((await leo.auth("services/link", { provider: "github", callbackURL: "/" })).body.code).toBe("OWN_SIGN_IN_REQUIRED");
   expect(await services.signIn(browser(), "github", { id: 4, emails: [primary(employee.email)] })).toBe("COMPANY_ACCOUNT");
 
+  expect(await services.signIn(owner, "github", atGitHub, "services/link")).toBe("/");
   const { totpURI, backupCodes } = (await owner.auth("two-factor/enable", { password: PASSWORD })).body;
   await owner.auth("two-factor/verify-totp", { code: new TOTP({ secret: new URL(totpURI).searchParams.get("secret") ?? "" }).generate() });
   const ada = browser();
-  const atGitHub = { id: 5, emails: [primary("ada@home.example"), secondary("ada@example.com")] };
   expect(await services.signIn(ada, "github", atGitHub)).toBe("/sign-in?step=code#%2F");
   expect((await ada.auth("tenants", {})).status).toBe(401);
   expect((await ada.auth("two-factor/verify-backup-code", { code: backupCodes[0] })).status).toBe(200);

@@ -23,7 +23,7 @@ const FORWARDED = {
     ...["passkey/list-user-passkeys", "passkey/generate-register-options", "passkey/generate-authenticate-options"],
   ],
   POST: [
-    ...["access-token", "tenants", "sessions/end", "invitation", "accept"],
+    ...["access-token", "tenants", "sessions/end", "invitation", "accept", "services/link", "services/unlink"],
     ...["sign-up/email", "sign-in/email", "sign-in/sso", "sign-out", "send-verification-email", "request-password-reset", "reset-password"],
     ...["change-password", "two-factor/enable", "two-factor/disable", "two-factor/verify-totp", "two-factor/verify-backup-code"],
     ...["two-factor/generate-backup-codes", "passkey/verify-registration", "passkey/verify-authentication", "passkey/delete-passkey"],

@@ -10,7 +10,7 @@ import { addPasskey } from "./passkeys.ts";
 import { go, type TenantOfPerson, tenants } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
 import { SingleSignOn, type SsoProvider, ssoProblem } from "./single-sign-on.tsx";
-import type { Service } from "./social-sign-in.tsx";
+import { leaveFor, type Service, socialProblem, useServices } from "./social-sign-in.tsx";
 import { TwoFactor } from "./two-factor.tsx";
 
 interface Account {
@@ -36,8 +36,9 @@ interface Session {
 /** Ways to sign in, and the devices that are signed in. */
 export function AccountPage(): JSX.Element {
   const [account, setAccount] = useState<Account | null>(null);
-  /** Whether a new passkey waits for a recent sign-in. */
-  const [isAsking, setAsking] = useState(false);
+  /** A change that waits for a recent sign-in. */
+  const [waiting, setWaiting] = useState<{ readonly action: () => Promise<unknown> } | null>(null);
+  const offered = useServices();
   const { run, isBusy, problem } = useAction();
   const load = async () => setAccount(await loaded());
   useEffect(() => run(load), []);
@@ -46,22 +47,25 @@ export function AccountPage(): JSX.Element {
       await auth(path, body);
       await load();
     });
-  const add = async () => {
+  const withRecentSignIn = async (action: () => Promise<unknown>) => {
     try {
-      await addPasskey(deviceName(navigator.userAgent));
-      await load();
+      await action();
     } catch (error) {
       if (!(error instanceof AuthError) || error.code !== "STEP_UP_REQUIRED") throw error;
-      setAsking(true);
+      setWaiting({ action });
     }
   };
+  const add = () => withRecentSignIn(() => addPasskey(deviceName(navigator.userAgent)).then(load));
+  const link = (service: Service) => withRecentSignIn(() => leaveFor(service, "services/link", location.href));
+  const unlink = (provider: Service) => withRecentSignIn(() => auth("services/unlink", { provider }).then(load));
   const signOut = () =>
     run(async () => {
       await auth("sign-out", {});
       go("sign-in");
     });
   if (account === null) return <Problem message={problem} />;
-  const { user, sessions, passkeys, isSso, hasPassword } = account;
+  const { user, sessions, passkeys, isSso, hasPassword, services } = account;
+  const linkable = isSso ? [] : offered.filter((service) => !services.includes(service));
   return (
     <div class="settings">
       <header>
@@ -69,7 +73,7 @@ export function AccountPage(): JSX.Element {
         <p class="soft">
           {user.name} · {user.email}
         </p>
-        <Problem message={problem ?? ssoProblem()} />
+        <Problem message={problem ?? socialProblem() ?? ssoProblem()} />
         <p class="actions">
           <a class="button" href="./">
             {text.backToConsole}
@@ -112,25 +116,38 @@ export function AccountPage(): JSX.Element {
           </div>
         </section>
       )}
-      {account.services.length > 0 && (
+      {services.length + linkable.length > 0 && (
         <section>
           <h2>{text.linkedAccounts}</h2>
           <div class="card rows">
-            {account.services.map((service) => (
-              <Entry key={service} name={text.services[service]} description={text.linkedHint} />
+            {services.map((service) => (
+              <Entry key={service} name={text.services[service]} description={text.linkedHint}>
+                {!isSso && (hasPassword || services.length > 1) && (
+                  <button type="button" class="button small" disabled={isBusy} onClick={() => run(() => unlink(service))}>
+                    {text.remove}
+                  </button>
+                )}
+              </Entry>
+            ))}
+            {linkable.map((service) => (
+              <Entry key={service} name={text.services[service]} description={text.unlinkedHint}>
+                <button type="button" class="button small" disabled={isBusy} onClick={() => run(() => link(service))}>
+                  {text.link(text.services[service])}
+                </button>
+              </Entry>
             ))}
           </div>
         </section>
       )}
-      {isAsking && (
-        <Dialog title={text.secondStep} isForm onClose={() => setAsking(false)}>
-          <p>{text.passkeySignIn}</p>
+      {waiting !== null && (
+        <Dialog title={text.secondStep} isForm onClose={() => setWaiting(null)}>
+          <p>{text.recentSignIn}</p>
           <SignInForm
             action={text.confirm}
             email={user.email}
             onSignedIn={async () => {
-              setAsking(false);
-              run(add);
+              setWaiting(null);
+              run(() => withRecentSignIn(waiting.action));
             }}
           />
         </Dialog>

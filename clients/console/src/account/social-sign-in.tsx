@@ -7,25 +7,39 @@ import { auth } from "./auth-client.ts";
 
 export type Service = keyof typeof text.services;
 
-/** Offers to sign in with GitHub, Google and Microsoft. @param returnTo address of the page to return to, by default this one */
-export function SocialSignIn({ returnTo = location.href }: { readonly returnTo?: string }): JSX.Element {
+/** Returns the services that the gateway offers. */
+export function useServices(): readonly Service[] {
   const [{ services }, setOffer] = useState<{ readonly services: readonly Service[] }>({ services: [] });
-  const { run, isBusy, problem } = useAction();
   useEffect(() => {
     // Without them, people can still sign in here.
     auth<{ services: Service[] }>("services").then(setOffer, () => undefined);
   }, []);
-  const leave = async (provider: Service) => {
-    const back = new URL(returnTo);
-    // Those of an attempt before.
-    for (const name of ["error", "error_description", "service"]) back.searchParams.delete(name);
-    const request = { provider, callbackURL: back.href, errorCallbackURL: new URL("sign-in", ROOT).href };
-    location.assign((await auth<{ url: string }>("sign-in/social", request)).url);
-  };
+  return services;
+}
+
+/** Opens the page of a service, to sign in or to link it to the account. */
+export async function leaveFor(provider: Service, path: "sign-in/social" | "services/link", returnTo: string): Promise<void> {
+  const back = new URL(returnTo);
+  // Those of an attempt before.
+  for (const name of ["error", "error_description", "service"]) back.searchParams.delete(name);
+  const errorCallbackURL = (path === "services/link" ? back : new URL("sign-in", ROOT)).href;
+  location.assign((await auth<{ url: string }>(path, { provider, callbackURL: back.href, errorCallbackURL })).url);
+}
+
+/** Offers to sign in with GitHub, Google and Microsoft. @param returnTo address of the page to return to, by default this one */
+export function SocialSignIn({ returnTo = location.href }: { readonly returnTo?: string }): JSX.Element {
+  const services = useServices();
+  const { run, isBusy, problem } = useAction();
   return (
     <>
       {services.map((service) => (
-        <button key={service} type="button" class="button wide" disabled={isBusy} onClick={() => run(() => leave(service))}>
+        <button
+          key={service}
+          type="button"
+          class="button wide"
+          disabled={isBusy}
+          onClick={() => run(() => leaveFor(service, "sign-in/social", returnTo))}
+        >
           {text.withCompany(text.services[service])}
         </button>
       ))}
@@ -47,7 +61,8 @@ export function socialProblem(): string | null {
     ["COMPANY_ACCOUNT", text.companyAccount],
     ["OTHER_DIRECTORY", text.otherDirectory],
     ["NO_ADDRESS", text.noAddress],
-    ["account not linked", text.notLinked],
+    ["LINK_REQUIRED", text.linkRequired(name)],
+    ["LINKED_ELSEWHERE", text.linkedElsewhere(name)],
   ]);
   return problems.get(error) ?? text.failedAt(name);
 }

@@ -18,12 +18,15 @@ test.each([
 });
 
 test.each([
-  ["acme", {}, false],
-  ["acme", { xms_edov: true }, true],
-  [PERSONAL, {}, true],
-  [PERSONAL, { email: undefined, preferred_username: "a@b.example" }, false],
-])("the address of an account of %s with %j is verified: %s", (tid, claims, isVerified) => {
-  expect(read(tid, "common", claims)?.addresses).toEqual([{ email: "a@b.example", isVerified }]);
+  ["acme", {}, false, false],
+  ["acme", { xms_edov: true }, true, true],
+  ["acme", { xms_edov: true, idp: "live.com" }, true, false],
+  [PERSONAL, {}, true, false],
+  [PERSONAL, { xms_edov: "1" }, true, false],
+  [PERSONAL, { email: "a@outlook.com" }, true, true],
+  [PERSONAL, { email: undefined, preferred_username: "a@outlook.com" }, false, false],
+])("the address of an account of %s with %j is verified: %s, and current: %s", (tid, claims, isVerified, isCurrent) => {
+  expect(read(tid, "common", claims)?.addresses).toMatchObject([{ isVerified, isCurrent }]);
 });
 
 test.each([{ tid: PERSONAL }, { aud: "other" }, { exp: 1 }, { oid: undefined }])("an ID token with %j is rejected", (claims) => {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { SocialClient } from "../../../core/config/social-sign-in.ts";
-import { type ProviderClaims, readAddress, readName } from "../sso-claims.ts";
+import { isUnhostedAtGoogle, type ProviderClaims, readAddress, readName } from "../sso-claims.ts";
 import { readVerified } from "../sso-links.ts";
 
 /* Reads who a person is at GitHub, Google and Microsoft. Pure. */
@@ -8,7 +8,10 @@ import { readVerified } from "../sso-links.ts";
 /** An email address in lower case. */
 export interface ReportedAddress {
   readonly email: string;
+  /** Whether the person has had the address at some time. It may be somebody else's by now. */
   readonly isVerified: boolean;
+  /** Whether the person has it now, which only the service that manages its domain knows. */
+  readonly isCurrent: boolean;
 }
 
 /** A person at a service. */
@@ -22,6 +25,7 @@ export interface SocialProfile {
 
 /** Directory of all personal Microsoft accounts, whose addresses Microsoft has verified. */
 const PERSONAL = "9188040d-6c67-4c5b-b112-36a304b66dad";
+const MICROSOFT_MAILBOX = /@(outlook|hotmail|live|msn)\.com$/;
 const GOOGLE_ISSUERS = ["https://accounts.google.com", "accounts.google.com"];
 /** Addresses that GitHub makes up for commits. They receive no email. */
 const NO_REPLY = /@users\.noreply\.github\.com$/;
@@ -37,7 +41,7 @@ export function readGitHubProfile(user: unknown, emails: unknown): SocialProfile
   const addresses = gitHubEmails
     .parse(emails)
     .toSorted((a, b) => Number(b.verified) - Number(a.verified) || Number(b.primary) - Number(a.primary))
-    .map(({ email, verified }) => ({ email: email.toLowerCase(), isVerified: verified }))
+    .map(({ email, verified }) => ({ email: email.toLowerCase(), isVerified: verified, isCurrent: false }))
     .filter(({ email }) => !NO_REPLY.test(email));
   return { sub: String(id), name: name || login, addresses };
 }
@@ -61,10 +65,21 @@ export function readIdTokenProfile(
     throw new Error("The ID token has a wrong issuer, audience or time.");
   if (user !== null && !isInDirectory(user.tid, directory)) return null;
   const email = readAddress(claims, {});
-  // The administrator of any directory can give its people any address.
-  const isPersonal = user?.tid === PERSONAL && claims["email"] !== undefined;
-  const addresses = email === null ? [] : [{ email, isVerified: readVerified(email, [claims]) ?? isPersonal }];
+  const addresses = email === null ? [] : [user === null ? googleAddress(email, claims) : microsoftAddress(email, claims)];
   return { sub: user === null ? sub : `${user.tid}.${user.oid}`, name: readName(claims, {}), addresses };
+}
+
+function googleAddress(email: string, claims: ProviderClaims): ReportedAddress {
+  const isVerified = readVerified(email, [claims]) === true;
+  return { email, isVerified, isCurrent: isVerified && !isUnhostedAtGoogle(claims, email) };
+}
+
+function microsoftAddress(email: string, claims: ProviderClaims): ReportedAddress {
+  const { tid, iss, idp = iss } = claims;
+  // The administrator of any directory can give its people any address.
+  const isVerified = readVerified(email, [claims]) ?? (tid === PERSONAL && claims["email"] !== undefined);
+  // Guests have another `idp`, and get `xms_edov` for the address of a personal account, too.
+  return { email, isVerified, isCurrent: isVerified && (tid === PERSONAL ? MICROSOFT_MAILBOX.test(email) : idp === iss) };
 }
 
 function isInDirectory(id: string, directory = "common"): boolean {

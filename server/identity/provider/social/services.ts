@@ -1,3 +1,4 @@
+import { validateAuthorizationCode } from "better-auth/oauth2";
 import { github, google, microsoft } from "better-auth/social-providers";
 import { decodeJwt } from "jose";
 import { ownOutgoingFetch } from "../../../../packages/network/fetch.ts";
@@ -31,15 +32,23 @@ export async function authorizationUrl(client: SocialClient, flow: Flow & { read
 }
 
 /**
- * Asks the service whose code it is. Its tokens are not kept. Returns null for an account of a directory that is not admitted.
+ * Asks the service whose code it is. Its tokens are not kept. Returns an error code for an account that cannot sign in.
  *
  * @throws Error if the service rejects the code, or does not answer as documented
  */
-export async function profileOf(client: SocialClient, flow: Flow & { readonly code: string }): Promise<SocialProfile | null> {
-  const tokens = await providerOf(client).validateAuthorizationCode(flow);
-  if (!tokens?.accessToken) throw new Error("The code, the client ID or the secret was rejected.");
-  if (client.service !== "github") return readIdTokenProfile(client, decodeJwt(tokens.idToken ?? ""), Date.now());
-  const { accessToken } = tokens;
+export async function profileOf(
+  client: SocialClient,
+  flow: Flow & { readonly code: string },
+): Promise<SocialProfile | "OTHER_DIRECTORY" | "UNVERIFIED"> {
+  if (client.service !== "github") {
+    const tokens = await providerOf(client).validateAuthorizationCode(flow);
+    return readIdTokenProfile(client, decodeJwt(tokens?.idToken ?? ""), Date.now()) ?? "OTHER_DIRECTORY";
+  }
+  // GitHub reports errors with the status 200, and the library's client for it drops them.
+  const tokenEndpoint = `${TOKEN_ORIGINS.github}/login/oauth/access_token`;
+  const { accessToken, raw } = await validateAuthorizationCode({ ...flow, options: client, tokenEndpoint });
+  if (raw?.["error"] === "unverified_user_email") return "UNVERIFIED";
+  if (!accessToken) throw new Error(String(raw?.["error"] ?? "The answer has no token."));
   const [user, emails] = await Promise.all(["user", "user/emails?per_page=100"].map((path) => fromGitHub(path, accessToken)));
   return readGitHubProfile(user, emails);
 }

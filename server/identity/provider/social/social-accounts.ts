@@ -1,10 +1,10 @@
 import { SOCIAL_SERVICES, type SocialService } from "../../../core/config/social-sign-in.ts";
 import { creating, linking, SOCIAL_LINK, UNLINKED } from "../account-links.ts";
-import type { Accounts } from "../store/account-store.ts";
+import { type Accounts, statement } from "../store/account-store.ts";
 import type { ReportedAddress, SocialProfile } from "./profiles.ts";
 
 /** The account that a sign-in opens, or why it opens none. */
-export type Opened = { readonly userId: string } | { readonly error: string };
+export type Opened = { readonly userId: string; readonly isNew?: true } | { readonly error: string };
 
 /** Decides whether a person without an account may have one. */
 export interface Admission {
@@ -43,6 +43,22 @@ export class SocialAccounts {
     return opened !== null && "userId" in opened ? opened : ((await attempt()) ?? { error: "ADDRESS_TAKEN" });
   }
 
+  /** Links the account of a person who is signed in, whatever their addresses at the service are. */
+  async link(provider: SocialService, sub: string, userId: string): Promise<Opened> {
+    const isFree = 'NOT EXISTS (SELECT 1 FROM account WHERE "userId" = ? AND "providerId" = ?)';
+    await this.#accounts.transact([linking({ provider, sub }, userId, isFree, userId, provider)], userId);
+    const owner = await this.#ownerOf(provider, sub);
+    return owner?.userId === userId ? owner : { error: owner === undefined ? "ADDRESS_TAKEN" : "LINKED_ELSEWHERE" };
+  }
+
+  /** Removes a link, and ends the account's other sessions. Returns false if there is none, or no password or service would be left. */
+  unlink(provider: SocialService, { id, userId }: { readonly id: string; readonly userId: string }): Promise<boolean> {
+    const sql = `DELETE FROM account WHERE "userId" = ? AND "providerId" = ?
+      AND (SELECT count(*) FROM account WHERE "userId" = ? AND (password IS NOT NULL OR ${SOCIAL_LINK})) > 1`;
+    const ending = statement('DELETE FROM session WHERE "userId" = ? AND id <> ?', userId, id);
+    return this.#accounts.transact([{ sql, params: [userId, provider, userId], isCondition: true }, ending], userId);
+  }
+
   /** Returns the services that open an account, and whether a password does. */
   async waysOf(userId: string): Promise<{ services: SocialService[]; hasPassword: boolean }> {
     const rows = await this.#accounts.query<{ id: string }>('SELECT "providerId" AS id FROM account WHERE "userId" = ?', userId);
@@ -50,30 +66,31 @@ export class SocialAccounts {
     return { services: SOCIAL_SERVICES.filter((service) => ids.includes(service)), hasPassword: ids.includes("credential") };
   }
 
-  /** Returns null if the account or the link could not be added. */
+  /** Returns null if the account could not be added. */
   async #attempt(provider: SocialService, { sub, name, addresses }: SocialProfile, admission: Admission): Promise<Opened | null> {
-    const bySubject = 'SELECT "userId" FROM account WHERE "providerId" = ? AND "accountId" = ?';
-    const [known] = await this.#accounts.query<{ userId: string }>(bySubject, provider, sub);
+    const known = await this.#ownerOf(provider, sub);
     if (known !== undefined) return known;
     const invited = await first(addresses, ({ email }) => admission.isInvited(email));
     const isHeld = async ({ email, isVerified }: ReportedAddress) => isVerified && (await this.#holderOf(email)) !== undefined;
     const address = invited ?? (await first(addresses, isHeld)) ?? addresses[0];
     if (address === undefined) return { error: "NO_ADDRESS" };
-    const { email, isVerified } = address;
+    const { email, isVerified, isCurrent } = address;
     // Before the look-up, so that nobody learns who has an account by claiming addresses.
     if (!isVerified && invited === undefined) return { error: "UNVERIFIED" };
     const holder = await this.#holderOf(email);
     if (holder === undefined) {
       if (invited === undefined && !admission.isOpen) return { error: "UNINVITED" };
-      const { userId, statements } = creating({ provider, sub }, { name, email, isConfirmed: isVerified });
-      return (await this.#accounts.transact(statements, email)) ? { userId } : null;
+      const { userId, statements } = creating({ provider, sub }, { name, email, isConfirmed: isCurrent });
+      return (await this.#accounts.transact(statements, email)) ? { userId, isNew: true } : null;
     }
     if (!isVerified) return { error: "UNVERIFIED" };
     if (holder.managed === 1) return { error: "COMPANY_ACCOUNT" };
-    if (holder.confirmed !== 1) return { error: "account not linked" };
-    const isFree = 'NOT EXISTS (SELECT 1 FROM account WHERE "userId" = ? AND "providerId" = ?)';
-    const link = linking({ provider, sub }, holder.id, isFree, holder.id, provider);
-    return (await this.#accounts.transact([link], holder.id)) ? { userId: holder.id } : null;
+    return isCurrent && holder.confirmed === 1 ? this.link(provider, sub, holder.id) : { error: "LINK_REQUIRED" };
+  }
+
+  async #ownerOf(provider: SocialService, sub: string): Promise<{ userId: string } | undefined> {
+    const sql = 'SELECT "userId" FROM account WHERE "providerId" = ? AND "accountId" = ?';
+    return (await this.#accounts.query<{ userId: string }>(sql, provider, sub))[0];
   }
 
   async #holderOf(email: string): Promise<Holder | undefined> {

@@ -1,10 +1,18 @@
 import { type BetterAuthPlugin, type GenericEndpointContext, generateState, parseState } from "better-auth";
-import { APIError, addOAuthServerContext, createAuthEndpoint, createAuthMiddleware, getOAuthState } from "better-auth/api";
+import {
+  APIError,
+  addOAuthServerContext,
+  createAuthEndpoint,
+  createAuthMiddleware,
+  getOAuthState,
+  getSessionFromCtx,
+  sendVerificationEmailFn,
+} from "better-auth/api";
 import { setSessionCookie } from "better-auth/cookies";
 import type { twoFactor } from "better-auth/plugins";
 import { z } from "zod";
-import type { SocialClient } from "../../../core/config/social-sign-in.ts";
-import { mayJoin } from "../endpoints.ts";
+import { SOCIAL_SERVICES, type SocialClient } from "../../../core/config/social-sign-in.ts";
+import { mayJoin, signedIn } from "../endpoints.ts";
 import type { GatewayLink } from "../gateway-link.ts";
 import type { IdentitySettings } from "../protocol.ts";
 import { FIRST_FACTOR_COOKIE, SOCIAL_CALLBACK } from "../session-origins.ts";
@@ -24,6 +32,7 @@ export interface SocialSignInOptions {
 const CODE_S = 600;
 const page = z.string().min(1).max(2000);
 const beginning = z.object({ provider: z.string(), callbackURL: page, errorCallbackURL: page.optional() });
+const unlinking = z.object({ provider: z.enum(SOCIAL_SERVICES) });
 const returning = z.object({ state: z.string().optional(), code: z.string().optional() });
 
 /**
@@ -39,10 +48,31 @@ export function socialSignIn({ settings, accounts, gateway, codes, onProblem }: 
   };
   const redirectUriOf = ({ context }: GenericEndpointContext, { service }: SocialClient) => `${context.baseURL}/callback/${service}`;
 
-  const open = async (context: GenericEndpointContext, client: SocialClient, code: string, codeVerifier: string): Promise<Opened> => {
+  /** @param linkingSession ID of the session whose account gets the link; null for a sign-in */
+  const begin = async (context: GenericEndpointContext, linkingSession: string | null): Promise<{ url: string }> => {
+    const client = clientOf(context.body.provider);
+    await addOAuthServerContext({ service: client.service, linkingSession });
+    const { state, codeVerifier } = await generateState(context);
+    return { url: await authorizationUrl(client, { state, codeVerifier, redirectURI: redirectUriOf(context, client) }) };
+  };
+
+  const open = async (
+    context: GenericEndpointContext,
+    client: SocialClient,
+    code: string,
+    codeVerifier: string,
+    linkingSession: unknown,
+  ): Promise<Opened> => {
     try {
       const profile = await profileOf(client, { code, codeVerifier, redirectURI: redirectUriOf(context, client) });
-      if (profile === null) return { error: "OTHER_DIRECTORY" };
+      if (typeof profile === "string") return { error: profile };
+      if (linkingSession) {
+        // The session may have been ended meanwhile.
+        const session = (await getSessionFromCtx(context))?.session;
+        return session && session.id === linkingSession
+          ? await accounts.link(client.service, profile.sub, session.userId)
+          : { error: "FAILED" };
+      }
       return await accounts.open(client.service, profile, { isOpen, isInvited: (email) => mayJoin(gateway, context, email) });
     } catch (error) {
       // The library throws the body of the service's answer.
@@ -69,10 +99,18 @@ export function socialSignIn({ settings, accounts, gateway, codes, onProblem }: 
     id: "social-sign-in",
     endpoints: {
       signInSocial: createAuthEndpoint("/sign-in/social", { method: "POST", body: beginning }, async (context) => {
-        const client = clientOf(context.body.provider);
-        await addOAuthServerContext({ service: client.service });
-        const { state, codeVerifier } = await generateState(context);
-        return context.json({ url: await authorizationUrl(client, { state, codeVerifier, redirectURI: redirectUriOf(context, client) }) });
+        return context.json(await begin(context, null));
+      }),
+      // It ends as a sign-in with the service, which the audit shows.
+      linkService: createAuthEndpoint("/services/link", { method: "POST", body: beginning }, async (context) => {
+        return context.json(await begin(context, (await signedIn(context)).session.id));
+      }),
+      unlinkService: createAuthEndpoint("/services/unlink", { method: "POST", body: unlinking }, async (context) => {
+        if (await accounts.unlink(context.body.provider, (await signedIn(context)).session)) return context.json({ success: true });
+        throw new APIError("CONFLICT", {
+          code: "LAST_LINK",
+          message: "Only a linked service can be removed, and a password or another service has to remain.",
+        });
       }),
       callbackOAuth: createAuthEndpoint(SOCIAL_CALLBACK, { method: "GET", query: returning }, async (context) => {
         const client = clientOf(context.params["id"]);
@@ -80,14 +118,20 @@ export function socialSignIn({ settings, accounts, gateway, codes, onProblem }: 
         const { code } = context.query;
         // Otherwise one service would get the code of another.
         const isExpected = code && serverContext?.["service"] === client.service;
-        const opened = isExpected ? await open(context, client, code, codeVerifier) : { error: "FAILED" };
-        const { internalAdapter } = context.context;
+        const opened = isExpected
+          ? await open(context, client, code, codeVerifier, serverContext?.["linkingSession"])
+          : { error: "FAILED" };
+        const { internalAdapter, options } = context.context;
         const user = "userId" in opened ? await internalAdapter.findUserById(opened.userId) : null;
         if (user === null) {
           const failed = new URL(errorURL ?? "sign-in", `${publicUrl}/`);
           failed.searchParams.set("error", "error" in opened ? opened.error : "FAILED");
           failed.searchParams.set("service", client.service);
           throw context.redirect(failed.href);
+        }
+        if ("isNew" in opened && !user.emailVerified && options.emailVerification) {
+          // The library reads the body, and this request has none.
+          await sendVerificationEmailFn({ ...context, body: {} }, user);
         }
         await setSessionCookie(context, { session: await internalAdapter.createSession(user.id), user });
         throw context.redirect(callbackURL);
