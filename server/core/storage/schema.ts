@@ -13,6 +13,7 @@ import { TENANT_TABLES } from "../../features/tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "../../features/webhooks/webhooks-migration.ts";
 import { UPLOAD_TABLES } from "../../files/uploads/uploads-migration.ts";
 import { DIRECTORY_TABLES } from "../../identity/people/directory/directory-migration.ts";
+import { UNVERIFIED_EMAIL_COLUMN } from "../../identity/people/members/members-migration.ts";
 import { INSTRUCTIONS_COLUMN } from "../../sessions/instructions-migration.ts";
 import { MCP_SERVER_TABLES } from "../../sessions/mcp/mcp-servers-migration.ts";
 import { RESTRICTIONS_COLUMN } from "../../sessions/restrictions-migration.ts";
@@ -414,6 +415,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   INSTRUCTIONS_COLUMN,
   [UNATTENDED_WORK_TABLES, GITHUB_POST_COLUMN, RESTRICTIONS_COLUMN, SESSION_PUSHES_TABLE].join("\n"),
   [VISIBILITY_TABLES, DIRECTORY_TABLES].join("\n"),
+  UNVERIFIED_EMAIL_COLUMN,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -35,8 +35,8 @@ export async function startAccounts(
     await sessions.openTenant(FIRST_TENANT);
     await autoJoin.join(FIRST_TENANT, role, person);
   };
-  const storeAddress = async (tenantId: string, { userId, email }: SignedInPerson) => {
-    if (!(await members.storeEmail(tenantId, userId, email))) return;
+  const storeAddress = async (tenantId: string, { userId, email, isVerified, provider }: SignedInPerson) => {
+    if (!(await members.storeEmail(tenantId, userId, email, isVerified || provider === null))) return;
     await storeOperatorEmail(platform, userId, email).catch((error: unknown) => log.warn({ error }, "storing an operator's email failed"));
   };
   startIdentity({

@@ -338,6 +338,20 @@ test("deactivation removes a member who signs in with the user name, or whose us
   expect(await roleOf("ivy")).toBeNull();
 });
 
+test("an address names a member only once the provider has verified it, however they have joined", async () => {
+  const { api, signIn, setRules } = await start("unverified", "member");
+  await setRules({ groupRoles: [{ group: "Staff", role: "member" }] });
+  for (const [name, groups] of [
+    ["una", []],
+    ["udo", ["Staff"]],
+  ] as const) {
+    for (const email_verified of [false, true]) {
+      await (await signIn(employee(name, { groups, email_verified }))).person.token();
+      expect((await api("GET", `members/${name}@acme.example`)).status).toBe(email_verified ? 200 : 409);
+    }
+  }
+});
+
 test("the maximum age counts from the provider's auth_time, also for a command line, and a browser cannot drop it", async () => {
   const { provider, signIn, setRules } = await start("timed", "member");
   await setRules({ maxAgeMinutes: 5 });

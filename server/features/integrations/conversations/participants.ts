@@ -42,6 +42,7 @@ export class Participants {
   }
 
   async #withEmail(email: string): Promise<string[]> {
-    return (await membersWithEmail(this.#storage, this.#tenantId, email)).map(({ user_id: userId }) => userId);
+    const claiming = await membersWithEmail(this.#storage, this.#tenantId, email);
+    return claiming.filter((row) => row.email_unverified === 0).map(({ user_id: userId }) => userId);
   }
 }

@@ -87,3 +87,24 @@ test("an address that its issuer has not verified accepts no invitation for it",
   // Many issuers do not tell.
   expect(await accept(await invite({ email: "jonas@acme.example" }), { sub: "jonas2" })).toBe(200);
 });
+
+test("an address that its issuer has not verified is shown, and names nobody", async () => {
+  const { own, verifier } = await two();
+  const gateway = await startTestGateway({ withTokens: true, verifier });
+  const token = await own.token({ tenant_id: "main" });
+  await gateway.connect(token);
+  const email = "jonas@acme.example";
+  const get = async (name: string) => (await gateway.request("GET", `/api/v1/members/${name}`, { token })).json();
+  const steps = [
+    [{ sub: "eve", email_verified: false }, { code: "CONFLICT" }],
+    [{ sub: "mia", xms_edov: false }, { code: "CONFLICT" }],
+    [{ sub: "jonas" }, { userId: "jonas" }],
+    [{ sub: "jonas", email_verified: "false" }, { code: "CONFLICT" }],
+    [{ sub: "eve", email_verified: true }, { userId: "eve" }],
+  ] as const;
+  for (const [claims, named] of steps) {
+    await gateway.connect(await own.token({ tenant_id: "main", email, ...claims }));
+    await expect.poll(() => get(email)).toMatchObject(named);
+  }
+  expect(await get("mia")).toMatchObject({ email });
+});

@@ -3,6 +3,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { codePoints } from "../../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims, SignIn } from "../../../core/request/membership.ts";
+import { readVerified } from "../../provider/sso-links.ts";
 
 /** Names of the configurable claims. */
 export interface ClaimNames {
@@ -35,11 +36,13 @@ export function readClaims(payload: JWTPayload, names: ClaimNames, tenant: strin
   const tenantId = tenant ?? claim(payload, names.tenant);
   if (typeof tenantId !== "string" || !TENANT_ID.test(tenantId)) throw authFailed(`The token has no valid tenant in ${names.tenant}.`);
   const email = claim(payload, names.email);
+  // Some issuers send all claims as text. `email_verified` also counts for an address in a custom claim.
+  const isUnverified =
+    String(payload["email_verified"]) === "false" || (typeof email === "string" && readVerified(email.toLowerCase(), [payload]) === false);
   return {
     userId: sub,
     email: typeof email === "string" && email.isWellFormed() && email.length <= MAX_EMAIL_LENGTH ? email : "",
-    // Some issuers send all claims as text.
-    ...(String(payload["email_verified"]) === "false" ? { hasUnverifiedEmail: true } : {}),
+    ...(isUnverified ? { hasUnverifiedEmail: true } : {}),
     tenantId,
     expiresAt: (exp + CLOCK_TOLERANCE_S) * 1000,
   };

@@ -1,4 +1,5 @@
 import type { Admission, Arrival } from "../../provider/directory-protocol.ts";
+import { markUnverified } from "../members/member-store.ts";
 import type { Directories } from "./directories.ts";
 import type { Directory, DirectoryMembers } from "./directory-members.ts";
 import type { DirectoryUser } from "./directory-store.ts";
@@ -37,7 +38,7 @@ export class DirectoryArrivals {
       await store.transact([store.putPerson(person)]);
       const role = (await this.#members.groupRoles(directory))(person);
       if (role !== null && !(await this.#members.wasMember(directory, userId))) {
-        await this.#members.join(directory, userId, arrival.email, role, []);
+        await this.#members.join(directory, userId, arrival.email, role, arrival.isVerified === false ? [markUnverified(userId)] : []);
       }
       await this.#members.assignRoles(directory, userId);
       return true;

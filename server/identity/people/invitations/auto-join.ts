@@ -49,12 +49,12 @@ export class AutoJoin {
     await changes.run(tenantId, () => this.#add(tenantId, role, person));
   }
 
-  async #add(tenantId: string, role: string, { userId, email }: Newcomer): Promise<void> {
+  async #add(tenantId: string, role: string, { userId, email, isVerified }: Newcomer): Promise<void> {
     const { storage, gateways, index, roles, now, onJoined } = this.#options;
     const grant = await roles.grant(tenantId, role);
     // The role may have been deleted.
     if (grant === null || !(await hasOwner(storage, tenantId))) return;
-    const join = insertMember({ userId, email, role }, now());
+    const join = insertMember({ userId, email, hasUnverifiedEmail: !isVerified, role }, now());
     const change = { data: { role }, before: null, after: { role } };
     const entry = journalEntry(byUser(userId), { type: "member.joined", subject: `members/${userId}`, ...change });
     await index.add(tenantId, userId);

@@ -17,9 +17,12 @@ import {
   listMembers,
   type MemberRow,
   membersWithEmail,
+  type NewMember,
   readMember,
   setEmail,
 } from "./member-store.ts";
+
+type Person = Required<Omit<NewMember, "role">>;
 
 export interface MemberDirectoryOptions {
   storage: Storage;
@@ -50,6 +53,8 @@ export class MemberDirectory {
   readonly #admitting = new Map<string, Promise<Member>>();
   /** Reads in progress that a change has overtaken. They are repeated. */
   readonly #outdated = new Set<string>();
+  /** Members whose address is stored as unverified. */
+  readonly #unverified = new WeakSet<Member>();
   readonly #gone = new FinalizationRegistry<string>((key) => {
     // The member may have reconnected, with a new object.
     if (this.#memberships.get(key)?.deref() === undefined) this.#memberships.delete(key);
@@ -71,17 +76,25 @@ export class MemberDirectory {
    */
   async membership(claims: Claims): Promise<Member> {
     const membership = this.known(claims.tenantId, claims.userId) ?? (await this.#admit(claims));
-    if (!this.#options.hasAccounts && claims.email !== "" && claims.email !== membership.email) {
-      membership.email = claims.email;
-      void this.#writeEmail(claims.tenantId, claims.userId, claims.email);
+    const { tenantId, userId, email, hasUnverifiedEmail = false } = claims;
+    if (this.#options.hasAccounts || email === "") return membership;
+    if (email !== membership.email || hasUnverifiedEmail !== this.#unverified.has(membership)) {
+      void this.#writeEmail(tenantId, { userId, email, hasUnverifiedEmail }, membership.email);
+      membership.email = email;
+      if (hasUnverifiedEmail) this.#unverified.add(membership);
+      else this.#unverified.delete(membership);
     }
     return membership;
   }
 
-  /** Gives a member an address, and logs a failure to write it. Returns false if they have it already. */
-  async storeEmail(tenantId: string, userId: string, email: string): Promise<boolean> {
-    if ((await this.read(tenantId, userId))?.email === email) return false;
-    await this.#writeEmail(tenantId, userId, email);
+  /**
+   * Gives a member an address, and logs a failure to write it. Returns false if nothing changes. An address that names the member keeps
+   * doing so, because an invitation or the directory may have given it.
+   */
+  async storeEmail(tenantId: string, userId: string, email: string, isVerified = true): Promise<boolean> {
+    const row = await this.read(tenantId, userId);
+    if (row?.email === email && !(isVerified && row.email_unverified === 1)) return false;
+    await this.#writeEmail(tenantId, { userId, email, hasUnverifiedEmail: !isVerified }, row?.email ?? "");
     const key = keyOf(tenantId, userId);
     if (this.#admitting.has(key)) this.#outdated.add(key);
     const member = this.known(tenantId, userId);
@@ -103,15 +116,19 @@ export class MemberDirectory {
    * Returns the ID of the user whom an ID or an email address names, or the text itself if it names nobody. Current members come before
    * former ones, and among each an ID comes before an address.
    *
-   * @throws GatewayError CONFLICT if several members have the address
+   * @throws GatewayError CONFLICT if several members have the address, or it is unverified
    */
   async userIdOf(tenantId: string, reference: string): Promise<string> {
     if (!reference.includes("@")) return reference;
     const { storage } = this.#options;
     const withId = await this.read(tenantId, reference);
     if (withId?.removed === 0) return reference;
-    const [member, another] = await membersWithEmail(storage, tenantId, reference);
+    const claiming = await membersWithEmail(storage, tenantId, reference);
+    const [member, another] = claiming.filter((row) => row.email_unverified === 0);
     if (another !== undefined) throw new GatewayError("CONFLICT", "Several members have this email address. Name the member by user ID.");
+    if (member === undefined && withId === undefined && claiming.length > 0) {
+      throw new GatewayError("CONFLICT", "The identity provider has not verified this email address. Name the member by user ID.");
+    }
     return (member ?? withId ?? (await formerWithEmail(storage, tenantId, reference)))?.user_id ?? reference;
   }
 
@@ -179,6 +196,7 @@ export class MemberDirectory {
       if (row === undefined || row.removed === 1)
         throw new GatewayError("FORBIDDEN", "You are not a member of this tenant. Ask one of its owners to add you.");
       const member = new Member(userId, tenantId, row.email ?? "", grantOf(row));
+      if (row.email_unverified === 1) this.#unverified.add(member);
       this.#memberships.set(key, new WeakRef(member));
       this.#gone.register(member, key);
       return member;
@@ -198,16 +216,19 @@ export class MemberDirectory {
     const mayBeInvited = autoJoinRole !== null && email !== "" && !hasUnverifiedEmail;
     if (mayBeInvited && (await this.#options.admitInvited?.(tenantId, { userId, email }))) return this.read(tenantId, userId);
     await index.add(tenantId, userId);
-    await storage.transact({ kind: "registry", tenantId }, joinStatements(userId, email, autoJoinRole, now()));
+    await storage.transact(
+      { kind: "registry", tenantId },
+      joinStatements({ userId, email, hasUnverifiedEmail: hasUnverifiedEmail === true }, autoJoinRole, now()),
+    );
     return this.read(tenantId, userId);
   }
 
-  async #writeEmail(tenantId: string, userId: string, email: string): Promise<void> {
+  async #writeEmail(tenantId: string, { userId, email, hasUnverifiedEmail }: Person, before: string): Promise<void> {
     const { storage, now, log } = this.#options;
-    const statement = setEmail(userId, email, now());
+    const statement = setEmail(userId, email, hasUnverifiedEmail, now());
     const subject = `members/${userId}`;
     const entry = journalEntry(byUser(userId), { type: "member.email_changed", subject, data: {}, before: {}, after: {} });
-    await storage.transact({ kind: "registry", tenantId }, [statement, entry]).catch((error: unknown) => {
+    await storage.transact({ kind: "registry", tenantId }, email === before ? [statement] : [statement, entry]).catch((error: unknown) => {
       log.warn({ tenantId, error }, "failed to store a member's new email");
     });
   }
@@ -219,7 +240,8 @@ export function grantOf({ role, role_permissions: permissions }: Pick<MemberRow,
 }
 
 /** Statements of one transaction, so that only one of two concurrent first users becomes owner. */
-function joinStatements(userId: string, email: string, role: Role | null, now: number): Statement[] {
+function joinStatements(person: Person, role: Role | null, now: number): Statement[] {
+  const { userId } = person;
   const joined = (as: Role) =>
     journalEntry(byUser(userId), {
       type: "member.joined",
@@ -228,8 +250,8 @@ function joinStatements(userId: string, email: string, role: Role | null, now: n
       before: null,
       after: { role: as },
     });
-  const asOwner = [insertFirstMember({ userId, email, role: "owner" }, now), joined("owner")];
-  return role === null ? asOwner : [...asOwner, insertMember({ userId, email, role }, now), joined(role)];
+  const asOwner = [insertFirstMember({ ...person, role: "owner" }, now), joined("owner")];
+  return role === null ? asOwner : [...asOwner, insertMember({ ...person, role }, now), joined(role)];
 }
 
 function keyOf(tenantId: string, userId: string): string {

@@ -5,6 +5,8 @@ import type { Storage } from "../../../core/storage/storage.ts";
 export interface MemberRow {
   user_id: string;
   email: string | null;
+  /** 1 if the issuer reports the address as unverified. It is shown, but names nobody. */
+  email_unverified: number;
   role: string;
   /** Permissions of a custom role, as JSON; null for a predefined role. */
   role_permissions: string | null;
@@ -19,6 +21,7 @@ export interface NewMember {
   readonly userId: string;
   /** Empty if it is unknown. */
   readonly email: string;
+  readonly hasUnverifiedEmail?: boolean;
   readonly role: string;
 }
 
@@ -42,14 +45,14 @@ export function listMembers(storage: Reader, tenantId: string): Promise<MemberRo
   return storage.query({ kind: "registry", tenantId }, `${SELECT} WHERE removed = 0 ORDER BY created_at, user_id`, []);
 }
 
-/** Returns the members with an email address, in any case. */
+/** Returns the members with an email address, in any case, also those for whom it is unverified. */
 export function membersWithEmail(storage: Reader, tenantId: string, email: string): Promise<MemberRow[]> {
   return storage.query({ kind: "registry", tenantId }, `${SELECT} WHERE removed = 0 AND lower(email) = lower(?)`, [email]);
 }
 
 /** Returns the former member with an email address, in any case, who was removed last. */
 export async function formerWithEmail(storage: Reader, tenantId: string, email: string): Promise<MemberRow | undefined> {
-  const sql = `${SELECT} WHERE removed = 1 AND lower(email) = lower(?) ORDER BY members.updated_at DESC LIMIT 1`;
+  const sql = `${SELECT} WHERE removed = 1 AND email_unverified = 0 AND lower(email) = lower(?) ORDER BY members.updated_at DESC LIMIT 1`;
   return (await storage.query<MemberRow>({ kind: "registry", tenantId }, sql, [email]))[0];
 }
 
@@ -82,7 +85,8 @@ export function addMember(userId: string, role: string, now: number): Statement 
 
 /** Returns the statement that adds a member, and replaces an earlier membership. */
 export function replaceMember(member: NewMember, now: number): Statement {
-  return insertion(member, now, `WHERE TRUE ${REJOIN}, created_at = excluded.created_at, email = excluded.email`);
+  const address = "email = excluded.email, email_unverified = excluded.email_unverified";
+  return insertion(member, now, `WHERE TRUE ${REJOIN}, created_at = excluded.created_at, ${address}`);
 }
 
 /** Returns the statement that makes a person an owner, whether or not they are a member. */
@@ -90,8 +94,16 @@ export function makeOwner(userId: string, email: string, now: number): Statement
   return insertion({ userId, email, role: "owner" }, now, `WHERE TRUE ${REJOIN}`);
 }
 
-export function setEmail(userId: string, email: string, now: number): Statement {
-  return { sql: "UPDATE members SET email = ?, updated_at = ? WHERE user_id = ?", params: [email, now, userId] };
+export function setEmail(userId: string, email: string, isUnverified: boolean, now: number): Statement {
+  return {
+    sql: "UPDATE members SET email = ?, email_unverified = ?, updated_at = ? WHERE user_id = ?",
+    params: [email, Number(isUnverified), now, userId],
+  };
+}
+
+/** Returns the statement after which the address of a member does not name them. */
+export function markUnverified(userId: string): Statement {
+  return { sql: "UPDATE members SET email_unverified = 1 WHERE user_id = ?", params: [userId] };
 }
 
 /** Returns the statement that changes the role of a member. It fails if no owner would be left. */
@@ -116,7 +128,7 @@ export function isErased({ removed, email }: MemberRow): boolean {
   return removed === 1 && email === null;
 }
 
-function insertion({ userId, email, role }: NewMember, now: number, clauses: string): Statement {
-  const sql = `INSERT INTO members (user_id, email, role, created_at, updated_at) SELECT ?, ?, ?, ?, ? ${clauses}`;
-  return { sql, params: [userId, email === "" ? null : email, role, now, now] };
+function insertion({ userId, email, hasUnverifiedEmail = false, role }: NewMember, now: number, clauses: string): Statement {
+  const sql = `INSERT INTO members (user_id, email, email_unverified, role, created_at, updated_at) SELECT ?, ?, ?, ?, ?, ? ${clauses}`;
+  return { sql, params: [userId, email === "" ? null : email, Number(hasUnverifiedEmail), role, now, now] };
 }
