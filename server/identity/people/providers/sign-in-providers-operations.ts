@@ -102,7 +102,7 @@ export class SignInProvidersOperations implements rest.SignInProvidersOperations
   async #checkRole(role: string, { membership }: Call): Promise<void> {
     const grant = await this.#options.roles.grant(membership.tenantId, role);
     if (grant === null) throw invalidField("/role", "must be a role of the tenant");
-    for (const permission of neededToGrant(grant.permissions)) requirePermission(membership, permission);
+    for (const permission of neededToGrant(grant.permissions, membership.member)) requirePermission(membership, permission);
     if (role === "owner" && !mayManageOwners(membership)) throw new GatewayError("FORBIDDEN", "Only an owner can make others owners.");
   }
 
