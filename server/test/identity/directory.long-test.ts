@@ -338,6 +338,21 @@ test("deactivation removes a member who signs in with the user name, or whose us
   expect(await roleOf("ivy")).toBeNull();
 });
 
+test("a user of the directory does not stand for a member who only claims the address", async () => {
+  const { api, scim, signIn, setRules } = await start("claimed", "viewer");
+  await setRules({ groupRoles: [{ group: "Leads", role: "admin" }] });
+  await (await signIn(employee("cleo", { email_verified: false }))).person.token();
+  const { id } = (await scim("POST", "Users", plainUser("cleo"))).body;
+  await scim("POST", "Groups", { displayName: "Leads", members: [{ value: id }] });
+  const members: { email: string; role: string }[] = (await api("GET", "members?limit=100")).body.items;
+  expect(
+    members
+      .filter(({ email }) => email === "cleo@acme.example")
+      .map(({ role }) => role)
+      .sort(),
+  ).toEqual(["admin", "viewer"]);
+});
+
 test("an address names a member only once the provider has verified it, however they have joined", async () => {
   const { api, signIn, setRules } = await start("unverified", "member");
   await setRules({ groupRoles: [{ group: "Staff", role: "member" }] });

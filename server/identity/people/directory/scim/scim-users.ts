@@ -10,7 +10,7 @@ import type { Storage } from "../../../../core/storage/storage.ts";
 import type { DirectoryAccounts } from "../../../provider/directory-protocol.ts";
 import { deleteInvitation, type Invitations } from "../../invitations/invitations.ts";
 import type { MemberDirectory } from "../../members/member-directory.ts";
-import { membersWithEmail } from "../../members/member-store.ts";
+import { type MemberRow, membersWithEmail } from "../../members/member-store.ts";
 import { providerId } from "../../providers/sso-providers.ts";
 import type { DirectoryMembers } from "../directory-members.ts";
 import type { DirectoryUser } from "../directory-store.ts";
@@ -66,7 +66,7 @@ export class ScimUsers implements ScimResources {
       throw new GatewayError("CONFLICT", `The directory has ${LIMITS.directoryUsers} users already. Delete one first.`);
     }
     // A removed member with this address may have been somebody else, so only a sign-in brings an account back.
-    const [member] = await this.#unlisted(call, fields.email);
+    const member = (await this.#unlisted(call, fields.email)).find((row) => row.email_unverified === 0)?.user_id;
     const user = { ...fields, id: uuidv7(), userId: member ?? randomUUID(), isPending: member === undefined, createdAt: fields.updatedAt };
     await this.#store(call, user, null);
     return user.id;
@@ -133,7 +133,7 @@ export class ScimUsers implements ScimResources {
     const isReplaced = (await store.findUsers("userId", user.userId)).some((other) => other.isActive && other.id !== user.id);
     if (isReplaced) return store.transact(writing);
     const addresses = await this.#addressesOf(call, user, before ?? user);
-    const namesakes = (await Promise.all(addresses.map((address) => this.#unlisted(call, address)))).flat();
+    const namesakes = (await Promise.all(addresses.map((address) => this.#unlisted(call, address)))).flat().map((row) => row.user_id);
     // Further accounts of the person go first: a repeated request lacks the former names.
     for (const userId of namesakes) if (userId !== user.userId) await this.#remove(call, userId, []);
     const invitations = (await this.#options.invitations.list(tenantId)).filter(({ email }) => email !== null && addresses.includes(email));
@@ -169,11 +169,11 @@ export class ScimUsers implements ScimResources {
     return own;
   }
 
-  /** Returns the IDs of the members with an address that no active user stands for. */
-  async #unlisted({ store, tenantId }: ScimCall, email: string): Promise<string[]> {
-    const unlisted: string[] = [];
-    for (const { user_id: userId } of await membersWithEmail(this.#options.storage, tenantId, email)) {
-      if (!(await store.findUsers("userId", userId)).some((user) => user.isActive)) unlisted.push(userId);
+  /** Returns the members with an address that no active user stands for. */
+  async #unlisted({ store, tenantId }: ScimCall, email: string): Promise<MemberRow[]> {
+    const unlisted: MemberRow[] = [];
+    for (const member of await membersWithEmail(this.#options.storage, tenantId, email)) {
+      if (!(await store.findUsers("userId", member.user_id)).some((user) => user.isActive)) unlisted.push(member);
     }
     return unlisted;
   }
