@@ -17,8 +17,6 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const KEYWORD = /\b(SELECT|INSERT|UPDATE|DELETE|WHERE|JOIN|ORDER BY|LIMIT|RETURNING)\b/;
 /** Files that define tables. Their triggers are checked with the statements that fire them. */
 const SCHEMA = /\/tables\/|-(migration|schema)\.ts$|\/provider\/store\/\w+-tables\.ts$/;
-/** Texts that are compared with statements, and never run. */
-const LEGACY = "server/cluster/changes/legacy-statements.ts";
 const STATEMENT = /^(SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH) /;
 
 /** Reads the source of the gateway, of its accounts and of rooms, without tests. */
@@ -41,7 +39,7 @@ export function findStatements(code: ReadonlyMap<string, string>): SourceStateme
   const sources = new Sources(code);
   const evaluator = new Evaluator(sources);
   const found = [...code].flatMap(([path, source]) => {
-    if (!KEYWORD.test(source) || SCHEMA.test(path) || path === LEGACY) return [];
+    if (!KEYWORD.test(source) || SCHEMA.test(path)) return [];
     const file = sources.file(path);
     const strings = file.nodes.filter(
       (node) => (node.type === "Literal" || node.type === "TemplateLiteral") && KEYWORD.test(file.textOf(node)),

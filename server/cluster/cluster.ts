@@ -10,8 +10,6 @@ import { type Queue, SerialQueue } from "../core/util/serial-queue.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { ChangeLog } from "./changes/change-log.ts";
-import { FailureCheck } from "./changes/failure-check.ts";
-import { Snapshots } from "./changes/snapshots.ts";
 import { ClaimAdopter } from "./claims/adoption.ts";
 import { Claims } from "./claims/claims.ts";
 import { ClusterQueue } from "./claims/cluster-queue.ts";
@@ -50,8 +48,6 @@ export interface ClusterParts {
 const JOINED = "joined";
 /** Interval of looks for claims that an earlier attempt has not adopted, in ms. */
 const ADOPT_MS = 5000;
-/** Interval of checks of the local copies, in ms. Each is also checked before it is used. */
-const CHECK_COPIES_MS = 2000;
 const TIDY_MS = 60_000;
 /** Time after which the unused copy of a session is removed, in ms. */
 const UNUSED_COPY_MS = 3_600_000;
@@ -76,8 +72,6 @@ export class Cluster implements Gateways {
   readonly hosts: GuardedHosts;
   readonly #parts: ClusterParts;
   readonly #calls: PeerCalls;
-  readonly #failures: FailureCheck;
-  readonly #snapshots: Snapshots;
   readonly #counters: Counters;
   readonly #locks = new SerialQueue();
   readonly #timers: NodeJS.Timeout[] = [];
@@ -89,7 +83,7 @@ export class Cluster implements Gateways {
 
   constructor(parts: ClusterParts) {
     const { id, database, fence, membership, peerServer, storage, log } = parts;
-    const { changes, copies } = storage;
+    const { changes } = storage;
     this.#parts = parts;
     this.id = id;
     this.config = parts.config;
@@ -105,8 +99,6 @@ export class Cluster implements Gateways {
     this.adoption = new ClaimAdopter(database, this.claims, () => storage.disk.hasRoom(), log);
     this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
-    this.#failures = new FailureCheck(this);
-    this.#snapshots = new Snapshots({ database, changes, copies, checkFailures: () => this.#failures.run() });
     this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
     membership.neededPosition = () => changes.neededPosition;
     membership.onConfirmed(() => changes.poll());
@@ -128,9 +120,6 @@ export class Cluster implements Gateways {
     askOthersWhileSilent(this);
     watchDisk(this);
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
-    this.every(CHECK_COPIES_MS, "checking the local copies failed", () => this.storage.verifyCopies());
-    this.every(CHECK_COPIES_MS, "comparing failed transactions failed", () => this.#failures.run());
-    this.every(TIDY_MS, "vacuuming the copy of the platform failed", () => this.changes.paused(() => this.storage.copies.vacuumIfDue()));
     this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
     await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);
     void this.adoption.start();
@@ -169,11 +158,12 @@ export class Cluster implements Gateways {
   }
 
   async publish(topic: string, data: unknown): Promise<void> {
-    await this.changes.append({ kind: "news", topic, data }).catch((error: unknown) => this.#warn("sending news failed", error));
+    const entry = { kind: "news", topic, data } as const;
+    await this.storage.committer.commit({ entry }).catch((error: unknown) => this.#warn("sending news failed", error));
   }
 
   subscribe<Data>(topic: string, listener: (data: Data, from: string) => void): void {
-    this.storage.copies.subscribe(topic, listener);
+    this.changes.subscribe(topic, listener);
   }
 
   claim(claim: Claim): Promise<void> {
@@ -254,19 +244,15 @@ export class Cluster implements Gateways {
 
   /** Removes the registry of a tenant and its local files on all gateways. Its later transactions fail. */
   async dropTenant(tenantId: string): Promise<void> {
-    await this.changes.append({ kind: "drop", tenantId });
+    await this.storage.tables.drop(tenantId);
   }
 
-  /** Stores a snapshot, and resolves when all changes so far are removed from the log. Waits for the slowest gateway. */
+  /** Resolves when all changes so far are removed from the log. Waits for the slowest gateway. */
   async compact(): Promise<void> {
     // The last row is never removed.
-    await this.changes.append({ kind: "news", topic: "compact", data: null });
-    const position = await this.queue("snapshot").run("", async () => {
-      const { position } = this.changes;
-      await this.#snapshots.store();
-      return position;
-    });
-    while ((await this.#snapshots.trim()) < position) await sleep(COMPACT_MS);
+    await this.storage.committer.commit({ entry: { kind: "news", topic: "compact", data: null } });
+    const { position } = this.changes;
+    while ((await this.changes.trim()) < position) await sleep(COMPACT_MS);
   }
 
   /**
@@ -278,6 +264,7 @@ export class Cluster implements Gateways {
     this.#isClosed = true;
     await Promise.all(this.#beforeLeaving.map((listener) => listener()));
     if (!this.hosts.areHandedOver) await this.hosts.end();
+    this.storage.committer.close();
     this.changes.close();
     this.fence.disarm();
     if (this.hosts.areHandedOver) this.membership.awaitSuccessor();
@@ -300,8 +287,7 @@ export class Cluster implements Gateways {
     await this.logs.removeUnused(now - UNUSED_COPY_MS);
     // One gateway is enough, and it does no harm if two take themselves for the first.
     if (this.membership.members[0]?.id !== this.id) return;
-    if (await this.#snapshots.isDue(now)) await this.queue("snapshot").run("", () => this.#snapshots.store());
-    await this.#snapshots.trim();
+    await this.changes.trim();
     await this.adoption.removeLapsed();
     await this.database.query(FORGET_OLD);
     await this.#counters.tidy();

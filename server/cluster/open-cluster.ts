@@ -2,19 +2,15 @@ import { randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
-import { StorageError } from "../../packages/event-log/storage-error.ts";
+import { StorageError, toStorageError } from "../../packages/event-log/storage-error.ts";
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import { OWN_SCHEMA } from "../core/storage/database-pool.ts";
 import { lockFolder } from "../core/storage/folder-lock.ts";
 import { Layout } from "../core/storage/layout.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
 import type { FaultListener } from "../core/storage/thread-client.ts";
 import { ConnectError } from "../core/util/postgres-client.ts";
-import type { LoadedSnapshot } from "./changes/copies.ts";
-import { migrateCopies } from "./changes/migrate-copies.ts";
-import { asStorageError, loadSnapshot } from "./changes/snapshots.ts";
 import { Cluster } from "./cluster.ts";
 import { Database } from "./database/database.ts";
 import { explainFailure } from "./database/explain-failure.ts";
@@ -44,9 +40,9 @@ const DRIVER_MISTAKE = /^SASL: |does not support SSL|certificate/;
 const SERVER_MISTAKE = /^(28|3D|42)/;
 
 /**
- * Joins the cluster, and builds the local copies of its databases.
+ * Joins the cluster.
  *
- * @throws StorageError if a folder cannot be used, if PostgreSQL does not answer or rejects the gateway, or if the copies cannot be built
+ * @throws StorageError if a folder cannot be used, or if PostgreSQL does not answer or rejects the gateway
  */
 export async function openCluster({ config, dataDir, version, log, onFault }: OpenClusterOptions): Promise<Cluster> {
   const id = randomUUID();
@@ -78,14 +74,13 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     undo.push(() => inheritance.hosts.end());
 
     const layout = new Layout({ root: join(dataDir, "copies"), shared: { root: filesDir, gatewayId: id } });
-    const snapshot = await database.persist(() => loadAgain(database, layout), START_MS);
+    await emptyFolder(layout.root);
     const { parts } = await startStorage({ root: layout.folders, openDatabases: LIMITS.openDatabases, onFault });
     const storage = new SharedStorage(parts, { id, database, fence, log });
     undo.push(() => storage.close());
     undo.push(() => storage.changes.close());
-    await storage.copies.restore(snapshot);
-    await storage.changes.follow(snapshot.number);
-    await migrateCopies(storage, OWN_SCHEMA);
+    await storage.changes.start();
+    await storage.tables.load();
     if (fenced !== undefined) throw fenced;
     return new Cluster({ id, config, database, fence, membership, peerServer, storage, inheritance, unlock, log });
   } catch (error) {
@@ -101,11 +96,13 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
   }
 }
 
-/** Replaces whatever the folder of the copies has by the last snapshot. */
-async function loadAgain(database: Database, layout: Layout): Promise<LoadedSnapshot> {
-  await removeTree(layout.root).catch(asStorageError);
-  await mkdir(layout.root, { recursive: true }).catch(asStorageError);
-  return database.transaction((query) => loadSnapshot(query, layout), { mode: "ISOLATION LEVEL REPEATABLE READ" });
+async function emptyFolder(path: string): Promise<void> {
+  try {
+    await removeTree(path);
+    await mkdir(path, { recursive: true });
+  } catch (error) {
+    throw toStorageError(error);
+  }
 }
 
 /** Ends the wait for the first connection if the settings are wrong. Once a gateway has connected, it waits for these errors, too. */

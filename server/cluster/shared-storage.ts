@@ -9,13 +9,15 @@ import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts"
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
 import { ChangeLog } from "./changes/change-log.ts";
-import { databaseOf, LocalCopies, tenantOf } from "./changes/copies.ts";
+import { Committer } from "./changes/committer.ts";
+import type { Entry } from "./changes/entries.ts";
 import type { Database } from "./database/database.ts";
+import { ALL_SCOPES, PLATFORM_SCOPE } from "./database/tables/scopes.ts";
 import { LocalDisk } from "./disk/local-disk.ts";
-import { MemoryCopies } from "./disk/memory-copies.ts";
 import type { Fence } from "./fence.ts";
 import type { LocalCopy } from "./local-copy.ts";
 import { SharedLogs } from "./logs/shared-logs.ts";
+import { Registries } from "./registries/registries.ts";
 
 export interface SharedStorageOptions {
   readonly id: string;
@@ -24,14 +26,19 @@ export interface SharedStorageOptions {
   readonly log: Logger;
 }
 
-/** Storage whose commits go to PostgreSQL first. Its databases are copies. */
+/** Delay before new entries in journals are announced, so that many are announced together, in ms. */
+const ANNOUNCE_MS = 20;
+
+/** Storage in PostgreSQL. Registries and the platform are its tables; the databases of sessions and rooms are local copies of its logs. */
 export class SharedStorage extends Storage {
-  readonly local: LocalCopy;
-  readonly copies: LocalCopies;
   readonly changes: ChangeLog;
+  readonly committer: Committer;
+  readonly tables: Registries;
   readonly logs: SharedLogs;
   readonly disk: LocalDisk;
-  readonly #memory: MemoryCopies;
+  readonly #entryListeners: StorageParts["entryListeners"];
+  /** Tenants with new entries in their journals, and whether this gateway has added any. */
+  readonly #unannounced = new Map<string, boolean>();
 
   constructor(parts: StorageParts, { id, database, fence, log }: SharedStorageOptions) {
     super(parts);
@@ -41,37 +48,21 @@ export class SharedStorage extends Storage {
         if (isDamage(error)) fence.close("a local copy is missing or damaged", new StorageError(error.failure, error.message));
       };
     }
-    this.#memory = new MemoryCopies({
-      layout: this.layout,
+    const local: LocalCopy = {
       write: (call, request) => this.write(call, request),
-      steps: () => this.copies.state.steps,
-      onFull: () => this.disk.markFull(),
-    });
-    const disk = new LocalDisk(join(this.layout.root, "probe"), this.#memory, log);
-    this.disk = disk;
-    this.local = {
-      write: (call, request) => this.#memory.write(call, request),
-      inMemory: (name) => this.#memory.find(name),
       position: () => this.position,
       commit: (batch) => this.commitEncoded(batch),
       applyWal: (scope) => super.applyWal(scope),
-      query: (name, sql, params) => this.#queryCopy(name, sql, params),
       release: (name) => this.release(name),
-      changed: (change, isOwn) => this.changed(change, isOwn),
-      dropTenant: (tenantId) => this.#dropTenant(tenantId),
     };
-    this.copies = new LocalCopies(id, this.local, log);
-    const onRejected = (error: Error) =>
-      log.error({ error }, "a registry has rejected the status, journal entries and charges of a commit");
-    this.changes = new ChangeLog({
-      id,
-      database,
-      fence,
-      checkRoom: () => disk.check(),
-      apply: (entries) => this.copies.apply(entries),
-      onRejected,
-    });
-    this.logs = new SharedLogs({ id, database, fence, changes: this.changes, copies: this.copies, local: this.local, disk, log });
+    this.#entryListeners = parts.entryListeners;
+    this.disk = new LocalDisk(join(this.layout.root, "probe"), log);
+    this.changes = new ChangeLog({ id, database, fence, log });
+    this.committer = new Committer({ id, database, fence, changes: this.changes });
+    const { disk, changes, committer } = this;
+    this.tables = new Registries(database, committer);
+    this.logs = new SharedLogs({ id, database, fence, changes, committer, storage: this, local, disk, log });
+    changes.follow((entry, gateway) => this.#follow(entry, gateway === id));
   }
 
   /** Waits for as long as PostgreSQL is away, and for ever once the gateway is gone. @throws StorageError `full` */
@@ -82,40 +73,49 @@ export class SharedStorage extends Storage {
   }
 
   override async applyWal(scope: WalScope): Promise<void> {
-    if ("tenantId" in scope) return this.changes.sync();
+    // A registry is committed together with the events.
+    if ("tenantId" in scope) return;
     await this.logs.refresh(scope.sessionId);
     await super.applyWal(scope);
   }
 
-  override transact(database: DatabaseName, statements: readonly Statement[]): Promise<number[]> {
-    // Without statements, a transaction only creates or migrates the database.
-    if (!this.#isShared(database) || (statements.length === 0 && this.copies.tenantIds.has(tenantOf(database))))
-      return super.transact(database, statements);
-    return this.changes.append({ kind: "change", change: { database, statements } });
+  override async transact(database: DatabaseName, statements: readonly Statement[]): Promise<number[]> {
+    const scope = this.#scopeOf(database);
+    if (scope === null) return super.transact(database, statements);
+    return (await this.tables.transact(scope, statements)).map((result) => (typeof result === "number" ? result : result.length));
   }
 
-  override transactAndRead<Rows extends readonly unknown[][]>(database: DatabaseName, statements: readonly Statement[]): Promise<Rows> {
-    if (!this.#isShared(database)) return super.transactAndRead(database, statements);
-    return this.changes.append({ kind: "read", change: { database, statements } });
+  override async transactAndRead<Rows extends readonly unknown[][]>(
+    database: DatabaseName,
+    statements: readonly Statement[],
+  ): Promise<Rows> {
+    const scope = this.#scopeOf(database);
+    if (scope === null) return super.transactAndRead(database, statements);
+    return (await this.tables.transact(scope, statements)).map((result) => (typeof result === "number" ? [] : result)) as unknown as Rows;
   }
 
   override async query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
-    await Promise.all([this.write("verify", { databases: [database] }), this.#isShared(database) && this.changes.sync()]);
-    return this.#queryCopy(database, sql, params);
+    const scope = this.#scopeOf(database);
+    if (scope !== null) return this.tables.read(scope, sql, params);
+    await this.write("verify", { databases: [database] });
+    return super.query(database, sql, params);
   }
 
-  /** Answers from the log of changes, so that a lost file does not make its tenant appear unused. */
   override hasRegistry(tenantId: string): boolean {
-    return tenantId !== "" && this.copies.tenantIds.has(tenantId);
+    return this.tables.has(tenantId);
+  }
+
+  override registryCreatedAt(tenantId: string): Promise<number> {
+    return this.tables.createdAt(tenantId);
   }
 
   override async registries(): Promise<string[]> {
-    return [...this.copies.tenantIds].filter((tenantId) => this.hasRegistry(tenantId)).sort();
+    return this.tables.tenantIds;
   }
 
-  /** Checks that no other program has removed or changed the copy of the platform or of a registry. The gateway leaves if one has. */
-  async verifyCopies(): Promise<void> {
-    await this.write("verify", { databases: [...this.copies.tenantIds].map(databaseOf) });
+  /** PostgreSQL vacuums its tables by itself. */
+  override async vacuum(database: DatabaseName): Promise<void> {
+    if (this.#scopeOf(database) === null) await super.vacuum(database);
   }
 
   override async check(stalled: boolean): Promise<void> {
@@ -127,21 +127,37 @@ export class SharedStorage extends Storage {
     await super.close();
   }
 
-  async #queryCopy<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
-    const copy = this.#memory.find(database);
-    return copy === undefined ? super.query(database, sql, params) : (copy.statement(sql).all(...params) as Row[]);
+  /** Returns null for a local database, and for the registry of a sealed tenant, which `Storage` rejects. */
+  #scopeOf(database: DatabaseName): string | null {
+    if (database.kind === "platform") return PLATFORM_SCOPE;
+    if (database.kind !== "registry" || this.isSealed(database)) return null;
+    if (["", PLATFORM_SCOPE, ALL_SCOPES].includes(database.tenantId)) throw new StorageError("failed", "The ID of the tenant is invalid.");
+    return database.tenantId;
   }
 
-  /** Whether the transactions of a database go through the log of changes. The others, and those of a sealed tenant, stay here. */
-  #isShared(database: DatabaseName): boolean {
-    return (database.kind === "registry" || database.kind === "platform") && !this.isSealed(database);
+  #follow(entry: Entry, isOwn: boolean): Promise<void> | void {
+    this.tables.follow(entry);
+    if (entry.kind === "dropped") return this.#removeCopies(entry.tenantId);
+    if (entry.kind !== "notifications") return;
+    const { tenantId, notifications } = entry;
+    if (tenantId !== "" && notifications.some(({ type }) => type === "journal.entry_added")) this.#announceSoon(tenantId, isOwn);
+    for (const notification of notifications) this.deliver(notification, { tenantId, isOwn });
   }
 
-  async #dropTenant(tenantId: string): Promise<void> {
+  #announceSoon(tenantId: string, isOwn: boolean): void {
+    const announce = () => {
+      const tenants = [...this.#unannounced];
+      this.#unannounced.clear();
+      for (const listener of this.#entryListeners) for (const tenant of tenants) listener(...tenant);
+    };
+    if (this.#unannounced.size === 0) setTimeout(announce, ANNOUNCE_MS).unref();
+    this.#unannounced.set(tenantId, this.#unannounced.get(tenantId) || isOwn);
+  }
+
+  async #removeCopies(tenantId: string): Promise<void> {
     this.seal(tenantId);
-    await this.#memory.drop(tenantId);
     await this.logs.removeCopiesOf(tenantId);
-    const databases = (["registry", "rooms"] as const).map((kind) => ({ kind, tenantId }));
+    const databases = [{ kind: "rooms", tenantId } as const];
     await this.releaseAll(databases);
     await this.write("remove", { databases });
     await removeTree(this.layout.tenant(tenantId));

@@ -1,9 +1,11 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Logger } from "../../core/observability/logger.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
+import { type Database, leftCluster, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
-import { bodyOf, type Entry, entriesOf, type PlacedEntry, type StoredChange } from "./entries.ts";
+import type { Entry, StoredChange } from "./entries.ts";
 
 /*
  * Appends take their numbers from a sequence and no lock, so gateways commit at the same time. A reader that finds a number missing
@@ -14,22 +16,11 @@ export interface ChangeLogOptions {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
-  /** Rejects if this gateway has no room for a transaction. */
-  readonly checkRoom: () => Promise<void>;
-  /** Applies entries in their order. Returns the outcome of each, which may be an error. Throws if the copies can no longer follow. */
-  readonly apply: (entries: readonly PlacedEntry[]) => Promise<unknown[]>;
-  /** Called with the error of an entry of `appendWith`, whose outcome no caller receives. */
-  readonly onRejected: (error: Error) => void;
+  readonly log: Logger;
 }
 
-/** Inserts a row of `changes` as a part of another statement, which defines `writer` and has the gateway as `$1`. */
-export function insertChange(serial: string, body: string, condition = "true"): string {
-  return `INSERT INTO changes (gateway, serial, body) SELECT $1, ${serial}, ${body} FROM writer WHERE ${condition}
-    ON CONFLICT (gateway, serial) DO NOTHING`;
-}
-
-/** Runs a statement that contains `insertChange`, and returns the number of rows of `writer` as `count`. */
-export type Write = (query: Query, serial: number, body: string | null, isRepeated: boolean) => Promise<{ count: number }[]>;
+/** Applies an entry. Later entries and requests wait for its promise, so it must neither sync nor commit. */
+export type Follower = (entry: Entry, gateway: string) => Promise<void> | void;
 
 const CHANNEL = "diminuendo_changes";
 /** A page ends with the row at which it reaches either limit, so that it fits into memory and into the time limit of a statement. */
@@ -40,14 +31,18 @@ const SYNC_MS = 30_000;
 /** Minimum time between two notifications of this gateway, in ms. Each locks the whole server while it commits. */
 const NOTIFY_MS = 5;
 /** Delay before gateways look for the entries of commits of events, in ms. Nobody waits for them: a request syncs by itself. */
-const SPREAD_MS = 20;
+const SPREAD_MS = 100;
 
-const APPEND: Prepared = {
-  name: "append change",
-  text: `WITH ${WRITER}, added AS (${insertChange("$2", "$3")}) SELECT count(*) FROM writer`,
-};
+/** Finds a row before which no transaction is open: one that a gateway has applied. */
+const START = "SELECT greatest((SELECT max(position) FROM beats), (SELECT min(number) FROM changes)) AS number";
 const FILL = `
   WITH ${WRITER} INSERT INTO changes (number) SELECT generate_series($2::bigint, $3) FROM writer ON CONFLICT DO NOTHING`;
+/** Keeps the row at the position of the slowest gateway, by which that notices a database that has lost rows. */
+const TRIM = `
+  WITH needed AS (SELECT min(position) AS number FROM beats),
+  trimmed AS (DELETE FROM changes WHERE number < (SELECT number FROM needed)),
+  forgotten AS (DELETE FROM commits WHERE gateway NOT IN (SELECT gateway FROM beats))
+  SELECT number FROM needed`;
 /** Begins with the last row that was applied, to notice a database that has lost it. Returns no row if the gateway is gone. */
 export const READ_CHANGES: Prepared = {
   name: "read changes",
@@ -60,33 +55,24 @@ export const READ_CHANGES: Prepared = {
 };
 
 interface Row extends StoredChange {
-  readonly serial: number | null;
   /** Size of the bodies of its page up to this one. */
   readonly bytes: number;
 }
 
-interface Waiter {
-  readonly entry: Entry;
-  readonly resolve: (outcome: never) => void;
-  readonly reject: (error: unknown) => void;
-}
-
-/** The log of changes: appends entries, and applies those of all gateways in their order. */
+/** The log of changes: applies the entries of all gateways in their order. */
 export class ChangeLog {
   readonly #options: ChangeLogOptions;
   readonly #reading = new CoalescedTask(() => this.#catchUp());
-  readonly #sending = new CoalescedTask(() => this.#send());
   readonly #notifying = new CoalescedTask(() => this.#notify());
   readonly #applying = new SerialQueue();
-  /** Entries that wait for the next append. */
-  #unsent: Waiter[] = [];
-  /** Entries that are not applied yet, by the serial of their row. */
-  readonly #sent = new Map<number, readonly Waiter[]>();
-  /** The position at which each running append began. Its row must stay, so that a repetition finds it. */
-  readonly #pinned = new Map<number, number>();
-  #last: Row | null = null;
+  readonly #followers: Follower[] = [];
+  readonly #topics = new Map<string, ((data: never, from: string) => void)[]>();
+  /** Callers that wait until a row is applied, by its number. */
+  readonly #waiting = new Map<number, PromiseWithResolvers<void>>();
+  #last: StoredChange | null = null;
   #position = 0;
-  #serial = 0;
+  #lastOwn = 0;
+  #neededPosition = 0;
   #isFollowing = false;
   #spreading: NodeJS.Timeout | undefined;
 
@@ -100,20 +86,31 @@ export class ChangeLog {
     return this.#position;
   }
 
-  /** Number of the first row that this gateway still needs. */
+  /** Number of the first row that this gateway still needs: a running read may begin before the position. */
   get neededPosition(): number {
-    return Math.min(this.#position, ...this.#pinned.values());
+    return this.#neededPosition;
   }
 
-  /** Applies the rows after a snapshot, and new ones from now on. */
-  async follow(snapshot: number): Promise<void> {
+  /** Applies new rows from now on. What is read from the tables afterwards includes all earlier ones. */
+  async start(): Promise<void> {
     const { id, database } = this.#options;
-    this.#position = snapshot;
+    const [first] = await database.persist((query) => query<{ number: number }>(START), SYNC_MS);
+    this.#position = first?.number ?? 0;
     this.#isFollowing = true;
     database.listen(CHANNEL, (sender) => {
       if (sender !== id) this.poll();
     });
     await this.sync();
+  }
+
+  /** Adds a follower of all entries. The gateway leaves if its promise is rejected, because callers could keep rights that they have lost. */
+  follow(follower: Follower): void {
+    this.#followers.push(follower);
+  }
+
+  /** See `Gateways.subscribe`. */
+  subscribe(topic: string, listener: (data: never, from: string) => void): void {
+    this.#topics.set(topic, [...(this.#topics.get(topic) ?? []), listener]);
   }
 
   /** See `Gateways.sync`. @throws StorageError `away` */
@@ -127,24 +124,22 @@ export class ChangeLog {
     if (this.#isFollowing) this.sync().catch(() => undefined);
   }
 
-  /** Appends an entry, and returns its outcome once this gateway has applied it. Waits for as long as PostgreSQL is away. */
-  append<Outcome>(entry: Entry): Promise<Outcome> {
-    return new Promise((resolve, reject) => {
-      if (!this.#isFollowing) return reject(leftCluster());
-      this.#unsent.push({ entry, resolve, reject });
-      if (this.#unsent.length === 1) setImmediate(() => void this.#sending.run());
-    });
+  /** Makes all gateways apply a row that this one has committed. Resolves when this one has. */
+  async spread(row: StoredChange): Promise<void> {
+    await this.#applyOwn(row);
+    this.#spreadNow();
+    if (this.#position >= row.number) return;
+    if (!this.#isFollowing) throw leftCluster();
+    const applied = Promise.withResolvers<void>();
+    this.#waiting.set(row.number, applied);
+    await applied.promise;
   }
 
-  /**
-   * Appends entries by a statement that also writes something else. Resolves when they are committed, which may be before they are
-   * applied.
-   *
-   * @throws StorageError `away` if this gateway is gone
-   */
-  async appendWith(entries: readonly Entry[], write: Write): Promise<void> {
-    await this.#commit(++this.#serial, entries, write);
-    if (entries.length > 0) this.#spreading ??= setTimeout(() => this.#spread(), SPREAD_MS).unref();
+  /** Like `spread`, together with the following rows. */
+  spreadSoon(row: StoredChange): void {
+    // It only fails if the gateway has left.
+    this.#applyOwn(row).catch(() => undefined);
+    this.#spreading ??= setTimeout(() => this.#spreadNow(), SPREAD_MS).unref();
   }
 
   /** Runs a function while no row is applied. */
@@ -152,60 +147,30 @@ export class ChangeLog {
     return this.#applying.run("", run);
   }
 
+  /** Removes the rows that all gateways have applied, and the last commits of those that are gone. Returns the first number that is left. */
+  async trim(): Promise<number> {
+    const [row] = await this.#options.database.query<{ number: number | null }>(TRIM);
+    return row?.number ?? 0;
+  }
+
   /** Rejects everything that waits. */
   close(): void {
     this.#isFollowing = false;
-    for (const { reject } of [...this.#unsent.splice(0), ...[...this.#sent.values()].flat()]) reject(leftCluster());
-    this.#sent.clear();
+    clearTimeout(this.#spreading);
+    for (const { reject } of this.#waiting.values()) reject(leftCluster());
+    this.#waiting.clear();
   }
 
-  async #send(): Promise<void> {
-    if (this.#unsent.some(isTransaction)) {
-      await this.#options.checkRoom().catch((error: unknown) => {
-        for (const { reject } of this.#unsent.filter(isTransaction)) reject(error);
-        this.#unsent = this.#unsent.filter((waiter) => !isTransaction(waiter));
-      });
-    }
-    const waiters = this.#unsent;
-    if (waiters.length === 0) return;
-    this.#unsent = [];
-    const serial = ++this.#serial;
-    this.#sent.set(serial, waiters);
-    const entries = waiters.map(({ entry }) => entry);
-    try {
-      await this.#commit(serial, entries, (query, _, body) => query(APPEND, [this.#options.id, serial, body]));
-      this.#spread();
-    } catch (error) {
-      this.#sent.delete(serial);
-      for (const { reject } of waiters) reject(error);
-    }
+  /** Saves a read, unless other gateways have added rows before. */
+  #applyOwn(row: StoredChange): Promise<void> {
+    this.#lastOwn = Math.max(this.#lastOwn, row.number);
+    return this.paused(() => this.#apply([row]));
   }
 
-  async #commit(serial: number, entries: readonly Entry[], write: Write): Promise<void> {
-    const { database, fence } = this.#options;
-    const body = bodyOf(entries);
-    const attempt = async (query: Query, isRepeated: boolean): Promise<{ count: number }[]> => {
-      try {
-        return await write(query, serial, body, isRepeated);
-      } catch (error) {
-        // A reader has taken the number for a gap.
-        if (violates(error, "changes_pkey")) return attempt(query, isRepeated);
-        throw error;
-      }
-    };
-    this.#pinned.set(serial, this.#position);
-    const [writer] = await database.persist(attempt).finally(() => this.#pinned.delete(serial));
-    if (writer?.count !== 1) {
-      fence.close();
-      throw leftCluster();
-    }
-  }
-
-  /** Makes this gateway and the others look for new rows. */
-  #spread(): void {
+  #spreadNow(): void {
     clearTimeout(this.#spreading);
     this.#spreading = undefined;
-    this.poll();
+    if (this.#position < this.#lastOwn) this.poll();
     void this.#notifying.run();
   }
 
@@ -213,7 +178,7 @@ export class ChangeLog {
     const { id, database } = this.#options;
     // Others also poll with each heartbeat.
     await database.once({ name: "notify", text: "SELECT pg_notify($1, $2)" }, [CHANNEL, id]).catch(() => undefined);
-    await new Promise((resolve) => setTimeout(resolve, NOTIFY_MS));
+    await sleep(NOTIFY_MS);
   }
 
   async #catchUp(): Promise<void> {
@@ -221,62 +186,63 @@ export class ChangeLog {
     /** The last row that was committed at the first read. Later ones need not be waited for. */
     let target = Number.POSITIVE_INFINITY;
     while (this.#position < target) {
-      const page = await database.persist((query) => query<Row>(READ_CHANGES, [id, this.#position]), SYNC_MS);
-      const rows = this.#newRows(page);
+      const page = await this.#readPage();
       const isFull = page.length === PAGE_ROWS || (page.at(-1)?.bytes ?? 0) >= PAGE_BYTES;
-      if (!isFull) target = Math.min(target, rows.at(-1)?.number ?? this.#position);
-      const gap = rows.findIndex(({ number }, index) => number !== this.#position + index + 1);
-      const ready = gap === -1 ? rows : rows.slice(0, gap);
-      if (ready.length > 0) await this.paused(() => this.#apply(ready));
-      const next = rows[gap];
-      if (next === undefined || this.#position >= target) continue;
-      await database.persist((query) => query(FILL, [id, this.#position + 1, next.number - 1]), SYNC_MS);
+      if (!isFull) target = Math.min(target, page.at(-1)?.number ?? 0);
+      if (page.length > 1) await this.paused(() => this.#apply(page));
+      const afterGap = page.find(({ number }) => number > this.#position);
+      if (afterGap === undefined || this.#position >= target) continue;
+      await database.persist((query) => query(FILL, [id, this.#position + 1, afterGap.number - 1]), SYNC_MS);
     }
+    this.#neededPosition = this.#position;
   }
 
-  /** Returns the rows of a page that follow the position. */
-  #newRows(page: readonly Row[]): Row[] {
-    const { fence } = this.#options;
+  async #readPage(): Promise<Row[]> {
+    const { id, database, fence } = this.#options;
+    const [position, last] = [this.#position, this.#last];
+    const page = await database.persist((query) => query<Row>(READ_CHANGES, [id, position]), SYNC_MS);
     const [first] = page;
-    const last = this.#last ?? first;
-    const isKnown = first?.number === this.#position && first.gateway === last?.gateway && first.serial === last.serial;
     if (first === undefined) fence.close();
-    else if (this.#position > 0 && !isKnown) fence.close("the database has lost changes that this gateway has applied");
+    else if (first.number !== position || (last !== null && (first.gateway !== last.gateway || first.serial !== last.serial))) {
+      fence.close("the database has lost changes that this gateway has applied");
+    }
     if (fence.isClosed) throw leftCluster();
-    return page.filter(({ number }) => number > this.#position);
+    return page;
   }
 
-  async #apply(rows: readonly Row[]): Promise<void> {
-    const { id, fence, apply } = this.#options;
-    if (!this.#isFollowing) throw leftCluster();
-    const entries = rows.map(entriesOf);
-    const outcomes = await apply(entries.flat()).catch((error: unknown) => {
-      if (this.#isFollowing) fence.close("the local copies cannot be written", error);
-      throw leftCluster();
-    });
-    // A listener may have closed it. Requests that wait for these rows must not continue then.
-    if (fence.isClosed) throw leftCluster();
-    let first = 0;
-    for (const [index, row] of rows.entries()) {
-      const end = first + (entries[index]?.length ?? 0);
-      if (row.gateway === id) this.#settle(row.serial ?? 0, outcomes.slice(first, end));
-      first = end;
+  /** Applies those of some rows that follow the position without a gap. */
+  async #apply(rows: readonly StoredChange[]): Promise<void> {
+    for (const row of rows) {
+      if (!this.#isFollowing) break;
+      if (row.number !== this.#position + 1) continue;
+      try {
+        for (const entry of JSON.parse(row.body ?? "[]") as Entry[]) await this.#applyEntry(entry, row.gateway ?? "");
+      } catch (error) {
+        this.#options.fence.close("a change of the cluster could not be applied", error);
+      }
       this.#last = { ...row, body: null };
       this.#position = row.number;
+      this.#waiting.get(row.number)?.resolve();
+      this.#waiting.delete(row.number);
+    }
+    // Requests that wait for these rows must not continue.
+    if (!this.#isFollowing) throw leftCluster();
+  }
+
+  async #applyEntry(entry: Entry, gateway: string): Promise<void> {
+    if (entry.kind !== "news") for (const follower of this.#followers) await this.#logging(() => follower(entry, gateway));
+    else if (gateway !== this.#options.id) {
+      for (const listener of this.#topics.get(entry.topic) ?? []) this.#logging(() => listener(entry.data as never, gateway));
     }
   }
 
-  #settle(serial: number, outcomes: readonly unknown[]): void {
-    const waiters = this.#sent.get(serial);
-    for (const [index, outcome] of outcomes.entries()) {
-      const waiter = waiters?.[index];
-      if (outcome instanceof Error) (waiter?.reject ?? this.#options.onRejected)(outcome);
-      else waiter?.resolve(outcome as never);
+  /** Calls a listener, whose exception must not stop the log. */
+  #logging<T>(call: () => T): T | undefined {
+    try {
+      return call();
+    } catch (error) {
+      this.#options.log.error({ error }, "handling a change of the cluster failed");
+      return undefined;
     }
-    this.#sent.delete(serial);
   }
-}
-
-function isTransaction({ entry }: Waiter): boolean {
-  return entry.kind === "change" || entry.kind === "read";
 }

@@ -1,10 +1,15 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Database, Query } from "./database.ts";
+import { CHANGES_AS_NEWS, COMMIT_FUNCTIONS, COMMIT_TABLES } from "./tables/commits.ts";
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
+import { PLATFORM_TABLES } from "./tables/platform.ts";
+import { REGISTRY_TABLES } from "./tables/registries.ts";
+import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
 import { ROOM_TABLES } from "./tables/rooms.ts";
+import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
 
 /**
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
@@ -13,6 +18,9 @@ import { ROOM_TABLES } from "./tables/rooms.ts";
 export const MIGRATIONS: readonly string[] = [
   [CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES].join("\n"),
   [LINEAGE_COLUMN, COUNTER_TABLES].join("\n"),
+  // Two steps, because gateways that keep copies of the registries must reject the database.
+  [SQLITE_FUNCTIONS, COMMIT_TABLES, REGISTRY_TABLES, PLATFORM_TABLES].join("\n"),
+  [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
 ];
 
 /** Key of the advisory lock that gateways take while they migrate. */

@@ -4,7 +4,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
-import type { MemoryCopies } from "./memory-copies.ts";
 
 /** Interval of looks for room on a full disk, in ms. */
 export const ROOM_RETRY_MS = 500;
@@ -16,12 +15,11 @@ const PROBES_BYTES = 64 * BLOCK.length;
 const ROOM_BYTES = 4 * PROBES_BYTES;
 
 /**
- * Knows whether the disk of this gateway is full. A commit to PostgreSQL cannot be undone, so the disk is probed before each: what
+ * Knows whether the disk of this gateway is full. A commit of events cannot be undone, so the disk is probed before each: what
  * this gateway could not add to its copies is rejected, and changes nothing.
  */
 export class LocalDisk {
   readonly #path: string;
-  readonly #memory: Pick<MemoryCopies, "writeBack" | "isEmpty">;
   readonly #log: Logger;
   readonly #probing = new CoalescedTask(() => this.#probe());
   #file: FileHandle | undefined;
@@ -33,9 +31,8 @@ export class LocalDisk {
   #isClosed = false;
 
   /** @param path file for the probes */
-  constructor(path: string, memory: Pick<MemoryCopies, "writeBack" | "isEmpty">, log: Logger) {
+  constructor(path: string, log: Logger) {
     this.#path = path;
-    this.#memory = memory;
     this.#log = log;
   }
 
@@ -44,7 +41,7 @@ export class LocalDisk {
     return this.#fullSince === null ? null : performance.now() - this.#fullSince;
   }
 
-  /** Checks that there is room. The files then have what was kept in memory. @throws StorageError, `full` if there is none */
+  /** Checks that there is room. @throws StorageError, `full` if there is none */
   check(): Promise<void> {
     return this.#probing.run();
   }
@@ -60,7 +57,7 @@ export class LocalDisk {
     }
   }
 
-  markFull(): void {
+  #markFull(): void {
     if (this.#fullSince !== null) return;
     this.#fullSince = performance.now();
     this.#log.error("disk is full");
@@ -74,7 +71,7 @@ export class LocalDisk {
       } catch (error) {
         if (this.#isClosed || toStorageError(error).failure !== "full") throw error;
       }
-      this.markFull();
+      this.#markFull();
       this.#waiting++;
       await sleep(ROOM_RETRY_MS);
       this.#waiting--;
@@ -94,15 +91,14 @@ export class LocalDisk {
       await (this.#fullSince === null ? this.#append(BLOCK) : this.#recover());
     } catch (error) {
       const failure = toStorageError(error);
-      if (failure.failure === "full") this.markFull();
+      if (failure.failure === "full") this.#markFull();
       throw failure;
     }
   }
 
   async #recover(): Promise<void> {
     await this.#append(Buffer.alloc(ROOM_BYTES));
-    await this.#memory.writeBack();
-    if (this.#waiting > 0 || !this.#memory.isEmpty) throw full();
+    if (this.#waiting > 0) throw full();
     this.#fullSince = null;
     this.#log.info("disk has space again");
   }

@@ -1,5 +1,5 @@
 import type { Section, SectionKind } from "../../../packages/event-log/wal-format.ts";
-import { insertChange } from "../changes/change-log.ts";
+import type { CommitArguments, Write } from "../changes/committer.ts";
 import type { Prepared, Query } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 
@@ -24,17 +24,17 @@ const INSERT = `
   FROM writer, unnest($3::uuid[], $4::bigint[], $5::bigint[], $6::smallint[], $7::text[], $8::integer[], $9::integer[])
     AS section (log_id, number, first_seq, kind, tenant_id, at, length)`;
 
-/** Takes the number of the change last, because readers of later changes wait for this transaction from then on. */
+/** Changes the registries last, because other gateways wait for their tenants from then on. */
 function tick(name: string, onConflict: string, removal: string): Prepared {
   const text = `
-    WITH ${WRITER}, added AS (${INSERT} ${onConflict} RETURNING 1), removed AS (${removal}),
-    changed AS (${insertChange("$10", "$11", "$11::text IS NOT NULL AND (SELECT count(*) FROM added) + (SELECT count(*) FROM removed) >= 0")})
-    SELECT count(*) FROM writer`;
+    WITH ${WRITER}, added AS (${INSERT} ${onConflict} RETURNING 1), removed AS (${removal})
+    SELECT commit_changes($1, 'events', $11, $12, $13) AS result FROM writer
+    WHERE (SELECT count(*) FROM added) + (SELECT count(*) FROM removed) >= 0`;
   return { name, text };
 }
 
-const REMOVE = "DELETE FROM log USING writer WHERE log_id = ANY ($12::uuid[]) RETURNING 1";
-const TICK = tick("tick", "", "SELECT unnest($12::uuid[])");
+const REMOVE = "DELETE FROM log USING writer WHERE log_id = ANY ($10::uuid[]) RETURNING 1";
+const TICK = tick("tick", "", "SELECT unnest($10::uuid[])");
 const TICK_WITH_REMOVAL = tick("tick with removal", "", REMOVE);
 const REPEATED_TICK = tick("repeated tick", "ON CONFLICT DO NOTHING", REMOVE);
 
@@ -55,16 +55,10 @@ export interface LogCommit extends SectionRows {
 }
 
 /** Stores a commit with one statement. See `Write`. */
-export function writeTick(
-  query: Query,
-  tick: LogCommit,
-  serial: number,
-  body: string | null,
-  isRepeated: boolean,
-): Promise<{ count: number }[]> {
+export function writeTick(query: Query, tick: LogCommit, commit: CommitArguments, isRepeated: boolean): ReturnType<Write> {
   const { gateway, removed } = tick;
   const first = removed.length > 0 ? TICK_WITH_REMOVAL : TICK;
-  return query(isRepeated ? REPEATED_TICK : first, [gateway, ...columnsOf(tick), serial, body, removed]);
+  return query(isRepeated ? REPEATED_TICK : first, [gateway, ...columnsOf(tick), removed, ...commit]);
 }
 
 /** Stores sections without a fence, while no gateway runs. */

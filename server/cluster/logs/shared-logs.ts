@@ -1,15 +1,16 @@
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
-import type { LocalCopies } from "../changes/copies.ts";
-import type { Entry } from "../changes/entries.ts";
+import type { CommitPart, Committer } from "../changes/committer.ts";
 import type { Database } from "../database/database.ts";
 import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";
 import type { LocalCopy } from "../local-copy.ts";
+import { partOf } from "../registries/registries.ts";
 import { joinPayloads, type LogCommit, type NumberedSection, readLog, writeTick } from "./log-table.ts";
 import type { SessionTally } from "./session-tally.ts";
 
@@ -18,7 +19,8 @@ export interface SharedLogsOptions {
   readonly database: Database;
   readonly fence: Fence;
   readonly changes: ChangeLog;
-  readonly copies: Pick<LocalCopies, "subscribe">;
+  readonly committer: Committer;
+  readonly storage: Pick<Storage, "query">;
   readonly local: LocalCopy;
   readonly disk: LocalDisk;
   readonly log: Logger;
@@ -51,20 +53,22 @@ export class SharedLogs {
 
   constructor(options: SharedLogsOptions) {
     this.#options = options;
-    options.copies.subscribe(DELETED, (sessionId: string) => {
+    options.changes.subscribe(DELETED, (sessionId: string) => {
       this.#removeCopy(sessionId).catch((error: unknown) =>
         options.log.warn({ sessionId, error }, "removing the copy of a session failed"),
       );
     });
   }
 
-  /** Brings the copy of a log up to date, and accepts commits for it. The caller must own the log, and have synced. */
-  open(logId: string, tenantId: string, { isSession = false, isNew = false } = {}): Promise<void> {
+  /**
+   * Brings the copy of a log up to date, and accepts commits for it. The caller must own the log.
+   *
+   * @param epoch that of a session; absent for a room
+   */
+  open(logId: string, tenantId: string, { epoch, isNew = false }: { epoch?: string; isNew?: boolean } = {}): Promise<void> {
     return this.#queue.run(logId, async () => {
-      const copy = this.#copies.get(logId) ?? newCopy(tenantId, isSession);
-      this.#copies.set(logId, copy);
+      const copy = this.#copies.get(logId) ?? (await this.#beginCopy(logId, tenantId, epoch));
       if (copy.isOpen) return;
-      await this.#checkRegistry(tenantId);
       if (!isNew) for await (const page of this.#read(logId, copy.number)) await this.#add(copy, page);
       copy.isOpen = true;
     });
@@ -95,7 +99,7 @@ export class SharedLogs {
       if (copy?.isOpen) return;
       if (copy !== undefined) copy.usedAt = performance.now();
       for await (const page of this.#read(sessionId, copy?.number ?? 0)) {
-        copy ??= await this.#beginCopy(sessionId, page[0]?.tenantId ?? "");
+        copy ??= await this.#beginIfRegistered(sessionId, page[0]?.tenantId ?? "");
         if (copy === undefined) return;
         await this.#add(copy, page);
       }
@@ -104,14 +108,17 @@ export class SharedLogs {
 
   /** Stores a commit of the event log, and adds it to the local write-ahead log. See `SharedStorage.commit`. */
   async commit(drafts: readonly SectionDraft[], { bytes, payloads }: EncodedBatch): Promise<void> {
-    const { changes, local, disk, fence } = this.#options;
+    const { committer, local, disk, fence, log } = this.#options;
     await disk.check().catch((error: unknown) => {
       if (toStorageError(error).failure === "full") throw error;
       fence.close("the local copies cannot be written", error);
     });
     try {
       const tick = this.#tickOf(drafts, bytes, payloads);
-      await changes.appendWith(this.#entriesOf(drafts), (query, ...change) => writeTick(query, tick, ...change));
+      for (const outcome of await committer.commitWith(this.#partsOf(drafts), (query, ...commit) => writeTick(query, tick, ...commit))) {
+        if (outcome instanceof Error)
+          log.error({ error: outcome }, "a registry has rejected the status, journal entries and charges of a commit");
+      }
       await disk.persist(() => local.commit(bytes));
       for (const sessionId of tick.removed) {
         Object.assign(this.#copies.get(sessionId) ?? {}, { isDeleted: true, tally: null });
@@ -128,13 +135,13 @@ export class SharedLogs {
   /** Stores sections of logs that no gateway has open, such as imported ones. Sections that are stored already stay. */
   async write(sections: readonly NumberedSection[]): Promise<void> {
     const tick = { gateway: this.#options.id, ...joinPayloads(sections), removed: [] };
-    await this.#options.changes.appendWith([], (query, serial) => writeTick(query, tick, serial, null, true));
+    await this.#options.committer.commitWith([], (query, commit) => writeTick(query, tick, commit, true));
   }
 
   /** Removes logs from PostgreSQL that no gateway has open. */
   async remove(logIds: readonly string[]): Promise<void> {
     const tick = { gateway: this.#options.id, ...joinPayloads([]), removed: logIds };
-    await this.#options.changes.appendWith([], (query, serial) => writeTick(query, tick, serial, null, true));
+    await this.#options.committer.commitWith([], (query, commit) => writeTick(query, tick, commit, true));
     for (const logId of logIds) if (this.#copies.get(logId)?.isSession === false) this.#copies.delete(logId);
   }
 
@@ -176,11 +183,16 @@ export class SharedLogs {
   }
 
   /** Returns undefined if the registry does not have the session: its events would be dropped. */
-  async #beginCopy(sessionId: string, tenantId: string): Promise<Copy | undefined> {
-    const { changes, local } = this.#options;
-    await changes.sync();
-    if ((await readSession(local, tenantId, sessionId)) !== null) this.#copies.set(sessionId, newCopy(tenantId, true));
-    return this.#copies.get(sessionId);
+  async #beginIfRegistered(sessionId: string, tenantId: string): Promise<Copy | undefined> {
+    const row = await readSession(this.#options.storage, tenantId, sessionId);
+    return row === null ? undefined : this.#beginCopy(sessionId, tenantId, row.epoch);
+  }
+
+  async #beginCopy(logId: string, tenantId: string, epoch: string | undefined): Promise<Copy> {
+    const copy = newCopy(tenantId, epoch !== undefined);
+    this.#copies.set(logId, copy);
+    if (epoch !== undefined) await this.#options.local.write("beginCopy", { sessionId: logId, epoch });
+    return copy;
   }
 
   #read(logId: string, afterNumber: number): AsyncGenerator<NumberedSection[]> {
@@ -188,15 +200,8 @@ export class SharedLogs {
   }
 
   async #add(copy: Copy, page: readonly NumberedSection[]): Promise<void> {
-    await this.#checkRegistry(copy.tenantId);
     await this.#options.local.commit(encodeSections(page));
     copy.number = page.at(-1)?.number ?? copy.number;
-  }
-
-  /** The writer thread takes a session that the file of the registry lacks for deleted. @throws StorageError `full` if that is outdated */
-  async #checkRegistry(tenantId: string): Promise<void> {
-    const { local, disk } = this.#options;
-    if (local.inMemory({ kind: "registry", tenantId }) !== undefined) await disk.check();
   }
 
   #tickOf(drafts: readonly SectionDraft[], bytes: Buffer, payloads: readonly Buffer[]): LogCommit {
@@ -214,16 +219,15 @@ export class SharedLogs {
     return { gateway: this.#options.id, bytes, sections, removed };
   }
 
-  #entriesOf(drafts: readonly SectionDraft[]): Entry[] {
-    const entries: Entry[] = [];
-    const deletions: Entry[] = [];
+  #partsOf(drafts: readonly SectionDraft[]): CommitPart[] {
+    const parts: CommitPart[] = [];
     for (const [logId, ofLog] of Map.groupBy(drafts, (draft) => draft.logId)) {
       const { tenantId, tally } = this.#copies.get(logId) as Copy;
       const statements = tally?.add(ofLog) ?? [];
-      if (statements.length > 0) entries.push({ kind: "change", change: { database: { kind: "registry", tenantId }, statements } });
-      if (ofLog.some(({ kind }) => kind === SECTION.deleted)) deletions.push({ kind: "news", topic: DELETED, data: logId });
+      if (statements.length > 0) parts.push(partOf(tenantId, statements));
+      if (ofLog.some(({ kind }) => kind === SECTION.deleted)) parts.push({ entry: { kind: "news", topic: DELETED, data: logId } });
     }
-    return [...entries, ...deletions];
+    return parts;
   }
 }
 

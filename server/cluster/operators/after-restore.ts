@@ -62,7 +62,6 @@ async function endGateways(query: Query): Promise<void> {
 }
 
 async function renewEpochs({ storage, database }: Cluster): Promise<number> {
-  // Every gateway runs the statement, so it cannot generate the value itself.
   const renewal = setEpochs(randomUUID());
   let sessions = 0;
   for (const tenantId of await storage.registries()) {

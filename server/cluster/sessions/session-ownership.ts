@@ -2,7 +2,7 @@ import type { HydratedSession } from "../../core/storage/log-applier.ts";
 import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
 import type { Claim } from "../../core/util/gateways.ts";
 import type { SessionOwners } from "../../sessions/session-owners.ts";
-import { readSession } from "../../sessions/session-store.ts";
+import { readSession, type StoredSession } from "../../sessions/session-store.ts";
 import type { Claims } from "../claims/claims.ts";
 import type { GuardedHosts } from "../guard/guarded-hosts.ts";
 import { SessionTally } from "../logs/session-tally.ts";
@@ -36,8 +36,10 @@ export class SessionOwnership implements SessionOwners {
     await this.#claims.claim({ key: sessionKey(sessionId), tenantId }, true);
     try {
       await register();
-      await this.#storage.logs.open(sessionId, tenantId, { isSession: true, isNew: true });
-      await this.#tally(tenantId, sessionId, null);
+      const row = await readSession(this.#storage, tenantId, sessionId);
+      if (row === null) throw new Error(`The registry lacks the new session ${sessionId}.`);
+      await this.#storage.logs.open(sessionId, tenantId, { epoch: row.epoch, isNew: true });
+      this.#tally(row, null);
     } catch (error) {
       await this.release(tenantId, sessionId);
       throw error;
@@ -48,10 +50,11 @@ export class SessionOwnership implements SessionOwners {
     const storage = this.#storage;
     // The claim comes first: the former owner has written all that it ever will.
     await this.#claims.claim({ key: sessionKey(sessionId), tenantId });
-    await storage.changes.sync();
-    await storage.logs.open(sessionId, tenantId, { isSession: true });
+    const [row] = await Promise.all([readSession(storage, tenantId, sessionId), storage.changes.sync()]);
+    if (row === null) return null;
+    await storage.logs.open(sessionId, tenantId, { epoch: row.epoch });
     const hydrated = await storage.hydrate(tenantId, sessionId);
-    if (hydrated !== null) await this.#tally(tenantId, sessionId, hydrated);
+    if (hydrated !== null) this.#tally(row, hydrated);
     return hydrated;
   }
 
@@ -75,11 +78,9 @@ export class SessionOwnership implements SessionOwners {
     return (await this.#claims.unsteady(sessionIds.map(sessionKey))).map((key) => sessionOf({ key }));
   }
 
-  async #tally(tenantId: string, sessionId: string, hydrated: HydratedSession | null): Promise<void> {
-    const { local, logs } = this.#storage;
-    const row = await readSession(local, tenantId, sessionId);
+  #tally({ id: sessionId, agentType, copiedSeq }: StoredSession, hydrated: HydratedSession | null): void {
     const queuedTurnIds = hydrated?.queued.map(({ turnId }) => turnId) ?? [];
-    const start = { sessionId, agentType: row?.agentType ?? "", copiedSeq: row?.copiedSeq ?? 0, queuedTurnIds };
-    logs.tally(sessionId, new SessionTally({ ...start, totals: hydrated?.row ?? EMPTY_TOTALS }));
+    const totals = hydrated?.row ?? EMPTY_TOTALS;
+    this.#storage.logs.tally(sessionId, new SessionTally({ sessionId, agentType, copiedSeq, queuedTurnIds, totals }));
   }
 }

@@ -1,5 +1,5 @@
 import type { BudgetStore } from "../../billing/budget-store.ts";
-import type { RoleGrant } from "../../core/request/role-grant.ts";
+import { isPredefined, type RoleGrant } from "../../core/request/role-grant.ts";
 import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
 import { ACCESS_ENDS, type OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { ApiKeyDirectory } from "../../identity/people/api-keys/api-key-directory.ts";
@@ -8,10 +8,10 @@ import { grantOf, type MemberDirectory } from "../../identity/people/members/mem
 import { type MemberRow, READ_MEMBER } from "../../identity/people/members/member-store.ts";
 import type { RoleChanges } from "../../identity/people/members/role-changes.ts";
 import { READ_ROLE } from "../../identity/people/roles/role-store.ts";
-import { type CopySource, readCopy } from "./read-copy.ts";
+import type { Registries } from "../registries/registries.ts";
 
 export interface AccessFollowerOptions {
-  readonly storage: CopySource;
+  readonly read: Registries["read"];
   readonly access: Pick<OpenAccess, "end">;
   readonly members: Pick<MemberDirectory, "known">;
   readonly roleChanges: RoleChanges;
@@ -32,8 +32,7 @@ export class AccessFollower {
     this.#options = options;
   }
 
-  /** Applies an entry without waiting for anything. */
-  follow(tenantId: string, { entryType: type, subject, data }: ChangeNotification<"journal.entry_added">): void {
+  async follow(tenantId: string, { entryType: type, subject, data }: ChangeNotification<"journal.entry_added">): Promise<void> {
     const { access, apiKeys, budgets, roleChanges, onProviders } = this.#options;
     const id = subject.slice(subject.indexOf("/") + 1);
     switch (type) {
@@ -41,21 +40,21 @@ export class AccessFollower {
       case "member.role_changed":
       case "invitation.accepted": {
         const { userId = id, role } = JSON.parse(data) as { userId?: string; role: string };
-        roleChanges.apply(tenantId, userId, this.#grant(tenantId, role));
+        roleChanges.apply(tenantId, userId, await this.#grant(tenantId, role));
         break;
       }
       case "member.removed":
         roleChanges.apply(tenantId, id, null);
         break;
       case "member.email_changed":
-        this.#followEmail(tenantId, id);
+        await this.#followEmail(tenantId, id);
         break;
       case "role.changed":
-        roleChanges.redefine(tenantId, this.#grant(tenantId, id), (close) => close());
+        roleChanges.redefine(tenantId, await this.#grant(tenantId, id), (close) => close());
         break;
       case "api_key.changed":
       case "api_key.rotated":
-        this.#followKey(tenantId, id);
+        await this.#followKey(tenantId, id);
         break;
       case "api_key.deleted":
         apiKeys.forget(id);
@@ -72,25 +71,24 @@ export class AccessFollower {
     }
   }
 
-  #followEmail(tenantId: string, userId: string): void {
-    const member = this.#options.members.known(tenantId, userId);
-    if (member !== undefined) member.email = this.#read<MemberRow>(tenantId, READ_MEMBER, userId)?.email ?? "";
+  async #followEmail(tenantId: string, userId: string): Promise<void> {
+    const { members, read } = this.#options;
+    const [row] = await read<MemberRow>(tenantId, READ_MEMBER, [userId]);
+    const member = members.known(tenantId, userId);
+    if (member !== undefined) member.email = row?.email ?? "";
   }
 
-  #followKey(tenantId: string, id: string): void {
-    const { access, apiKeys } = this.#options;
+  async #followKey(tenantId: string, id: string): Promise<void> {
+    const { access, apiKeys, read } = this.#options;
     apiKeys.forget(id);
-    const current = this.#read<{ version: number }>(tenantId, READ_KEY, id)?.version;
+    const [current] = await read<{ version: number }>(tenantId, READ_KEY, [id]);
     // Without a key, the entry of its deletion follows.
-    if (current !== undefined) access.end(({ key }) => key?.id === id && key.version < current, ACCESS_ENDS.changed);
+    if (current !== undefined) access.end(({ key }) => key?.id === id && key.version < current.version, ACCESS_ENDS.changed);
   }
 
   /** Returns a role with its permissions. One that was deleted meanwhile has none. */
-  #grant(tenantId: string, role: string): RoleGrant {
-    return grantOf({ role, role_permissions: this.#read<{ permissions: string }>(tenantId, READ_ROLE, role)?.permissions ?? null });
-  }
-
-  #read<Row>(tenantId: string, sql: string, id: string): Row | undefined {
-    return readCopy<Row>(this.#options.storage, tenantId, sql, id)[0];
+  async #grant(tenantId: string, role: string): Promise<RoleGrant> {
+    const [row] = isPredefined(role) ? [] : await this.#options.read<{ permissions: string }>(tenantId, READ_ROLE, [role]);
+    return grantOf({ role, role_permissions: row?.permissions ?? null });
   }
 }

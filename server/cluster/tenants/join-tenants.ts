@@ -1,5 +1,7 @@
+import { LeftClusterError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { PurgeStep } from "../../core/modules/module.ts";
 import type { Cluster } from "../cluster.ts";
+import type { Registries } from "../registries/registries.ts";
 import { AccessFollower, type AccessFollowerOptions } from "./access-follower.ts";
 import { PlatformFollower, type PlatformFollowerOptions } from "./platform-follower.ts";
 import { TenantRemains } from "./tenant-remains.ts";
@@ -10,21 +12,27 @@ import { TenantRemains } from "./tenant-remains.ts";
  */
 export async function joinTenants(
   cluster: Cluster,
-  parts: Omit<AccessFollowerOptions & PlatformFollowerOptions, "storage">,
+  parts: Omit<AccessFollowerOptions & PlatformFollowerOptions, "read">,
 ): Promise<PurgeStep> {
-  const options = { ...parts, storage: cluster.storage };
-  const remains = new TenantRemains(cluster);
-  await remains.removeSearchIndexes();
-  const access = new AccessFollower(options);
-  const platform = new PlatformFollower(options);
-  cluster.storage.onNotification("journal.entry_added", (entry, { tenantId, isOwn }) => {
-    try {
-      if (tenantId === "") platform.follow(entry, isOwn);
-      else if (!isOwn) access.follow(tenantId, entry);
-    } catch (error) {
-      // Otherwise callers would keep rights here that they have lost.
-      cluster.fence.close("a change of access could not be applied", error);
-    }
+  const { changes, storage } = cluster;
+  // A follower that fails ends the gateway, so it waits for as long as PostgreSQL is away.
+  const read: Registries["read"] = (...query) =>
+    storage.tables.read<never>(...query).catch((error: unknown) => {
+      if (error instanceof LeftClusterError || toStorageError(error).failure !== "away") throw error;
+      return read(...query);
+    });
+  const access = new AccessFollower({ ...parts, read });
+  await changes.paused(async () => {
+    const platform = await PlatformFollower.start({ ...parts, read });
+    changes.follow(async (entry, gateway) => {
+      if (entry.kind !== "notifications") return;
+      const isOwn = gateway === cluster.id;
+      for (const notification of entry.notifications) {
+        if (notification.type !== "journal.entry_added") continue;
+        if (entry.tenantId === "") await platform.follow(notification, isOwn);
+        else if (!isOwn) await access.follow(entry.tenantId, notification);
+      }
+    });
   });
-  return remains;
+  return new TenantRemains(cluster);
 }

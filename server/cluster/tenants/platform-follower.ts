@@ -8,10 +8,11 @@ import type { Purges } from "../../features/tenants/purges.ts";
 import type { TenantLifecycle } from "../../features/tenants/tenant-lifecycle.ts";
 import { READ_STATES } from "../../features/tenants/tenant-store.ts";
 import type { OpenAccess } from "../../identity/people/access/open-access.ts";
-import { type CopySource, readCopy } from "./read-copy.ts";
+import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
+import type { Registries } from "../registries/registries.ts";
 
 export interface PlatformFollowerOptions {
-  readonly storage: CopySource;
+  readonly read: Registries["read"];
   readonly gate: Pick<TenantGate, "set">;
   readonly access: Pick<OpenAccess, "endClosedTenants">;
   readonly flags: Pick<FlagsOperations, "follow">;
@@ -35,27 +36,33 @@ export class PlatformFollower {
   readonly #options: PlatformFollowerOptions;
   #flags: StoredFlags;
 
-  /** Create it before anything runs in a tenant. */
-  constructor(options: PlatformFollowerOptions) {
-    const { storage, gate } = options;
+  private constructor(options: PlatformFollowerOptions, flags: StoredFlags) {
     this.#options = options;
-    this.#flags = this.#readFlags();
+    this.#flags = flags;
+  }
+
+  /** Call it before anything runs in a tenant, and while no entry is applied. */
+  static async start(options: PlatformFollowerOptions): Promise<PlatformFollower> {
+    const { read, gate } = options;
     // They may have changed since the gate was filled.
-    for (const { id, state } of readCopy<{ id: string; state: TenantState }>(storage, null, READ_STATES)) gate.set(id, state);
+    for (const { id, state } of await read<{ id: string; state: TenantState }>(PLATFORM_SCOPE, READ_STATES, [])) gate.set(id, state);
+    return new PlatformFollower(options, await readFlags(options));
   }
 
   /** Applies an entry. The gate follows at once, the parts of the gateway in the background. */
-  follow({ entryType: type, subject }: ChangeNotification<"journal.entry_added">, isOwn: boolean): void {
+  async follow({ entryType: type, subject }: ChangeNotification<"journal.entry_added">, isOwn: boolean): Promise<void> {
     const state = STATES[type];
-    if (type === "flags.changed") this.#followFlags(isOwn);
+    if (type === "flags.changed") await this.#followFlags(isOwn);
     else if (state !== undefined && !isOwn) this.#followState(subject.slice(subject.indexOf("/") + 1), state);
   }
 
-  #followFlags(isOwn: boolean): void {
+  async #followFlags(isOwn: boolean): Promise<void> {
     const { flags, log } = this.#options;
     const before = this.#flags;
-    this.#flags = this.#readFlags();
-    if (!isOwn) flags.follow(before, this.#flags).catch((error: unknown) => log.warn({ error }, "announcing flags failed"));
+    this.#flags = await readFlags(this.#options);
+    // The row may already have the next change, which another gateway has made.
+    if (isOwn && this.#flags.version <= before.version + 1) return;
+    flags.follow(before, this.#flags).catch((error: unknown) => log.warn({ error }, "announcing flags failed"));
   }
 
   #followState(tenantId: string, state: TenantState): void {
@@ -67,8 +74,8 @@ export class PlatformFollower {
     // The lifecycle has logged which part has failed.
     else if (state !== "purged") lifecycle.follow({ tenantId, action: state === "active" ? "resume" : "stop" }).catch(() => undefined);
   }
+}
 
-  #readFlags(): StoredFlags {
-    return toStoredFlags(readCopy<FlagsRow>(this.#options.storage, null, SELECT_FLAGS)[0]);
-  }
+async function readFlags({ read }: PlatformFollowerOptions): Promise<StoredFlags> {
+  return toStoredFlags((await read<FlagsRow>(PLATFORM_SCOPE, SELECT_FLAGS, []))[0]);
 }

@@ -2,7 +2,7 @@ import { StorageError, toStorageError } from "../../../packages/event-log/storag
 import type { DatabaseName, DatabasePool, OpenDatabase } from "./database-pool.ts";
 import type { Change, ChangeOutcome, SqlValue, Statement } from "./requests.ts";
 
-type Databases = Pick<DatabasePool, "get" | "recorded" | "hasCopies">;
+type Databases = Pick<DatabasePool, "get" | "recorded">;
 
 /**
  * Makes changes, with one transaction for those of each database. A change that fails has no effect, and does not affect the others.
@@ -32,7 +32,7 @@ function applyGroup(pool: Databases, changes: readonly Change[]): ChangeOutcome[
   } catch (error) {
     return changes.map(() => failureOf(error));
   }
-  const outcomes = applyTogether(database, changes) ?? applyEach(database, changes, pool.hasCopies);
+  const outcomes = applyTogether(database, changes) ?? changes.map((change) => applyAlone(database, change));
   for (const { database: name, statements } of changes) {
     const hasEntry = statements.some(({ notification }) => notification?.type === "journal.entry_added");
     if (name.kind === "registry" && hasEntry) pool.recorded.add(name.tenantId);
@@ -58,16 +58,6 @@ function applyTogether(database: OpenDatabase, changes: readonly Change[]): Chan
   } catch {
     return undefined;
   }
-}
-
-/** @param keepsOrder whether all changes fail after one for which the disk is full, so that they can be repeated in their order */
-function applyEach(database: OpenDatabase, changes: readonly Change[], keepsOrder: boolean): ChangeOutcome[] {
-  let full: ChangeOutcome | undefined;
-  return changes.map((change) => {
-    const outcome = full ?? applyAlone(database, change);
-    if (keepsOrder && !Array.isArray(outcome) && outcome.failure === "full") full = outcome;
-    return outcome;
-  });
 }
 
 function applyAlone(database: OpenDatabase, change: Change): ChangeOutcome {

@@ -39,11 +39,6 @@ export class CopyWatch {
     return this.#expected.has(path);
   }
 
-  /** Begins to watch a closed copy as it is now. @param label names it in errors */
-  add(path: string, label: string): void {
-    this.#expected.set(path, { label, file: statSync(path), log: null });
-  }
-
   delete(path: string): void {
     this.#expected.delete(path);
   }

@@ -35,15 +35,6 @@ export function openInMemory(path: string): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
-/** Opens a copy of a database in memory, for reading and writing. @param content null for an empty one */
-export function openCopyInMemory(path: string, content: Uint8Array | null, migrations: readonly string[]): OpenDatabase {
-  const database = fromContent(content ?? emptyDatabase(migrations));
-  database.pragma("foreign_keys = ON");
-  keepTemporaryInMemory(database);
-  addFunctions(database);
-  return new OpenDatabase(path, database);
-}
-
 /** Runs SQLite's `quick_check` on a file that is closed, or on the content of one. Returns the first problem; null if there is none. */
 export function findDamage(source: string | Uint8Array): string | null {
   let database: Database.Database | undefined;
@@ -115,7 +106,7 @@ export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
-export function openForWriting(path: string, kind: DatabaseKind, migrations: readonly string[]): OpenDatabase {
+export function openForWriting(path: string, kind: DatabaseKind, migrations = MIGRATIONS[kind]): OpenDatabase {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) createFrom(path, emptyDatabase(migrations));
   // SQLite treats an empty file as a new database. The tenant would then appear to have no owner.

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync, rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { CopyWatch } from "./copy-watch.ts";
-import { findDamage, MIGRATIONS, openForReading, openForWriting } from "./database-files.ts";
+import { openForReading, openForWriting } from "./database-files.ts";
 import type { Layout } from "./layout.ts";
 import type { OpenDatabase } from "./open-database.ts";
 
@@ -12,11 +12,6 @@ export type DatabaseName =
   | { kind: "registry"; tenantId: string }
   | { kind: "rooms"; tenantId: string }
   | { kind: "session"; sessionId: string };
-
-/** Migrations of the databases that all gateways of a cluster have a copy of. */
-export type SchemaSteps = Readonly<Record<"platform" | "registry", readonly string[]>>;
-
-export const OWN_SCHEMA: SchemaSteps = { platform: MIGRATIONS.platform, registry: MIGRATIONS.registry };
 
 /** Options of a `DatabasePool`. */
 export interface PoolOptions {
@@ -34,7 +29,6 @@ export class DatabasePool {
   readonly recorded = new Set<string>();
   /** Null unless this pool writes the copies of a cluster. */
   readonly #watch: CopyWatch | null;
-  #migrations = MIGRATIONS;
 
   constructor(options: PoolOptions) {
     this.#options = options;
@@ -46,33 +40,9 @@ export class DatabasePool {
     return this.#options.capacity;
   }
 
-  /** Whether the registries are copies, which only the cluster's log of changes may change. */
+  /** Whether the databases are copies of logs in PostgreSQL. There are no registries then. */
   get hasCopies(): boolean {
     return this.#options.layout.hasCopies;
-  }
-
-  /** Uses other migrations than those of this version, and applies them to the platform and all registries. */
-  useSchema(steps: SchemaSteps): void {
-    this.#migrations = { ...MIGRATIONS, ...steps };
-    for (const name of this.#platformAndRegistries()) {
-      this.verify(name);
-      this.#forget(pathOf(this.#options.layout, name));
-      this.find(name);
-    }
-  }
-
-  /** See `WriterCalls.trySchema`. */
-  trySchema(steps: SchemaSteps): string | null {
-    for (const name of this.#platformAndRegistries()) {
-      const database = this.find(name);
-      const missing = steps[name.kind].slice(this.#migrations[name.kind].length);
-      try {
-        database?.runAndRollBack(() => database.execute(missing.join("\n;")));
-      } catch (error) {
-        return `${labelOf(name)}: ${(error as Error).message}`;
-      }
-    }
-    return null;
   }
 
   /**
@@ -90,7 +60,7 @@ export class DatabasePool {
       this.#open.set(path, known);
       return known;
     }
-    const opened = this.#options.readonly ? openForReading(path, name.kind) : openForWriting(path, name.kind, this.#migrations[name.kind]);
+    const opened = this.#options.readonly ? openForReading(path, name.kind) : openForWriting(path, name.kind);
     this.#open.set(path, opened);
     const watch = this.#watch;
     if (watch !== null) {
@@ -105,14 +75,6 @@ export class DatabasePool {
   find(name: DatabaseName): OpenDatabase | undefined {
     const path = pathOf(this.#options.layout, name);
     return this.#open.has(path) || this.#watch?.has(path) || existsSync(path) ? this.get(name) : undefined;
-  }
-
-  /** See `WriterCalls.adopt`. */
-  adopt(name: DatabaseName): string | null {
-    const path = pathOf(this.#options.layout, name);
-    const damage = findDamage(path);
-    this.#watch?.add(path, labelOf(name));
-    return damage;
   }
 
   /** In a cluster: checks that a copy is as this pool has left it, without opening it. @throws StorageError `corrupt` */
@@ -140,12 +102,6 @@ export class DatabasePool {
   close(): void {
     for (const database of this.#open.values()) database.close();
     this.#open.clear();
-  }
-
-  #platformAndRegistries(): Extract<DatabaseName, { kind: keyof SchemaSteps }>[] {
-    const { tenants } = this.#options.layout;
-    const registries = (existsSync(tenants) ? readdirSync(tenants) : []).map((tenantId) => ({ kind: "registry", tenantId }) as const);
-    return [{ kind: "platform" }, ...registries];
   }
 
   #closeOldest(newest: string): void {

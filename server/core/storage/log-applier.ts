@@ -76,6 +76,8 @@ export class LogApplier {
   readonly #wal: WalReader;
   readonly #deletions: Deletions;
   readonly #backlogs = new Map<string, Backlog>();
+  /** In a cluster: the epoch of each session that has a copy. */
+  readonly #copies = new Map<string, string>();
   #bytes = 0;
 
   constructor(options: LogApplierOptions) {
@@ -236,7 +238,7 @@ export class LogApplier {
    * @throws StorageError if the database is corrupt
    */
   hydrate(tenantId: string, sessionId: string): HydratedSession | null {
-    if (this.#deletions.has(sessionId) || registeredSession(this.#pool, tenantId, sessionId) === undefined) return null;
+    if (this.#deletions.has(sessionId) || this.#registered(tenantId, sessionId) === undefined) return null;
     try {
       this.#unpark(tenantId, sessionId);
       if (this.applySession(sessionId)) return this.#hydrate(tenantId, sessionId);
@@ -265,7 +267,7 @@ export class LogApplier {
     const database = this.#pool.get({ kind: "session", sessionId });
     const row = this.#sessionRow(tenantId, sessionId);
     const replaced = row.fileIdentity !== identityOf(database.path);
-    const rolledBack = (registeredSession(this.#pool, tenantId, sessionId)?.lastSeq ?? 0) > row.lastSeq;
+    const rolledBack = (this.#registered(tenantId, sessionId)?.lastSeq ?? 0) > row.lastSeq;
     if (replaced || rolledBack) {
       row.epoch = renewEpoch(database);
       projectSessions(this.#pool, tenantId, [this.#projected(sessionId, row)]);
@@ -275,7 +277,7 @@ export class LogApplier {
 
   /** @throws StorageError `full` if a new epoch of the log is required, which cannot be stored */
   #hydrateOnFullDisk(tenantId: string, sessionId: string, database: OpenDatabase): HydratedSession {
-    const registered = registeredSession(this.#pool, tenantId, sessionId);
+    const registered = this.#registered(tenantId, sessionId);
     const epoch = registered?.epoch ?? "";
     const row = readSession(database) ?? createSession(database, sessionId, tenantId, epoch);
     const replaced = row.fileIdentity !== "" && row.fileIdentity !== identityOf(database.path);
@@ -283,6 +285,18 @@ export class LogApplier {
       throw new StorageError("full", "The disk is full. A new epoch of the session log cannot be stored.");
     }
     return { row: { ...row, epoch: row.epoch || epoch }, ...readOpenTurns(database) };
+  }
+
+  /** Returns what the registry has of a session; undefined if it was deleted. PostgreSQL commits both together, so it is never ahead of a log. */
+  #registered(tenantId: string, sessionId: string): Pick<ProjectedSession, "epoch" | "lastSeq"> | undefined {
+    if (!this.#layout.hasCopies) return registeredSession(this.#pool, tenantId, sessionId);
+    const epoch = this.#copies.get(sessionId);
+    return epoch === undefined ? undefined : { epoch, lastSeq: 0 };
+  }
+
+  /** Accepts the events of a session that PostgreSQL holds. */
+  beginCopy(sessionId: string, epoch: string): void {
+    this.#copies.set(sessionId, epoch);
   }
 
   /** Removes the database of a session that PostgreSQL holds, and drops its pending events. */
@@ -293,6 +307,7 @@ export class LogApplier {
 
   #removeDatabase(sessionId: string): void {
     if (this.#layout.hasCopies) {
+      this.#copies.delete(sessionId);
       this.#pool.remove({ kind: "session", sessionId });
       rmSync(this.#layout.sessionData(sessionId), { recursive: true, force: true });
     } else {
@@ -323,7 +338,7 @@ export class LogApplier {
 
   /** Writes the events of a session to its database. Returns undefined if the session was deleted. */
   #write(sessionId: string, backlog: Backlog): ProjectedSession | undefined {
-    if (registeredSession(this.#pool, backlog.tenantId, sessionId) === undefined) return undefined;
+    if (this.#registered(backlog.tenantId, sessionId) === undefined) return undefined;
     const row = applySections(
       this.#pool.get({ kind: "session", sessionId }),
       () => this.#sessionRow(backlog.tenantId, sessionId),
@@ -360,7 +375,7 @@ export class LogApplier {
     const database = this.#pool.get({ kind: "session", sessionId });
     const known = readSession(database);
     if (known !== undefined) return known;
-    const epoch = registeredSession(this.#pool, tenantId, sessionId)?.epoch ?? "";
+    const epoch = this.#registered(tenantId, sessionId)?.epoch ?? "";
     return createSession(database, sessionId, tenantId, epoch);
   }
 

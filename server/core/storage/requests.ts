@@ -1,5 +1,5 @@
 import type { ChangeNotification } from "./change-notifications.ts";
-import type { DatabaseName, SchemaSteps } from "./database-pool.ts";
+import type { DatabaseName } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
 import type { Folders } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
@@ -63,14 +63,8 @@ export interface WriterCalls {
   release: { request: { position: WalPosition; databases: readonly DatabaseName[] }; result: null };
   /** Rewrites a database, so that its files hold nothing that was deleted. */
   vacuum: { request: { database: DatabaseName }; result: null };
-  /** In a cluster: replaces the migrations of the platform and the registries, and applies them to all of these databases. */
-  useSchema: { request: { steps: SchemaSteps }; result: null };
-  /** In a cluster: applies such migrations, and rolls them back. Returns the database and the error of the first that fails, or null. */
-  trySchema: { request: { steps: SchemaSteps }; result: string | null };
-  /** In a cluster: returns the content of a copy; null if there never was one. Fails unless it passes `quick_check`. */
-  serialize: { request: { database: DatabaseName }; result: Uint8Array | null };
-  /** In a cluster: takes over a file that was written from a snapshot. Returns the problem that `quick_check` finds, or null. */
-  adopt: { request: { database: DatabaseName }; result: string | null };
+  /** In a cluster: accepts the events of a session, which the registry in PostgreSQL has. */
+  beginCopy: { request: { sessionId: string; epoch: string }; result: null };
   /** In a cluster: fails if another program has removed or changed one of some copies. */
   verify: { request: { databases: readonly DatabaseName[] }; result: null };
   /** In a cluster: closes copies, and removes their files. */

@@ -15,6 +15,9 @@ export interface StorageOptions {
   onFault: FaultListener;
 }
 
+/** Called with a tenant whose journal has new entries, and with whether this gateway has added any of them. */
+export type EntryListener = (tenantId: string, isOwn: boolean) => void;
+
 /** The threads and the write-ahead log of a `Storage`. */
 export interface StorageParts {
   readonly layout: Layout;
@@ -22,8 +25,7 @@ export interface StorageParts {
   readonly reader: ThreadClient<ReaderCalls>;
   readonly wal: WriteAheadLog;
   readonly onFault: FaultListener;
-  /** Called with each tenant whose journal has new entries. */
-  readonly entryListeners: Set<(tenantId: string) => void>;
+  readonly entryListeners: Set<EntryListener>;
 }
 
 /** Starts the threads, and applies what earlier processes have left in the write-ahead log. */
@@ -43,7 +45,7 @@ export async function startStorage({
     { root, databases: writers },
     onFault,
     (tenantIds) => {
-      for (const listener of entryListeners) for (const tenantId of tenantIds) listener(tenantId);
+      for (const listener of entryListeners) for (const tenantId of tenantIds) listener(tenantId, true);
     },
   );
   const reader = new ThreadClient<ReaderCalls>(

@@ -1,16 +1,16 @@
 import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { SectionDraft } from "../../../packages/event-log/wal-format.ts";
-import type { NotificationListener, NotificationType } from "./change-notifications.ts";
+import type { ChangeNotification, NotificationListener, NotificationSource, NotificationType } from "./change-notifications.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
 import { type Layout, segmentNumber } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
 import type { Change, EventRun, ReaderCalls, SqlValue, Statement, WalScope, WriterCalls } from "./requests.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
-import { type StorageOptions, type StorageParts, startStorage } from "./start-storage.ts";
+import { type EntryListener, type StorageOptions, type StorageParts, startStorage } from "./start-storage.ts";
 import type { FaultListener, ThreadClient } from "./thread-client.ts";
 import type { WalPosition, WriteAheadLog } from "./write-ahead-log.ts";
 
@@ -37,7 +37,7 @@ export class Storage {
   readonly #wal: WriteAheadLog;
   readonly #changes = new ChangeQueue(
     (changes) => this.#writer.call("transact", { changes }),
-    (change) => this.changed(change, true),
+    (change) => this.#changed(change),
   );
   readonly #listeners = new Map<NotificationType, Set<NotificationListener>>();
   readonly #onFault: FaultListener;
@@ -93,11 +93,13 @@ export class Storage {
   }
 
   /** Delivers the notifications of a committed change. */
-  protected changed({ database, statements }: Change, isOwn: boolean): void {
-    const source = { tenantId: "tenantId" in database ? database.tenantId : "", isOwn };
-    for (const { notification } of statements) {
-      if (notification !== undefined) for (const listener of this.#listeners.get(notification.type) ?? []) listener(notification, source);
-    }
+  #changed({ database, statements }: Change): void {
+    const source = { tenantId: "tenantId" in database ? database.tenantId : "", isOwn: true };
+    for (const { notification } of statements) if (notification !== undefined) this.deliver(notification, source);
+  }
+
+  protected deliver(notification: ChangeNotification, source: NotificationSource): void {
+    for (const listener of this.#listeners.get(notification.type) ?? []) listener(notification, source);
   }
 
   /**
@@ -131,7 +133,7 @@ export class Storage {
   }
 
   /** Calls a listener after entries were added to the journal of a tenant. Returns a function that removes it. */
-  onEntries(listener: (tenantId: string) => void): () => void {
+  onEntries(listener: EntryListener): () => void {
     this.#entryListeners.add(listener);
     return () => void this.#entryListeners.delete(listener);
   }
@@ -146,6 +148,12 @@ export class Storage {
   /** Whether a tenant has a registry. Call it before a use that must not create one. */
   hasRegistry(tenantId: string): boolean {
     return existsSync(this.layout.registry(tenantId));
+  }
+
+  /** Returns the time at which a tenant has got its registry, in Unix milliseconds. */
+  async registryCreatedAt(tenantId: string): Promise<number> {
+    const { birthtimeMs, mtimeMs } = await stat(this.layout.tenant(tenantId));
+    return Math.floor(birthtimeMs || mtimeMs);
   }
 
   /** Lists the tenants that have a registry. */

@@ -105,6 +105,10 @@ serveCalls<WriterCalls>(
       for (const database of databases) pool.release(database);
       return null;
     },
+    beginCopy({ sessionId, epoch }: WriterCalls["beginCopy"]["request"]) {
+      applier.beginCopy(sessionId, epoch);
+      return null;
+    },
     removeCopy({ position, sessionId }: WriterCalls["removeCopy"]["request"]) {
       applier.ingest(position);
       applier.removeCopy(sessionId);

@@ -7,7 +7,7 @@ import { READ_STATES } from "./tenant-store.ts";
 
 /** Reports to the gate and the storage which tenants cannot be used. Call it before anything opens a tenant. */
 export async function loadClosedTenants(storage: Storage, gate: TenantGate): Promise<void> {
-  if (!existsSync(storage.layout.platform)) return;
+  if (!storage.layout.hasCopies && !existsSync(storage.layout.platform)) return;
   for (const { id, state } of await new GatewayDatabase(storage).query<{ id: string; state: TenantState }>(READ_STATES, [])) {
     if (state === "active") continue;
     gate.set(id, state);

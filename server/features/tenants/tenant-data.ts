@@ -99,7 +99,6 @@ export class TenantData {
 
   /**
    * Returns the IDs of a tenant's sessions; null if its registry is missing or corrupt. Removes a corrupt one, on which later steps would fail.
-   * In a cluster only the copy can be corrupt, and another gateway continues the purge.
    */
   async #registeredSessions(tenantId: string): Promise<string[] | null> {
     const { storage } = this.#options;
@@ -107,7 +106,7 @@ export class TenantData {
     try {
       return await allSessionIds(storage, tenantId);
     } catch (error) {
-      if (!(error instanceof StorageError) || error.failure !== "corrupt" || storage.layout.hasCopies) throw error;
+      if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
       storage.seal(tenantId);
       await this.close(tenantId, []);
       await rm(storage.layout.registry(tenantId));

@@ -1,4 +1,3 @@
-import { stat } from "node:fs/promises";
 import type { TenantState, TenantTotals } from "../../../generated/gateway/types.ts";
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.ts";
@@ -25,7 +24,7 @@ export interface StoredTenant {
 
 export interface TenantStoreOptions {
   readonly platform: PlatformDatabase;
-  readonly storage: Pick<Storage, "query" | "hasRegistry" | "layout">;
+  readonly storage: Pick<Storage, "query" | "hasRegistry" | "registryCreatedAt">;
   /** Lists the tenants that have a registry. */
   readonly withRegistry: () => Promise<string[]>;
 }
@@ -72,10 +71,9 @@ export class TenantStore {
     if (stored !== undefined) return stored;
     // The list has the exact spelling, also on a file system that ignores case.
     if (!(await withRegistry()).includes(id)) return null;
-    const { birthtimeMs, mtimeMs } = await stat(storage.layout.tenant(id));
     // A tenant with a damaged registry is listed all the same. Reading its totals logs the failure.
     const joinedAt = storage.hasRegistry(id) ? await firstJoin(storage, id).catch(() => null) : null;
-    return newTenant(id, joinedAt ?? Math.floor(birthtimeMs || mtimeMs));
+    return newTenant(id, joinedAt ?? (await storage.registryCreatedAt(id)));
   }
 
   /** Counts the data of a tenant. @throws StorageError if its registry cannot be read */
@@ -96,9 +94,6 @@ export function writeTenant(tenant: StoredTenant): Statement {
   const { names, placeholders, values } = toSql(COLUMNS, tenant);
   return { sql: `INSERT OR REPLACE INTO tenants (${names}) VALUES (${placeholders})`, params: values };
 }
-
-/** A statement that counts as a change of the platform, and changes no row. */
-export const TOUCH_TENANTS: Statement = { sql: "UPDATE tenants SET version = version WHERE FALSE", params: [] };
 
 /** Returns the subject of a tenant's entries in the operators' journal. */
 export function subjectOf(tenantId: string): string {
