@@ -9,12 +9,18 @@ import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../
 import type { Cluster } from "../cluster.ts";
 import { DECLARE_GONE } from "../membership/statements.ts";
 
+const OWNER = "gateway";
+const CREATE_OWNER = `DO $$ BEGIN CREATE ROLE ${OWNER} LOGIN; EXCEPTION WHEN duplicate_object OR unique_violation THEN NULL; END $$`;
+
 /** A gateway of a cluster in this process. */
 export type ClusterGateway = TestGateway & { cluster: Cluster };
 
 /** A database and a shared folder, which end with the test. */
 export interface TestCluster {
+  /** Connects as the owner of the database, an ordinary role to which row security applies. */
   databaseUrl: string;
+  /** Connects as a superuser. */
+  adminUrl: string;
   filesDir: string;
   /** The variables of its gateways. */
   env: Record<string, string>;
@@ -26,23 +32,26 @@ export interface TestCluster {
   idOf(gateway: ClusterGateway | GatewayProcess): Promise<string>;
   /** Declares a gateway gone, as others do after `TAKEOVER_TIME`. They notice it with their next heartbeat. */
   declareGone(gateway: ClusterGateway | GatewayProcess): Promise<void>;
-  /** Runs a statement in the database. Values of the type `bigint` are texts. */
+  /** Runs a statement in the database as a superuser. Values of the type `bigint` are texts. */
   query<Row>(sql: string, params?: readonly unknown[]): Promise<Row[]>;
 }
 
 /** Creates an empty database. @param serverUrl another server than the one that all tests share */
 export async function startTestCluster(serverUrl = inject("postgresUrl")): Promise<TestCluster> {
   const name = `test_${randomUUID().replaceAll("-", "")}`;
-  await queryOnce(serverUrl, `CREATE DATABASE ${name} STRATEGY FILE_COPY`);
-  const databaseUrl = new URL(name, serverUrl).href;
+  await queryOnce(serverUrl, CREATE_OWNER);
+  await queryOnce(serverUrl, `CREATE DATABASE ${name} OWNER ${OWNER} STRATEGY FILE_COPY`);
+  const adminUrl = new URL(name, serverUrl).href;
+  const databaseUrl = Object.assign(new URL(adminUrl), { username: OWNER }).href;
   if (serverUrl === inject("postgresUrl")) onTestFinished(async () => void (await queryOnce(serverUrl, `DROP DATABASE ${name} (FORCE)`)));
   const filesDir = await temporaryFolder();
   // Long, so that a busy machine causes no takeover.
   const env = { DATABASE_URL: databaseUrl, FILES_DIR: filesDir, PEER_KEY: "test-key-".repeat(4), TAKEOVER_TIME: "600000" };
-  const query: TestCluster["query"] = (sql, params) => queryOnce(databaseUrl, sql, params);
+  const query: TestCluster["query"] = (sql, params) => queryOnce(adminUrl, sql, params);
   const idOf: TestCluster["idOf"] = async ({ dataDir }) => (await readFile(join(dataDir, "gateway-id"), "utf8")).trim();
   return {
     databaseUrl,
+    adminUrl,
     filesDir,
     env,
     start: async (options = {}) => (await startTestGateway({ ...options, env: { ...env, ...options.env } })) as ClusterGateway,
