@@ -26,6 +26,8 @@ export interface CommitterOptions {
   readonly database: Database;
   readonly fence: Fence;
   readonly changes: ChangeLog;
+  /** Rejects if the disk is full. Transactions fail then, as on a single gateway, because most are followed by events or files. */
+  readonly checkRoom: () => Promise<void>;
 }
 
 /** The answer of `commit_changes`. */
@@ -53,9 +55,12 @@ const COMMIT: Prepared = {
 export class Committer {
   readonly #options: CommitterOptions;
   readonly #sending = new CoalescedTask(async () => {
-    while (this.#pending.length > 0) await this.#send(this.#pending.splice(0, MAX_PARTS));
+    while (this.#pending.length > 0) {
+      if (this.#pending.some(isTransaction)) await this.#options.checkRoom().catch((error: unknown) => this.#rejectTransactions(error));
+      if (this.#pending.length > 0) await this.#send(this.#pending.splice(0, MAX_PARTS));
+    }
   });
-  readonly #pending: PendingPart[] = [];
+  #pending: PendingPart[] = [];
   /** The parts of the running commit. */
   #sent: readonly PendingPart[] = [];
   #serial = 0;
@@ -92,6 +97,11 @@ export class Committer {
   close(): void {
     this.#isClosed = true;
     for (const { reject } of [...this.#sent, ...this.#pending.splice(0)]) reject(leftCluster());
+  }
+
+  #rejectTransactions(error: unknown): void {
+    for (const { reject } of this.#pending.filter(isTransaction)) reject(error);
+    this.#pending = this.#pending.filter((pending) => !isTransaction(pending));
   }
 
   async #send(pending: readonly PendingPart[]): Promise<void> {
@@ -144,4 +154,8 @@ export class Committer {
       row: number === null ? null : { number, gateway: id, serial, body: `[${entries.join(",")}]` },
     };
   }
+}
+
+function isTransaction({ part }: PendingPart): boolean {
+  return part.scope !== undefined;
 }

@@ -47,7 +47,7 @@ export const ENDED_LINEAGE = `
 /** Ends the statements of a gateway that hangs in the middle of one, and so blocks its fence. Parameter: name of its connections. */
 export const DISCONNECT = `
   SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-  WHERE application_name = $1 AND usename = current_user AND wait_event = 'ClientRead' AND xact_start IS NOT NULL`;
+  WHERE application_name = $1 AND usename = current_user AND wait_event IN ('ClientRead', 'ClientWrite') AND xact_start IS NOT NULL`;
 
 /** Removes what operators no longer need to see. */
 export const FORGET_OLD = `

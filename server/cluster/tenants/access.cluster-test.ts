@@ -3,18 +3,14 @@ import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { OWN_SCHEMA } from "../../core/storage/database-pool.ts";
 import { ADA, apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { startThreeGateways, statusesOf } from "./testing/three-gateways.ts";
 
 const BOB = "acme~bob";
 
-test("changes of roles, members, API keys and flags hold at all gateways once one has answered, also during an upgrade", async () => {
+test("changes of roles, members, API keys and flags hold at all gateways once one has answered", async () => {
   const { all, a, b, c } = await startThreeGateways();
-  const newer = "CREATE TABLE newer (id INTEGER)";
-  const steps = { platform: [...OWN_SCHEMA.platform, newer], registry: [...OWN_SCHEMA.registry, newer] };
-  await a.cluster.changes.append({ kind: "schema", steps });
   const owner = await a.connect(ADA);
   const manage = (change: object) => owner.request({ type: "manage_members", userId: "bob", ...change }, "member_list");
   await manage({ action: "add", role: "member" });

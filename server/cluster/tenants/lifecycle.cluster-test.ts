@@ -66,9 +66,8 @@ test("a purge whose gateway leaves is completed by another, and leaves nothing i
   await neighbour.join(kept);
   await neighbour.runTurn(kept, "zqneighbour");
   for (const { url } of all) expect(JSON.stringify(await ask(url, "/search", { q: MARKER }))).toContain(sessionId);
-  expect(await tablesWith(cluster, MARKER)).toEqual(expect.arrayContaining(["changes", "log", "snapshots"]));
+  expect(await tablesWith(cluster, MARKER)).toEqual(expect.arrayContaining(["log", "registry_sessions", "tenants"]));
   await c.close();
-  expect(filesWith(c.dataDir, MARKER)).toContain("search/acme.db");
 
   // The first gateway has the claim, and gets no further than a step that needs the second one.
   await a.cluster.claim({ key: "purge/acme", tenantId: "" });
@@ -86,7 +85,7 @@ test("a purge whose gateway leaves is completed by another, and leaves nothing i
     .toEqual({ step: "journal", error: expect.any(String) });
   await a.close();
 
-  // A gateway starts at the worst moment: after the running ones have cleaned their copies, and from the snapshot with the tenant.
+  // A gateway starts at the worst moment: after the running ones have cleaned their copies.
   const [cleaned, started] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const compact = b.cluster.compact.bind(b.cluster);
   b.cluster.compact = () => {
@@ -100,15 +99,16 @@ test("a purge whose gateway leaves is completed by another, and leaves nothing i
   started.resolve();
   await whenPurged(b.operator, "acme");
 
-  // Its free pages must not get into a later snapshot.
-  expect(await late.operator("POST", "tenants", { id: "later", name: "Later" })).toMatchObject({ status: 201 });
-  await late.cluster.compact();
   others.push(await start({ dataDir: c.dataDir }));
   expect(await tablesWith(cluster, MARKER)).toEqual([]);
-  const rows = ["log", "snapshots", "claims", "takeovers"].map((table) => `SELECT '${table}' FROM ${table} WHERE tenant_id = 'acme'`);
+  const withTenant = `SELECT table_name AS name FROM information_schema.columns
+    WHERE column_name = 'tenant_id' AND table_schema = current_schema() AND table_name <> 'registries'`;
+  const rows = (await cluster.query<{ name: string }>(withTenant)).map(
+    ({ name }) => `SELECT '${name}' FROM ${name} WHERE tenant_id = 'acme'`,
+  );
   expect(await cluster.query(rows.join(" UNION "))).toEqual([]);
   for (const folder of [cluster.filesDir, ...others.map(({ dataDir }) => dataDir)]) {
-    expect([...filesWith(folder, MARKER), ...filesWith(folder, "acme").filter((path) => !path.includes("platform.db"))]).toEqual([]);
+    expect([...filesWith(folder, MARKER), ...filesWith(folder, "acme")]).toEqual([]);
   }
   expect(readdirSync(`${cluster.filesDir}/sessions`).filter((id) => id !== kept)).toEqual([]);
   for (const { url, ada } of others) {

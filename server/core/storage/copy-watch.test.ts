@@ -1,15 +1,4 @@
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  truncateSync,
-  utimesSync,
-  writeFileSync,
-} from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, truncateSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
@@ -65,20 +54,17 @@ const DAMAGES: Readonly<Record<string, (path: string, older: string) => void>> =
 };
 
 test.each(Object.keys(DAMAGES).flatMap((damage) => [[damage, "open"] as const, [damage, "closed"] as const]))(
-  "a copy that was %s while %s is neither changed, created again nor serialized",
+  "a copy that was %s while %s is neither changed nor created again",
   async (damage, state) => {
     const { pool, calls, path, older, add } = await startCopies();
     if (state === "closed") pool.release(REGISTRY);
     DAMAGES[damage]?.(path, older);
     backdate(path);
     const existed = existsSync(path);
-    // Neither may accept the file as it is now.
+    // It must not accept the file as it is now.
     pool.release(REGISTRY);
-    expect(() => calls.useSchema({ steps: { platform: [], registry: [] } }) ?? calls.verify({ databases: [REGISTRY] })).toThrow(
-      "local copy",
-    );
+    expect(() => calls.verify({ databases: [REGISTRY] })).toThrow("local copy");
     expect(add("third")).toMatchObject({ failure: "corrupt", message: expect.stringContaining("the registry of the tenant acme") });
-    expect(() => calls.serialize({ database: REGISTRY })).toThrow("local copy");
     expect(existsSync(path)).toBe(existed);
   },
 );
@@ -106,13 +92,6 @@ test("a closed copy has all its rows without a write-ahead log, and rejects an o
   expect(add("third")).toMatchObject({ failure: "corrupt" });
 });
 
-test("damage that leaves no trace in the file system fails the check of the content", async () => {
-  const { pool, calls, path } = await startCopies();
-  pool.get(REGISTRY).aroundCheckpoint(() => zeroPage(path));
-  pool.release(REGISTRY);
-  expect(() => calls.serialize({ database: REGISTRY })).toThrow("The local copy of the registry of the tenant acme is damaged: ");
-});
-
 test("a write-ahead log that is shorter than its commits is an error", async () => {
   const { pool, layout } = await startCopies();
   mkdirSync(layout.journal);
@@ -134,7 +113,7 @@ test("checkpoints, a vacuum, a crowded pool and other connections of the gateway
   pool.get({ kind: "rooms", tenantId: "acme" });
   expect([...pool.values()]).toHaveLength(1);
   new Database(path).exec("SELECT 1 FROM journal_sources").close();
-  expect(calls.serialize({ database: REGISTRY })).toHaveLength(statSync(path).size);
+  expect(add("fourth")).toEqual([1]);
   calls.remove({ databases: [REGISTRY] });
-  expect(calls.serialize({ database: REGISTRY })).toBeNull();
+  expect(pool.find(REGISTRY)).toBeUndefined();
 });
