@@ -53,7 +53,7 @@ export class SearchService {
       log,
     };
     this.#forget = storage.onEntries((tenantId) => {
-      if (gate.isActive(tenantId)) this.#indexerOf(tenantId).schedule();
+      if (!storage.layout.hasCopies && gate.isActive(tenantId)) this.#indexerOf(tenantId).schedule();
     });
   }
 
