@@ -18,6 +18,7 @@ import type { Fence } from "./fence.ts";
 import type { LocalCopy } from "./local-copy.ts";
 import { SharedLogs } from "./logs/shared-logs.ts";
 import { Registries } from "./registries/registries.ts";
+import { selectTenantsWhere } from "./registries/tenants-where.ts";
 
 export interface SharedStorageOptions {
   readonly id: string;
@@ -111,6 +112,11 @@ export class SharedStorage extends Storage {
 
   override async registries(): Promise<string[]> {
     return this.tables.tenantIds;
+  }
+
+  override async tenantsWhere(sql: string, params: readonly SqlValue[] = []): Promise<string[]> {
+    const rows = await this.tables.read<{ id: string }>(ALL_SCOPES, selectTenantsWhere(sql), params);
+    return rows.map(({ id }) => id);
   }
 
   /** PostgreSQL vacuums its tables by itself. */

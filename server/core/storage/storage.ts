@@ -162,6 +162,16 @@ export class Storage {
     return names.filter((name) => this.hasRegistry(name));
   }
 
+  /**
+   * Lists the tenants in whose registries a `SELECT` may find a row, so that work for all tenants skips the others. PostgreSQL answers exactly,
+   * in one round trip. With files, the result has all tenants, because looking into a registry costs as much as the work.
+   *
+   * @param _sql has no `WITH`, and names each table after `FROM` or `JOIN`
+   */
+  tenantsWhere(_sql: string, _params?: readonly SqlValue[]): Promise<string[]> {
+    return this.registries();
+  }
+
   /** Reads rows. `hydrate` must have opened the database of a session before. */
   async query<Row>(database: DatabaseName, sql: string, params: readonly SqlValue[]): Promise<Row[]> {
     if (this.isSealed(database)) throw sealed();
