@@ -8,23 +8,27 @@ import type { Query } from "./database/database.ts";
 /** File in the shared folder with the ID of its cluster. */
 export const CLUSTER_FILE = "cluster-id";
 
+/** Whether a gateway has joined the cluster, or a tenant was imported. The platform has a row in `registries` from the start. */
+export async function isUsed(query: Query): Promise<boolean> {
+  return (await query("SELECT WHERE EXISTS (SELECT FROM gateways) OR EXISTS (SELECT FROM registries OFFSET 1)")).length > 0;
+}
+
 /**
  * Checks that a folder is the one that the other gateways use. The first gateway marks it.
  *
  * @throws StorageError if it is not, for example because it is not mounted
  */
 export async function checkFilesFolder(query: Query, folder: string): Promise<void> {
-  const [cluster] = await query<{ id: string; isUsed: boolean }>(
-    `SELECT id, snapshot > 0 OR EXISTS (SELECT FROM gateways) AS "isUsed" FROM cluster`,
-  );
-  const { id = "", isUsed = false } = cluster ?? {};
+  const [{ id } = { id: "" }] = await query<{ id: string }>("SELECT id FROM cluster");
+  // Before the mark is read: a gateway that joins meanwhile has written it.
+  const wasUsed = await isUsed(query);
   const path = join(folder, CLUSTER_FILE);
   const marked = (await readFile(path, "utf8").catch(nullIfMissing))?.trim();
   if (marked === id) return;
   if (marked !== undefined) {
     throw new StorageError("failed", "FILES_DIR belongs to another database. Check DATABASE_URL, or name another folder.");
   }
-  if (isUsed) throw new StorageError("failed", "FILES_DIR is not the folder that the other gateways use. Check that it is mounted.");
+  if (wasUsed) throw new StorageError("failed", "FILES_DIR is not the folder that the other gateways use. Check that it is mounted.");
   await mkdir(folder, { recursive: true });
   // Several gateways may do this at the same moment.
   const unfinished = `${path}.${randomUUID()}`;

@@ -1,23 +1,18 @@
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import { createLogger } from "../../core/observability/logger.ts";
-import { databaseCalls } from "../../core/storage/database-calls.ts";
-import { DatabasePool, OWN_SCHEMA } from "../../core/storage/database-pool.ts";
+import { DatabasePool } from "../../core/storage/database-pool.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { projectSessions } from "../../core/storage/registry-projection.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { applySections, countQueuedTurns, createSession } from "../../core/storage/session-database.ts";
-import { LocalCopies } from "../changes/copies.ts";
-import { entriesOf, type StoredChange } from "../changes/entries.ts";
-import { loadSnapshot } from "../changes/snapshots.ts";
 import type { Query } from "../database/database.ts";
+import { isUsed } from "../files-folder.ts";
 import { readLog } from "../logs/log-table.ts";
 import { copyFiles } from "./copy-files.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
-
-const CHANGES = "SELECT number, gateway, body FROM changes WHERE number > $1 ORDER BY number LIMIT 500";
+import { unloadTables } from "./unload-tables.ts";
 
 /**
  * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster does not change.
@@ -31,7 +26,8 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   const pool = new DatabasePool({ layout, capacity: OPEN_DATABASES, readonly: false });
   try {
     return await inMove(options, async (query) => {
-      await exportDatabases(query, layout, pool);
+      if (!(await isUsed(query))) throw new StorageError("failed", "No cluster has used this database.");
+      await unloadTables(query, layout);
       const tenantIds = tenantsIn(layout);
       let sessions = 0;
       for (const tenantId of tenantIds) sessions += await exportSessions(query, pool, tenantId);
@@ -47,34 +43,6 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
     for (const name of await readdir(layout.root)) await removeTree(join(layout.root, name));
     throw error;
   }
-}
-
-/** Builds the platform and the registries as a gateway does. No transaction is running, so a missing number never arrives. */
-async function exportDatabases(query: Query, layout: Layout, pool: DatabasePool): Promise<void> {
-  const calls = databaseCalls(pool);
-  const copies = new LocalCopies(
-    "",
-    {
-      write: async (call, request) => calls[call](request),
-      changed: () => undefined,
-      dropTenant(tenantId) {
-        pool.release({ kind: "registry", tenantId });
-        return removeTree(layout.tenant(tenantId));
-      },
-    },
-    createLogger("silent"),
-  );
-  const snapshot = await loadSnapshot(query, layout);
-  await copies.restore(snapshot);
-  for (let after = snapshot.number; ; ) {
-    const rows = await query<StoredChange>(CHANGES, [after]);
-    const last = rows.at(-1);
-    if (last === undefined) break;
-    await copies.apply(rows.flatMap(entriesOf));
-    after = last.number;
-  }
-  if (copies.state.steps.registry.length === 0) throw new StorageError("failed", "No cluster has used this database.");
-  if (copies.lacks(OWN_SCHEMA)) pool.useSchema(OWN_SCHEMA);
 }
 
 /** Returns the number of sessions. */

@@ -1,16 +1,15 @@
 import { existsSync } from "node:fs";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { findDamage } from "../../core/storage/database-files.ts";
-import { DatabasePool, labelOf, OWN_SCHEMA } from "../../core/storage/database-pool.ts";
+import { DatabasePool } from "../../core/storage/database-pool.ts";
 import { lockFolder } from "../../core/storage/folder-lock.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { LogApplier } from "../../core/storage/log-applier.ts";
-import { type CopiesState, databaseOf } from "../changes/copies.ts";
-import { storeFile } from "../changes/snapshots.ts";
 import type { Query } from "../database/database.ts";
+import { isUsed } from "../files-folder.ts";
 import { insertSections, type NumberedSection } from "../logs/log-table.ts";
 import { sessionSections } from "../logs/session-sections.ts";
 import { copyFiles } from "./copy-files.ts";
+import { loadTables } from "./load-tables.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
 
@@ -31,14 +30,13 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
   const applier = new LogApplier({ pool, layout, onFault: ({ error }) => options.report(error.message) });
   try {
     return await inMove(options, async (query) => {
-      const used = await query("SELECT FROM cluster WHERE snapshot > 0 OR EXISTS (SELECT FROM changes)");
-      if (used.length > 0) throw new StorageError("failed", "A cluster has used this database. Import into an empty one.");
+      if (await isUsed(query)) throw new StorageError("failed", "A cluster has used this database. Import into an empty one.");
       const [fault] = applier.recover().faults;
       if (fault !== undefined) throw damaged(fault.sessionId, fault.error);
       const tenantIds = tenantsIn(layout);
       const sessions = await importSessions(query, pool, applier, tenantIds);
-      await importDatabases(query, pool, tenantIds);
       pool.close();
+      await loadTables(query, { layout, tenantIds });
       options.report("Copying the files …");
       await copyFiles(layout.root, options.filesDir);
       for (const part of DATA_PARTS) await part.import({ ...options, query, tenantIds });
@@ -80,23 +78,6 @@ function* sectionsOf(pool: DatabasePool, applier: LogApplier, tenantId: string, 
   } catch (error) {
     throw damaged(sessionId, toStorageError(error));
   }
-}
-
-/** Stores the platform and the registries as the first snapshot. */
-async function importDatabases(query: Query, pool: DatabasePool, tenantIds: readonly string[]): Promise<void> {
-  for (const tenantId of ["", ...tenantIds]) {
-    const database = databaseOf(tenantId);
-    const content = pool.find(database)?.serialize();
-    if (content === undefined) continue;
-    const damage = findDamage(content);
-    if (damage !== null)
-      throw new StorageError("corrupt", `Cannot import ${labelOf(database)}, which is damaged: ${damage}. Restore a backup.`);
-    await storeFile(query, tenantId, content);
-  }
-  const state: CopiesState = { steps: OWN_SCHEMA, dropped: [] };
-  const sql = `WITH first AS (INSERT INTO changes DEFAULT VALUES RETURNING number)
-    UPDATE cluster SET snapshot = first.number, snapshot_state = $1 FROM first`;
-  await query(sql, [JSON.stringify(state)]);
 }
 
 function damaged(sessionId: string, { failure, message }: StorageError): StorageError {

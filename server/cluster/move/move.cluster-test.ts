@@ -108,6 +108,6 @@ test("an import says what is wrong, and changes nothing", async () => {
   await mkdir(layout.session(id), { recursive: true });
   await writeFile(layout.sessionDatabase(id), "not a database, but long enough to have a header of one hundred bytes".repeat(3));
   await expect(importFolder(move)).rejects.toThrow(`The session ${id} cannot be read`);
-  expect(await cluster.query("SELECT FROM snapshots UNION ALL SELECT FROM changes")).toEqual([]);
+  expect(await cluster.query("SELECT FROM registry_sessions UNION ALL SELECT FROM log")).toEqual([]);
   expect(await diminuendo(["cluster", "import"], {})).toMatchObject({ code: 78, stderr: expect.stringContaining("Set DATABASE_URL") });
 });
