@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { READ_CHANGES } from "../../../server/cluster/changes/change-log.ts";
-import { entriesOf, type StoredChange } from "../../../server/cluster/changes/entries.ts";
+import type { StoredChange } from "../../../server/cluster/changes/entries.ts";
 import type { Cluster } from "../../../server/cluster/cluster.ts";
 import { Database } from "../../../server/cluster/database/database.ts";
 import { HEARTBEAT, JOIN } from "../../../server/cluster/membership/statements.ts";
@@ -14,6 +14,10 @@ import { type Figure, report } from "../result.ts";
 
 const TIMES = 3000;
 const NO_USAGE = { inputTokens: 0, outputTokens: 0 };
+const REPEATS = 200;
+/** Adds the rows after a number again, as those of another gateway. */
+const REPEAT_CHANGES = `
+  INSERT INTO changes (gateway, serial, body) SELECT $1, serial, body FROM changes, generate_series(1, ${REPEATS}) WHERE number > $2`;
 
 const figures = await withPostgres((stage) => withStorage(stage, measure));
 report({ row: "cluster costs", figures });
@@ -37,20 +41,24 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
   const tick = await costOf(TIMES, () => appendTicks(logs.slice(0, 1), 1, 1));
   const tickRow = ((await costOf(TIMES / 5, () => appendTicks(logs, 1, 1))) - tick) / 100;
 
-  const first = cluster.changes.position;
-  for (let turn = 0; turn < 100; turn++) {
-    const [log, turnId] = [logs[turn] as (typeof logs)[number], randomUUID()];
+  const runTurn = async () => {
+    const [log, turnId] = [logs[0] as (typeof logs)[number], randomUUID()];
     await log.whenCommitted(log.append({ type: "turn_started", turnId, text: "Hello", userId: "bench" }).seq);
     await log.whenCommitted(log.append({ type: "turn_complete", turnId, finalText: "Hello", stopReason: "end_turn", usage: NO_USAGE }).seq);
-  }
+  };
+  const turn = (await costOf(TIMES / 5, runTurn)) - 2 * tick;
+
+  await cluster.sync();
+  const first = cluster.changes.position;
+  for (let count = 0; count < 100; count++) await runTurn();
   await cluster.sync();
   const rows = (await query<StoredChange>(READ_CHANGES, [cluster.id, first])).slice(1);
   const read = await costOf(TIMES, () => query(READ_CHANGES, [cluster.id, cluster.changes.position]));
   const readRow = ((await costOf(TIMES / 5, () => query(READ_CHANGES, [cluster.id, first]))) - read) / rows.length;
   const used = await cpuTime([process.pid]);
-  for (let time = 0; time < 50; time++)
-    await cluster.storage.copies.apply((await query<StoredChange>(READ_CHANGES, [cluster.id, first])).flatMap(entriesOf));
-  const apply = ((await cpuTime([process.pid])) - used) / (50 * rows.length);
+  await query(REPEAT_CHANGES, [randomUUID(), first]);
+  await cluster.sync();
+  const apply = ((await cpuTime([process.pid])) - used) / (REPEATS * rows.length);
 
   const heartbeat = await costOf(TIMES, () => query(HEARTBEAT, [cluster.id, 0]));
   for (let count = 0; count < 1000; count++) await query(JOIN, [randomUUID(), "http://10.0.0.7:8081", "bench", 3_600_000]);
@@ -60,6 +68,7 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
   return [
     figure("PostgreSQL: a commit of events", tick),
     figure("PostgreSQL: each further session in it", tickRow),
+    figure("PostgreSQL: status, journal entries and usage of a turn", turn),
     figure("PostgreSQL: a read of changes", read),
     figure("PostgreSQL: each row that it returns", readRow),
     figure("gateway: applying a row of changes", apply),
