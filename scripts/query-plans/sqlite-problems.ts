@@ -33,6 +33,11 @@ export function sqliteProblems(statement: SourceStatement, schemas: readonly Dat
 export function withColumns(database: Database.Database, sql: string): string {
   const [, start, table = ""] = /^(?:UPDATE|INSERT(?: OR \w+)? INTO) ((\w+) (?:SET |\())\?/.exec(sql) ?? [];
   if (start === undefined) return sql;
-  const column = database.prepare("SELECT name FROM pragma_table_info(?) ORDER BY cid DESC").pluck().get(table);
-  return sql.replace(`${start}?`, start.endsWith("(") ? `${start}${column}` : `${start}${column} = ?`);
+  const column = database
+    .prepare("SELECT name FROM pragma_table_info(?) WHERE instr(?, name) = 0 ORDER BY cid DESC")
+    .pluck()
+    .get(table, sql);
+  return sql
+    .replace("DO UPDATE SET ?", `DO UPDATE SET ${column} = excluded.${column}`)
+    .replace(`${start}?`, start.endsWith("(") ? `${start}${column}` : `${start}${column} = ?`);
 }

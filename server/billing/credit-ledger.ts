@@ -68,7 +68,7 @@ export class CreditLedger {
     only?: string,
   ): Promise<void> {
     const [condition, params] = only === undefined ? ["TRUE", []] : ["session_id = ?", [only, only]];
-    const sql = `SELECT session_id, turn_id FROM (${heldWhere(condition)})
+    const sql = `SELECT session_id, turn_id FROM (${heldWhere(condition)}) AS held
       UNION ALL SELECT session_id, turn_id FROM uncharged_turns WHERE is_open = 1 AND ${condition}`;
     const held = await this.#storage.query<{ session_id: string; turn_id: string }>(registryOf(tenantId), sql, params);
     for (const [sessionId, turns] of Map.groupBy(held, ({ session_id }) => session_id)) {

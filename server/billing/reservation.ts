@@ -37,8 +37,8 @@ export interface ReservationState {
 /** Returns the query for the `ReservationState` of a turn. */
 export function reservationState({ sessionId, turnId }: Reservation): Statement {
   return {
-    sql: `SELECT ${IS_CHARGED} AS isCharged, coalesce((SELECT amount * is_open ${UNCHARGED}), ${RESERVED}) AS reserved,
-      EXISTS (SELECT 1 ${UNCHARGED}) OR EXISTS (${FIRST}) AS isKnown`,
+    sql: `SELECT ${IS_CHARGED} AS "isCharged", coalesce((SELECT amount * is_open ${UNCHARGED}), ${RESERVED}) AS reserved,
+      EXISTS (SELECT 1 ${UNCHARGED}) OR EXISTS (${FIRST}) AS "isKnown"`,
     params: [sessionId, turnId, sessionId, turnId, turnId, sessionId, turnId, turnId],
   };
 }
@@ -53,7 +53,7 @@ export function reserveCharged(
   return {
     sql: `INSERT INTO credit_ledger (kind, amount, session_id, turn_id, user_id, turn_time, created_at)
       SELECT 'reservation', -needed, ?, ?, ?, coalesce((${FIRST}), ?), ?
-      FROM (SELECT ? - held AS needed, ? - held AS least FROM (SELECT ${RESERVED} AS held))
+      FROM (SELECT ? - held AS needed, ? - held AS least FROM (SELECT ${RESERVED} AS held) AS turn) AS lacking
       WHERE ${IS_CHARGED} AND (needed > 0 OR (needed = 0 AND NOT EXISTS (${FIRST}))) AND NOT ${IS_OVER}
         AND ${BALANCE} >= least ${within.sql}`,
     params: [sessionId, turnId, userId, turnId, now, now, total, least, turnId, sessionId, turnId, turnId, turnId, ...within.params],
@@ -69,9 +69,10 @@ export function reserveUncharged(
   const within = withinLimits(limits);
   return {
     sql: `INSERT INTO uncharged_turns (session_id, turn_id, user_id, turn_time, amount)
-      SELECT ?, ?, ?, ?, ? FROM (SELECT ? - coalesce((SELECT amount ${UNCHARGED}), 0) AS least)
+      SELECT ?, ?, ?, ?, ? FROM (SELECT ? - coalesce((SELECT amount ${UNCHARGED}), 0) AS least) AS lacking
       WHERE NOT ${IS_CHARGED} ${within.sql}
-      ON CONFLICT DO UPDATE SET amount = excluded.amount WHERE is_open = 1 AND amount < excluded.amount`,
+      ON CONFLICT (session_id, turn_id) DO UPDATE SET amount = excluded.amount
+      WHERE uncharged_turns.is_open = 1 AND uncharged_turns.amount < excluded.amount`,
     params: [sessionId, turnId, userId, now, total, least, sessionId, turnId, sessionId, turnId, ...within.params],
   };
 }

@@ -61,7 +61,8 @@ export async function readUsage(
       sum(cached_tokens) AS cached_tokens, sum(cache_write_tokens) AS cache_write_tokens, sum(output_tokens) AS output_tokens,
       sum(credits) AS credits, sum(uncharged_credits) AS uncharged_credits
     FROM usage WHERE ${where} GROUP BY ${column}
-    ORDER BY ${by === "day" ? "key" : "sum(credits + uncharged_credits) DESC, sum(input_tokens + output_tokens) DESC, key"} LIMIT ? OFFSET ?)`;
+    ORDER BY ${by === "day" ? "key" : "sum(credits + uncharged_credits) DESC, sum(input_tokens + output_tokens) DESC, key"} LIMIT ? OFFSET ?
+  ) AS page`;
   const params = [...(by === "session" ? [reader, reader] : []), ...used.map(({ value }) => value), limit, offset];
   const rows = await storage.query<Row>({ kind: "registry", tenantId }, sql, params);
   return rows.map((row) => ({

@@ -207,6 +207,6 @@ export function sessionsModule(
     stop: () => signIns.close(),
     close: () => parts.git.sandboxes.releaseAll(),
     encryptedColumns: [MCP_SECRETS],
-    auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "iif(visibility = 'tenant', name, '')" }],
+    auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "CASE visibility WHEN 'tenant' THEN name ELSE '' END" }],
   } satisfies Module & Sessions;
 }

@@ -24,7 +24,7 @@ export async function balance(storage: Storage, tenantId: string): Promise<strin
 
 /** A tenant's ledger, the oldest entry first. */
 export async function entries(storage: Storage, tenantId: string): Promise<Entry[]> {
-  const sql = "SELECT kind, amount, session_id AS sessionId, turn_id AS turnId FROM credit_ledger ORDER BY id";
+  const sql = 'SELECT kind, amount, session_id AS "sessionId", turn_id AS "turnId" FROM credit_ledger ORDER BY id';
   const rows = await storage.query<Omit<Entry, "amount"> & { amount: number }>({ kind: "registry", tenantId }, sql, []);
   return rows.map((row) => ({ ...row, amount: fromMicros(row.amount) }));
 }

@@ -20,6 +20,10 @@ export function toPostgres(sql: string, isOfTenant: boolean): Translation {
     .replace(QUOTED_OR_COMMENT, (part) => (part.startsWith("--") ? "" : `'${quoted.push(part) - 1}'`))
     .replace(/\s+/g, " ")
     .trim()
+    .replace(/ INDEXED BY \w+/g, "")
+    // Both ignore the case of ASCII only, because columns have the collation "C".
+    .replaceAll(" LIKE ", " ILIKE ")
+    .replaceAll("lower(?)", 'lower(? COLLATE "C")')
     .replace(PLACEHOLDER, (_, test?: string) => `$${++number}${test === undefined ? "" : `::text${test}`}`)
     .replace(/\bchanges\(\)/g, () => "$1")
     .replace("ON CONFLICT (", isOfTenant ? "ON CONFLICT (tenant_id, " : "$&")

@@ -27,7 +27,7 @@ export interface JobDraft<Input> {
 
 const ADD = `
   INSERT INTO jobs (id, type, priority, planned_at, run_at, lane, dedupe_key, input, user_id, created_at)
-  VALUES (?, ?, ?, ?, CASE WHEN EXISTS (SELECT 1 FROM jobs WHERE lane = ? AND ended_at IS NULL) THEN NULL ELSE ? END, ?, ?, ?, ?, ?)
+  VALUES (?, ?, ?, ?, CASE WHEN EXISTS (SELECT 1 FROM jobs WHERE lane = ? AND ended_at IS NULL) THEN NULL ELSE CAST(? AS BIGINT) END, ?, ?, ?, ?, ?)
   ON CONFLICT DO NOTHING`;
 
 const CANCEL = `
@@ -35,7 +35,7 @@ const CANCEL = `
   WHERE type = ? AND dedupe_key = ? AND ended_at IS NULL`;
 
 const RUN_NOW = `
-  UPDATE jobs SET planned_at = max(?, coalesce(started_at + 1, 0)), run_at = CASE WHEN run_at IS NULL THEN NULL ELSE ? END
+  UPDATE jobs SET planned_at = max(?, coalesce(started_at + 1, 0)), run_at = CASE WHEN run_at IS NULL THEN NULL ELSE CAST(? AS BIGINT) END
   WHERE type = ? AND dedupe_key BETWEEN ? AND ? AND ended_at IS NULL`;
 
 /**

@@ -86,26 +86,28 @@ const LEAVE_REPLACED = `
 const REVIVE = `
   UPDATE jobs SET state = 'queued', ended_at = NULL, revive_at = NULL, revivals = revivals + 1, planned_at = ?,
     attempt = min(attempt, ${MAX_ATTEMPTS} + revivals),
-    run_at = CASE WHEN EXISTS (SELECT 1 FROM jobs AS other WHERE other.lane = jobs.lane AND other.ended_at IS NULL) THEN NULL ELSE ? END
-  WHERE number = (SELECT number FROM jobs WHERE revive_at <= ? ORDER BY revive_at LIMIT 1)`;
+    run_at = CASE WHEN EXISTS (SELECT 1 FROM jobs AS other WHERE other.lane = jobs.lane AND other.ended_at IS NULL)
+      THEN NULL ELSE CAST(? AS BIGINT) END
+  WHERE number = (SELECT number FROM jobs WHERE revive_at <= ? ORDER BY revive_at, number LIMIT 1)`;
 
 const take = (operator: "IN" | "NOT IN") => `
   UPDATE jobs SET state = 'running', owner = ?, attempt = attempt + 1, run_at = NULL, started_at = ?, progress = 0, message = NULL
   WHERE number IN (
     SELECT number FROM jobs WHERE priority IN (0, 1, 2) AND run_at <= ? AND type ${operator} (SELECT value FROM json_each(?))
-    ORDER BY priority, run_at LIMIT ?)
+    ORDER BY priority, run_at, number LIMIT ?)
   RETURNING id, type, input, attempt, revivals, lane, user_id, planned_at, priority, number`;
 const TAKE_OF_TYPES = take("IN");
 const TAKE_OF_OTHERS = take("NOT IN");
 
 const NEXT = `
   SELECT min(at) AS at FROM (
-    SELECT (SELECT min(run_at) FROM jobs WHERE priority = column1 AND run_at > ?) AS at FROM (VALUES (0), (1), (2))
-    UNION ALL SELECT min(revive_at) FROM jobs WHERE revive_at IS NOT NULL)`;
+    SELECT (SELECT min(run_at) FROM jobs WHERE priority = column1 AND run_at > ?) AS at FROM (VALUES (0), (1), (2)) AS priorities
+    UNION ALL SELECT min(revive_at) FROM jobs WHERE revive_at IS NOT NULL) AS times`;
 
 /** Counts due jobs up to a number that exceeds the room of any gateway. */
 const PEEK = `
-  SELECT (SELECT count(*) FROM (SELECT 1 FROM jobs WHERE priority IN (0, 1, 2) AND run_at <= ? LIMIT 1000)) AS due, (${NEXT}) AS at`;
+  SELECT (SELECT count(*) FROM (SELECT 1 FROM jobs WHERE priority IN (0, 1, 2) AND run_at <= ? LIMIT 1000) AS due_jobs) AS due,
+    (${NEXT}) AS at`;
 
 /** Process that has taken a job: the column `owner` without the number of the query. */
 const RUNNER = "substr(owner, 1, instr(owner, '.') - 1)";
@@ -119,8 +121,8 @@ export const RUNNERS = `SELECT DISTINCT ${RUNNER} AS runner FROM jobs WHERE ende
 /** Time after which the end of the process is no fault of a job, in ms. */
 const SUSPICIOUS_MS = 60_000;
 const free = (operator: "=" | "<>") => `
-  UPDATE jobs SET state = 'queued', owner = NULL, attempt = attempt - (started_at < ?),
-    run_at = ? + CASE WHEN started_at < ? OR attempt < 4 THEN 0 ELSE min(5000 << (attempt - 4), 3600000) END
+  UPDATE jobs SET state = 'queued', owner = NULL, attempt = attempt - CAST(started_at < ? AS INTEGER),
+    run_at = ? + CASE WHEN started_at < ? OR attempt < 4 THEN 0 ELSE min(5000 << CAST(min(attempt - 4, 10) AS INTEGER), 3600000) END
   WHERE owner IS NOT NULL AND ${RUNNER} ${operator} ?`;
 const FREE_OF_RUNNER = free("=");
 const FREE_OF_OTHERS = free("<>");
@@ -229,11 +231,12 @@ const UNCHANGED = "WHERE id = ? AND state = ? AND attempt = ?";
 
 const CANCEL = `UPDATE jobs SET state = 'cancelled', ended_at = ?, run_at = NULL, revive_at = NULL, owner = NULL ${UNCHANGED}`;
 
-const RUN_WAITING = `UPDATE jobs SET attempt = 0, planned_at = ?, run_at = CASE WHEN run_at IS NULL THEN NULL ELSE ? END ${UNCHANGED}`;
+const RUN_WAITING = `UPDATE jobs SET attempt = 0, planned_at = ?,
+  run_at = CASE WHEN run_at IS NULL THEN NULL ELSE CAST(? AS BIGINT) END ${UNCHANGED}`;
 
 const RUN_ENDED = `
   UPDATE jobs SET state = 'queued', attempt = 0, revivals = 0, revive_at = NULL, ended_at = NULL, progress = 0, message = NULL,
-    planned_at = ?, run_at = CASE WHEN ${OTHER_IN_LANE} THEN NULL ELSE ? END ${UNCHANGED}`;
+    planned_at = ?, run_at = CASE WHEN ${OTHER_IN_LANE} THEN NULL ELSE CAST(? AS BIGINT) END ${UNCHANGED}`;
 
 /** Condition that allows the index of jobs that were given up. */
 const GIVEN_UP = "state IN ('dead', 'cancelled')";

@@ -64,7 +64,7 @@ const POSITION = "coalesce((SELECT sequence FROM journal_readers WHERE name = ?)
 const UNREAD = `SELECT *, ${POSITION} AS read_until FROM journal WHERE sequence > ${POSITION} ORDER BY sequence LIMIT ${BATCH}`;
 const MOVE = `
   INSERT INTO journal_readers (name, sequence) VALUES (?, ?)
-  ON CONFLICT DO UPDATE SET sequence = excluded.sequence WHERE sequence = ?`;
+  ON CONFLICT (name) DO UPDATE SET sequence = excluded.sequence WHERE journal_readers.sequence = ?`;
 const READ = "SELECT * FROM journal WHERE sequence > ? AND sequence <= ? ORDER BY sequence";
 
 /** Returns the statement that advances a reader. It fails unless the reader is at `after`. */
@@ -74,7 +74,8 @@ export function moveReader(reader: string, after: number, until: number): Statem
 
 /** Returns the statement that stores the position of a reader that follows the journal by itself. */
 export function setReaderPosition(reader: string, sequence: number): Statement {
-  return { sql: "INSERT OR REPLACE INTO journal_readers (name, sequence) VALUES (?, ?)", params: [reader, sequence] };
+  const sql = "INSERT INTO journal_readers (name, sequence) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET sequence = excluded.sequence";
+  return { sql, params: [reader, sequence] };
 }
 
 /** Calls the readers of journals whenever there are new entries. In a cluster, the journals of the tenants are divided among the gateways. */

@@ -21,7 +21,10 @@ export async function writeFact(database: PlatformDatabase, name: GatewayFact, v
   const statement =
     value === null
       ? { sql: "DELETE FROM facts WHERE name = ?", params: [name] }
-      : { sql: "INSERT OR REPLACE INTO facts (name, value) VALUES (?, ?)", params: [name, value] };
+      : {
+          sql: "INSERT INTO facts (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+          params: [name, value],
+        };
   await database.transact([statement]);
 }
 

@@ -57,6 +57,8 @@ export interface SqlParts {
   readonly placeholders: string;
   /** `a = ?, b = ?` */
   readonly assignments: string;
+  /** `a = excluded.a, b = excluded.b`, for `ON CONFLICT`. */
+  readonly replacements: string;
   readonly values: SqlValue[];
 }
 
@@ -67,6 +69,7 @@ export function toSql<Fields>(columns: Columns<Fields>, fields: NoInfer<Partial<
     names: pairs.map(([name]) => name).join(", "),
     placeholders: pairs.map(() => "?").join(", "),
     assignments: pairs.map(([name]) => `${name} = ?`).join(", "),
+    replacements: pairs.map(([name]) => `${name} = excluded.${name}`).join(", "),
     values: pairs.map(([, value]) => value),
   };
 }

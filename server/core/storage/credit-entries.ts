@@ -44,7 +44,7 @@ export function heldWhere(condition: string): string {
 function release(condition: string, params: readonly SqlValue[], now: number): Statement[] {
   return [
     {
-      sql: `${INSERT} SELECT 'release', amount, session_id, turn_id, user_id, turn_time, ? FROM (${heldWhere(condition)})`,
+      sql: `${INSERT} SELECT 'release', amount, session_id, turn_id, user_id, turn_time, ? FROM (${heldWhere(condition)}) AS held`,
       params: [now, ...params],
     },
     { sql: `UPDATE uncharged_turns SET amount = 0, is_open = 0 WHERE is_open = 1 AND ${condition}`, params },

@@ -11,13 +11,13 @@ export const IS_VISIBLE = "(visibility = 'tenant' OR created_by = ? OR EXISTS (S
 /** Condition on a row of `journal`. All three parameters are the user. */
 const IS_ENTRY_VISIBLE = `(substr(subject, 1, 9) <> 'sessions/' OR coalesce(
   (SELECT ${IS_VISIBLE} IS TRUE FROM sessions WHERE sessions.id = substr(subject, 10, 36)),
-  (SELECT created_by IS ? FROM deleted_private_sessions WHERE deleted_private_sessions.id = substr(subject, 10, 36)), TRUE))`;
+  (SELECT created_by IS NOT DISTINCT FROM ? FROM deleted_private_sessions AS deleted WHERE deleted.id = substr(subject, 10, 36)), TRUE))`;
 
 /** Condition on a row of `files`. All four parameters are the user. */
-export const IS_FILE_VISIBLE = `(files.created_by IS ? OR coalesce((SELECT max(coalesce(
+export const IS_FILE_VISIBLE = `(files.created_by IS NOT DISTINCT FROM ? OR coalesce((SELECT max(CAST(coalesce(
   (SELECT ${IS_VISIBLE} IS TRUE FROM sessions WHERE sessions.id = session_id),
-  (SELECT created_by IS ? FROM deleted_private_sessions WHERE deleted_private_sessions.id = session_id), TRUE))
-  FROM file_uses WHERE file_id = files.id), TRUE))`;
+  (SELECT created_by IS NOT DISTINCT FROM ? FROM deleted_private_sessions AS deleted WHERE deleted.id = session_id), TRUE) AS INTEGER))
+  FROM file_uses WHERE file_id = files.id), 1) = 1)`;
 
 /** Condition on a row of `files`, without parameters: the whole tenant sees it. */
 export const IS_FILE_OF_TENANT = IS_FILE_VISIBLE.replaceAll("?", "NULL");
@@ -25,9 +25,9 @@ export const IS_FILE_OF_TENANT = IS_FILE_VISIBLE.replaceAll("?", "NULL");
 /** Reads the `id` and the `readers`, as a JSON array, of those sessions in a JSON array that are private, or were when they were deleted. */
 export const PRIVATE_AMONG = `
   SELECT * FROM (SELECT wanted.value AS id, CASE WHEN sessions.id IS NULL
-      THEN (SELECT json_array(created_by) FROM deleted_private_sessions WHERE id = wanted.value)
-      WHEN visibility = 'private' THEN json_insert(members, '$[#]', created_by) END AS readers
-    FROM json_each(?) AS wanted LEFT JOIN sessions ON sessions.id = wanted.value) WHERE readers IS NOT NULL`;
+      THEN (SELECT json_set('[]', '$[#]', created_by) FROM deleted_private_sessions WHERE id = wanted.value)
+      WHEN visibility = 'private' THEN json_set(members, '$[#]', created_by) END AS readers
+    FROM json_each(?) AS wanted LEFT JOIN sessions ON sessions.id = wanted.value) AS found WHERE readers IS NOT NULL`;
 
 /** Returns the condition for the entries of the journal that are about no session which is hidden from a user. */
 export function entryVisibleTo(userId: string): Condition {

@@ -16,11 +16,12 @@ const ADD_USAGE = `
   INSERT INTO usage (day, session_id, user_id, project_id, model, agent_type, turns, model_turns,
     input_tokens, cached_tokens, cache_write_tokens, output_tokens, credits, uncharged_credits)
   SELECT ?, id, coalesce(turn_user, ''), coalesce(project_id, ''), ?, agent_type, ?, 1, ?, ?, ?, ?, ?, ? FROM sessions WHERE id = ?
-  ON CONFLICT DO UPDATE SET turns = turns + excluded.turns, model_turns = model_turns + 1,
-    input_tokens = input_tokens + excluded.input_tokens, cached_tokens = cached_tokens + excluded.cached_tokens,
-    cache_write_tokens = cache_write_tokens + excluded.cache_write_tokens,
-    output_tokens = output_tokens + excluded.output_tokens, credits = credits + excluded.credits,
-    uncharged_credits = uncharged_credits + excluded.uncharged_credits`;
+  ON CONFLICT (day, session_id, user_id, project_id, model)
+  DO UPDATE SET turns = usage.turns + excluded.turns, model_turns = usage.model_turns + 1,
+    input_tokens = usage.input_tokens + excluded.input_tokens, cached_tokens = usage.cached_tokens + excluded.cached_tokens,
+    cache_write_tokens = usage.cache_write_tokens + excluded.cache_write_tokens,
+    output_tokens = usage.output_tokens + excluded.output_tokens, credits = usage.credits + excluded.credits,
+    uncharged_credits = usage.uncharged_credits + excluded.uncharged_credits`;
 
 /**
  * Returns the statements that charge a turn and count its usage when it ends. They run in the transaction that applies the event to the

@@ -82,7 +82,8 @@ export class ConfigurationRecorder implements ChangeRecorder {
     const known = await read();
     if (known !== undefined) return known;
     // After the first store, another one is a restored backup, whose earlier changes are recorded already.
-    const sql = "INSERT OR IGNORE INTO journal_sources SELECT ?, CASE WHEN EXISTS (SELECT 1 FROM journal_sources) THEN ? ELSE 0 END";
+    const sql =
+      "INSERT OR IGNORE INTO journal_sources SELECT ?, CASE WHEN EXISTS (SELECT 1 FROM journal_sources) THEN CAST(? AS BIGINT) ELSE 0 END";
     await storage.transact(registry, [{ sql, params: [clusterId, revision] }]);
     return (await read()) ?? 0;
   }
@@ -120,7 +121,7 @@ export class ConfigurationRecorder implements ChangeRecorder {
 
   /** Returns the states after the latest recorded changes. The store itself does not keep earlier ones. */
   async #statesOf(tenantId: string, subjects: readonly string[]): Promise<Map<string, KnownState>> {
-    const sql = `SELECT subject, data ->> 'version' AS version, change ->> 'after' AS after FROM journal WHERE sequence IN (
+    const sql = `SELECT subject, CAST(data ->> 'version' AS BIGINT) AS version, change ->> 'after' AS after FROM journal WHERE sequence IN (
       SELECT (SELECT max(sequence) FROM journal WHERE subject = wanted.value) FROM json_each(?) AS wanted)`;
     const registry = { kind: "registry", tenantId } as const;
     const rows = await this.#options.storage.query<{ subject: string; version: number; after: string | null }>(registry, sql, [

@@ -24,7 +24,7 @@ const STEP = 1000;
 const REMOVE_OLDEST = `
   DELETE FROM journal WHERE sequence < (
     SELECT min((SELECT max(sequence) FROM journal), coalesce(min(sequence) FILTER (WHERE time >= ?), max(sequence) + 1))
-    FROM (SELECT sequence, time FROM journal ORDER BY sequence LIMIT ${STEP}))
+    FROM (SELECT sequence, time FROM journal ORDER BY sequence LIMIT ${STEP}) AS oldest)
   AND sequence <= (SELECT coalesce(min(coalesce(sequence, 0)), ${Number.MAX_SAFE_INTEGER})
     FROM json_each(?) LEFT JOIN journal_readers ON name = value)`;
 

@@ -92,7 +92,8 @@ const COLUMNS: Columns<StoredRun> = {
 
 /** A definition without its prompts and questions, which are long, and which only a repetition needs after the end of a run. */
 const SHORT_DEFINITION = `json_replace(json_remove(definition, '$.prompt'), '$.steps', json((
-  SELECT json_group_array(json_remove(value, '$.prompt', '$.question')) FROM json_each(definition, '$.steps'))))`;
+  SELECT '[' || coalesce(string_agg(json_remove(json_remove(value, '$.prompt'), '$.question'), ','), '') || ']'
+  FROM json_each(definition ->> 'steps'))))`;
 
 /** A skipped request does not keep its input, which can be large, and of which strangers can send any number. */
 const KEEPS_INPUT = "(status = 'skipped' AND cause <> 'webhook')";
@@ -103,17 +104,17 @@ const ADD = `
     keeps_input, ignores_pause, retry_of, retries, not_before, held_by)
   SELECT id, automation_id, status, cause, planned_at, CASE status WHEN 'queued' THEN definition ELSE ${SHORT_DEFINITION} END,
     CASE WHEN status = 'queued' OR ${KEEPS_INPUT} THEN input ELSE '{}' END, delivery, ancestors, json_array_length(ancestors),
-    CASE status WHEN 'queued' THEN NULL ELSE now END, ${KEEPS_INPUT}, ?, ?, ?, ?, ?
+    CASE status WHEN 'queued' THEN NULL ELSE now END, CAST(${KEEPS_INPUT} AS INTEGER), ?, ?, ?, ?, ?
   FROM (
-    SELECT ? AS id, automations.id AS automation_id, ? AS cause, ? AS planned_at, ? AS definition, ? AS input, ? AS delivery, ? AS ancestors,
-      ? AS now,
+    SELECT ? AS id, automations.id AS automation_id, ? AS cause, CAST(? AS BIGINT) AS planned_at, ? AS definition, ? AS input,
+      ? AS delivery, ? AS ancestors, CAST(? AS BIGINT) AS now,
       CASE
         WHEN ? THEN 'missed'
         WHEN (SELECT count(*) FROM automation_runs
-          WHERE automation_id = automations.id AND ended_at IS NULL AND NOT (? AND held_by IS 'pause')) >= ? THEN 'skipped'
+          WHERE automation_id = automations.id AND ended_at IS NULL AND NOT (? AND held_by IS NOT DISTINCT FROM 'pause')) >= ? THEN 'skipped'
         ELSE 'queued'
       END AS status
-    FROM automations WHERE automations.id = ?)
+    FROM automations WHERE automations.id = ?) AS run
   WHERE TRUE ON CONFLICT DO NOTHING`;
 const PRUNE = `
   DELETE FROM automation_runs WHERE automation_id = ? AND ended_at IS NOT NULL
@@ -185,7 +186,7 @@ export function expectRuns(count: 0 | 1, id: string, status: RunStatus): Stateme
 /** Returns the statements that record the start of a queued run. They fail if it is not queued any more, or if a pause holds it. */
 export function startRun({ id, automationId }: StoredRun, now: number): Statement[] {
   const sql = `UPDATE automation_runs SET status = 'running', started_at = ?, held_by = NULL WHERE id = ? AND status = 'queued'
-    AND (ignores_pause OR (SELECT state FROM automations WHERE id = automation_id) = 'active')`;
+    AND (ignores_pause = 1 OR (SELECT state FROM automations WHERE id = automation_id) = 'active')`;
   return [
     { sql, params: [now, id], expectChanges: 1 },
     journalEntry(BY_GATEWAY, { type: "automation_run.started", subject: `automations/${automationId}`, data: { runId: id } }),
@@ -236,7 +237,7 @@ export function endRun(
   const sql = `UPDATE automation_runs SET status = ?, ended_at = ?, cost = ?, error_code = ?, error_message = ?, answer = ?, nothing_to_report = ?,
     held_by = NULL, keeps_input = ? WHERE id = ? AND ended_at IS NULL`;
   const forget = {
-    sql: `UPDATE automation_runs SET definition = ${SHORT_DEFINITION}, input = '{}' WHERE id = ? AND NOT keeps_input`,
+    sql: `UPDATE automation_runs SET definition = ${SHORT_DEFINITION}, input = '{}' WHERE id = ? AND keeps_input = 0`,
     params: [id],
   };
   const subject = `automations/${automationId}`;

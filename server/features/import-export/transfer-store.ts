@@ -121,8 +121,9 @@ export async function exportIdsOf(storage: Pick<Storage, "query">, tenantId: str
 
 /** Returns the statement that records that the archive of an export expires at the latest at a time, in Unix milliseconds. */
 export function expireArchive(id: string, time: number): Statement {
-  const sql = "UPDATE transfers SET result = json_set(result, '$.expiresAt', min(result ->> 'expiresAt', ?)) WHERE id = ?";
-  return { sql, params: [new Date(time).toISOString(), id] };
+  const sql = "UPDATE transfers SET result = json_set(result, '$.expiresAt', ?) WHERE id = ? AND result ->> 'expiresAt' > ?";
+  const expiresAt = new Date(time).toISOString();
+  return { sql, params: [expiresAt, id, expiresAt] };
 }
 
 /** Converts a row to the representation sent to clients. */

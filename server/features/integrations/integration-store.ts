@@ -43,9 +43,9 @@ const COLUMNS: Columns<StoredConnection> = {
 const TENANT_ID = new RegExp(SCALARS.TenantId.pattern);
 const WRITE = `
   INSERT INTO integrations (name, settings, secrets, account, connected_by, connected_at, version) VALUES (?, ?, ?, ?, ?, ?, ?)
-  ON CONFLICT DO UPDATE SET settings = excluded.settings, secrets = excluded.secrets, account = excluded.account,
+  ON CONFLICT (name) DO UPDATE SET settings = excluded.settings, secrets = excluded.secrets, account = excluded.account,
     connected_by = excluded.connected_by, connected_at = excluded.connected_at, failure = NULL, failed_at = NULL,
-    version = max(version + 1, excluded.version)`;
+    version = max(integrations.version + 1, excluded.version)`;
 const DELETE = "DELETE FROM integrations WHERE name = ?";
 
 /** Reads and writes the connections of a tenant to other services. */
@@ -119,7 +119,7 @@ export class IntegrationStore {
   /** Stores the latest failure of a connection; null once it works again. */
   async writeFailure(tenantId: string, name: string, message: string | null, now: number): Promise<void> {
     const statement = {
-      sql: `UPDATE integrations SET failure = ?, failed_at = ?, version = max(version + 1, ?) WHERE name = ? AND failure IS NOT ?`,
+      sql: `UPDATE integrations SET failure = ?, failed_at = ?, version = max(version + 1, ?) WHERE name = ? AND failure IS DISTINCT FROM ?`,
       params: [message, message === null ? null : now, now, name, message],
     };
     await this.#storage.transact({ kind: "registry", tenantId }, [statement]);

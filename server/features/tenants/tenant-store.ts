@@ -91,8 +91,8 @@ export function newTenant(id: string, createdAt: number): StoredTenant {
 
 /** Returns the statement that stores a tenant. */
 export function writeTenant(tenant: StoredTenant): Statement {
-  const { names, placeholders, values } = toSql(COLUMNS, tenant);
-  return { sql: `INSERT OR REPLACE INTO tenants (${names}) VALUES (${placeholders})`, params: values };
+  const { names, placeholders, replacements, values } = toSql(COLUMNS, tenant);
+  return { sql: `INSERT INTO tenants (${names}) VALUES (${placeholders}) ON CONFLICT (id) DO UPDATE SET ${replacements}`, params: values };
 }
 
 /** Returns the subject of a tenant's entries in the operators' journal. */

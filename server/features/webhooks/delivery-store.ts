@@ -117,7 +117,7 @@ const WITHOUT_OLDEST = `CASE WHEN json_array_length(attempts) < ${KEPT_ATTEMPTS}
 
 /** Returns the statement that stores an attempt. */
 export function storeAttempt(id: string, answer: EndpointAnswer): Statement {
-  const sql = `UPDATE webhook_deliveries SET attempts = json_insert(${WITHOUT_OLDEST}, '$[#]', json(?)) WHERE id = ?`;
+  const sql = `UPDATE webhook_deliveries SET attempts = json_set(${WITHOUT_OLDEST}, '$[#]', json(CAST(? AS TEXT))) WHERE id = ?`;
   return { sql, params: [JSON.stringify(toAttempt(answer)), id] };
 }
 

@@ -36,7 +36,7 @@ export interface FileUse {
 }
 
 /** Name of a file in the audit log. Drafts and the files of private sessions have none. */
-export const AUDITED_FILE_NAME = `iif(is_private >= 0 AND ${IS_FILE_OF_TENANT}, name, '')`;
+export const AUDITED_FILE_NAME = `CASE WHEN is_private >= 0 AND ${IS_FILE_OF_TENANT} THEN name ELSE '' END`;
 
 /** Sets `used_at` to the parameter, but later than the upload, so that the version of the file changes. */
 export const MARK_USED = "used_at = coalesce(used_at, max(?, created_at + 1))";

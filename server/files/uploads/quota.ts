@@ -39,7 +39,7 @@ export class Quota {
       const { sql, params } = usageQuery(this.#now());
       // Changes a row only if the quota would be exceeded, which rolls the transaction back. It has no other effect.
       const guard: Statement = {
-        sql: `INSERT INTO objects (hash, size) SELECT '', 0 FROM (${sql}) WHERE usedBytes + ? > ?`,
+        sql: `INSERT INTO objects (hash, size) SELECT '', 0 FROM (${sql}) AS used WHERE "usedBytes" + ? > ?`,
         params: [...params, bytes, quotaBytes],
         expectChanges: 0,
       };
@@ -63,12 +63,12 @@ export class Quota {
 function usageQuery(now: number): { sql: string; params: SqlValue[] } {
   const [present, ...params] = isPresent(now);
   return {
-    sql: `SELECT stored + reservedBytes AS usedBytes, deletedBytes, reservedBytes, files FROM
+    sql: `SELECT stored + "reservedBytes" AS "usedBytes", "deletedBytes", "reservedBytes", files FROM
       (SELECT (SELECT bytes FROM file_totals) + coalesce(sum(size), 0) AS stored,
-        coalesce(sum(size) FILTER (WHERE deleted_at IS NOT NULL), 0) AS deletedBytes,
+        coalesce(sum(size) FILTER (WHERE deleted_at IS NOT NULL), 0) AS "deletedBytes",
         (SELECT files FROM file_totals) + count(*) - count(deleted_at) AS files
-        FROM files INDEXED BY files_temporary WHERE is_counted = 1 AND coalesce(deleted_at, expires_at) IS NOT NULL AND ${present}),
-      (SELECT coalesce(sum(size), 0) AS reservedBytes FROM uploads WHERE is_finished = 0 AND expires_at > ?)`,
+        FROM files INDEXED BY files_temporary WHERE is_counted = 1 AND coalesce(deleted_at, expires_at) IS NOT NULL AND ${present}) AS kept,
+      (SELECT coalesce(sum(size), 0) AS "reservedBytes" FROM uploads WHERE is_finished = 0 AND expires_at > ?) AS reserved`,
     params: [...params, now],
   };
 }

@@ -81,15 +81,17 @@ export class McpServerStore {
 
 /** Returns the names of all of a tenant's servers, with their owners: `sessions/ID`, `agents/TYPE` or `mcp-servers`. */
 export function readServerNames(storage: Pick<Storage, "query">, tenantId: string) {
-  const sql = "SELECT owner, session_id AS sessionId, group_concat(name, ', ' ORDER BY name) AS names FROM mcp_servers GROUP BY owner";
+  const sql = `SELECT owner, min(session_id) AS "sessionId", string_agg(name, ', ' ORDER BY name) AS names
+    FROM mcp_servers GROUP BY owner ORDER BY owner`;
   return storage.query<{ owner: string; sessionId: string | null; names: string }>({ kind: "registry", tenantId }, sql, []);
 }
 
 /** Returns the statements that add or replace a server. They fail if the owner would have more than `mcpServers`. */
 export function putServer(origin: Origin, owner: McpOwner, { id, name, summary, config }: SealedServer): Statement[] {
   const [path, subject] = [pathOf(owner), subjectOf(owner, name)];
-  const sql = `INSERT OR REPLACE INTO mcp_servers (id, owner, session_id, name, summary, config)
-    SELECT ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM mcp_servers WHERE owner = ? AND name <> ?) < ?`;
+  const sql = `INSERT INTO mcp_servers (id, owner, session_id, name, summary, config)
+    SELECT ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM mcp_servers WHERE owner = ? AND name <> ?) < ?
+    ON CONFLICT (owner, name) DO UPDATE SET id = excluded.id, summary = excluded.summary, config = excluded.config`;
   const row = [id, path, "sessionId" in owner ? owner.sessionId : null, name, JSON.stringify(summary), config];
   return [
     { sql, params: [...row, path, name, LIMITS.mcpServers], expectChanges: 1 },

@@ -159,8 +159,8 @@ export class Idempotency {
       if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler)))
         throw stillRunning({ retryAfterMs: ELSEWHERE_RETRY_MS });
       // Only the same request creates the same resource.
-      const sql = `UPDATE idempotent_requests SET body = iif(fingerprint = ?, body, NULL), fingerprint = ?, headers = ?, created_at = ?
-                   WHERE user_id = ? AND key = ? AND status IS NULL AND headers IS ?`;
+      const sql = `UPDATE idempotent_requests SET body = CASE fingerprint WHEN ? THEN body END, fingerprint = ?, headers = ?, created_at = ?
+                   WHERE user_id = ? AND key = ? AND status IS NULL AND headers IS NOT DISTINCT FROM ?`;
       const params = [fingerprint, fingerprint, own, begunAt, userId, key, handler];
       const [taken] = await this.#storage.transact(database, [{ sql, params }]);
       return taken === 1 ? null : this.#claim(request, fingerprint, false);

@@ -11,13 +11,14 @@ const DAILY_USE = `
   FROM automation_days WHERE automation_id = ? AND day >= ?`;
 
 /** A day never goes back, although the clocks of gateways differ. */
-const ADD_TO_DAY = `ON CONFLICT DO UPDATE SET day = max(day, excluded.day),
-    runs = excluded.runs + runs * (day >= excluded.day), cost = excluded.cost + cost * (day >= excluded.day)`;
+const ADD_TO_DAY = `ON CONFLICT (automation_id) DO UPDATE SET day = max(counted.day, excluded.day),
+    runs = excluded.runs + CASE WHEN counted.day >= excluded.day THEN counted.runs ELSE 0 END,
+    cost = excluded.cost + CASE WHEN counted.day >= excluded.day THEN counted.cost ELSE 0 END`;
 const COUNT_RUN = `
-  INSERT INTO automation_days (automation_id, day, runs, cost) SELECT id, ?, 1, 0 FROM automations WHERE id = ?
-  ${ADD_TO_DAY} WHERE ? IS NULL OR day < excluded.day OR runs = ?`;
+  INSERT INTO automation_days AS counted (automation_id, day, runs, cost) SELECT id, ?, 1, 0 FROM automations WHERE id = ?
+  ${ADD_TO_DAY} WHERE ? IS NULL OR counted.day < excluded.day OR counted.runs = ?`;
 const COUNT_COST = `
-  INSERT INTO automation_days (automation_id, day, runs, cost)
+  INSERT INTO automation_days AS counted (automation_id, day, runs, cost)
   SELECT automation_id, ?, 0, ? - counted_cost FROM automation_runs WHERE id = ? AND counted_cost < ? ${ADD_TO_DAY}`;
 /** A run that was cancelled has ended before its cost was known. */
 const MARK_COUNTED = `
@@ -84,7 +85,7 @@ export function forgetFailures(automationId: string): Statement {
 
 /** Returns the statements that record why a queued run does not start; null if nothing holds it. */
 export function holdRun(run: Named, heldBy: RunHold | null): Statement[] {
-  const sql = "UPDATE automation_runs SET held_by = ? WHERE id = ? AND status = 'queued' AND held_by IS NOT ?";
+  const sql = "UPDATE automation_runs SET held_by = ? WHERE id = ? AND status = 'queued' AND held_by IS DISTINCT FROM ?";
   return [{ sql, params: [heldBy, run.id, heldBy] }, holdEntry(run, heldBy)];
 }
 
@@ -106,6 +107,6 @@ function holdEntry({ id: runId, automationId }: Named, heldBy: RunHold | null): 
 
 /** Returns the statements that end a pause for the runs of an automation, so that the next pause holds all of them. */
 export function endPause(automationId: string): Statement[] {
-  const sql = "UPDATE automation_runs SET ignores_pause = 0 WHERE automation_id = ? AND ended_at IS NULL AND ignores_pause";
+  const sql = "UPDATE automation_runs SET ignores_pause = 0 WHERE automation_id = ? AND ended_at IS NULL AND ignores_pause = 1";
   return [{ sql, params: [automationId] }, forgetFailures(automationId)];
 }

@@ -12,9 +12,11 @@ const PUSHER = `
     SELECT session_id, pushed_at FROM session_pushes WHERE commit_id = ? AND ref = coalesce(?, ref)
     UNION ALL SELECT session_id, pushed_at FROM session_pushes WHERE pushed_at > ? AND ref = ?)
   SELECT automation_id AS "automationId", ancestors FROM automation_runs WHERE number = (SELECT max(number) FROM (
-    SELECT number FROM pushes CROSS JOIN automation_runs USING (session_id) WHERE pushed_at BETWEEN started_at AND coalesce(ended_at, pushed_at)
-    UNION ALL SELECT number FROM pushes CROSS JOIN automation_steps USING (session_id) JOIN automation_runs ON automation_runs.id = run_id
-    WHERE pushed_at BETWEEN automation_runs.started_at AND coalesce(automation_runs.ended_at, pushed_at)))`;
+    SELECT number FROM pushes CROSS JOIN automation_runs
+    WHERE automation_runs.session_id = pushes.session_id AND pushed_at BETWEEN started_at AND coalesce(ended_at, pushed_at)
+    UNION ALL SELECT number FROM pushes CROSS JOIN automation_steps JOIN automation_runs ON automation_runs.id = run_id
+    WHERE automation_steps.session_id = pushes.session_id
+      AND pushed_at BETWEEN automation_runs.started_at AND coalesce(automation_runs.ended_at, pushed_at)) AS runs)`;
 
 /**
  * Returns the run whose agent has made the push that a webhook is about; null for all other requests. What a person lets the agent push after

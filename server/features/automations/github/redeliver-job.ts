@@ -27,7 +27,7 @@ const MAX_PAGES = 10;
 
 const REPOSITORIES = `
   SELECT DISTINCT coalesce(github ->> 'repository', input ->> '$.body.repository.full_name') AS name
-  FROM (SELECT github, input FROM automation_runs WHERE automation_id = ? ORDER BY number DESC LIMIT 100)`;
+  FROM (SELECT github, input FROM automation_runs WHERE automation_id = ? ORDER BY number DESC LIMIT 100) AS latest`;
 
 /** Returns the jobs that ask GitHub to repeat the webhooks that have not arrived, because it does not do so by itself. */
 export function redeliverJob(options: RedeliverJobOptions): JobDefinition<{ readonly automationId: string }> {

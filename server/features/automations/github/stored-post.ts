@@ -36,7 +36,7 @@ export function addPost(runId: string, post: StoredPost): Statement {
 /** Returns the statement that gives up a result. @param problem null to keep the reason of the last attempt */
 export function failPost(runId: string, problem: string | null): Statement {
   const sql = `UPDATE automation_runs
-    SET github = json_set(github, '$.status', 'failed', '$.problem', coalesce(?, github ->> 'problem', 'The gateway has given up.'))
+    SET github = json_set(json_set(github, '$.status', 'failed'), '$.problem', coalesce(?, github ->> 'problem', 'The gateway has given up.'))
     WHERE id = ? AND github ->> 'status' IN ('pending', 'failed')`;
   return { sql, params: [problem, runId] };
 }

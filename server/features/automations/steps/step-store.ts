@@ -135,6 +135,6 @@ export function copyStep(from: { runId: string; name: string }, runId: string, p
 
 /** Returns the statement that removes the steps of a run, except those in some places. */
 export function keepSteps(runId: string, places: readonly number[]): Statement {
-  const sql = "DELETE FROM automation_steps WHERE run_id = ? AND place NOT IN (SELECT value FROM json_each(?))";
+  const sql = "DELETE FROM automation_steps WHERE run_id = ? AND place NOT IN (SELECT CAST(value AS BIGINT) FROM json_each(?))";
   return { sql, params: [runId, JSON.stringify(places)] };
 }

@@ -9,8 +9,8 @@ import { derivedId } from "../derived-id.ts";
  */
 // @reads sessions: checks all IDs of an archive in one query.
 const USED = `
-  SELECT value AS id, EXISTS (SELECT 1 FROM sessions WHERE id = value) AS isPresent FROM json_each(?)
-  WHERE isPresent OR EXISTS (SELECT 1 FROM journal WHERE subject = 'sessions/' || value)`;
+  SELECT value AS id, EXISTS (SELECT 1 FROM sessions WHERE id = value) AS "isPresent" FROM json_each(?)
+  WHERE EXISTS (SELECT 1 FROM sessions WHERE id = value) OR EXISTS (SELECT 1 FROM journal WHERE subject = 'sessions/' || value)`;
 
 /** A session with the ID of a deleted private one would give access to its files, which outlast its entries in the journal. */
 // @reads deleted_private_sessions: the thread has its own connection to the registry.

@@ -56,9 +56,13 @@ export class ConversationStore {
 
   /** Lists the conversations whose sessions some entries of the journal are about. */
   changed(after: number, until: number): Promise<Conversation[]> {
-    // The plus keeps SQLite from reading all conversations of the integration.
+    // The concatenation keeps SQLite from reading all conversations of the integration.
     const subjects = "SELECT substr(subject, length('sessions/') + 1) FROM journal WHERE sequence > ? AND sequence <= ?";
-    return this.#query<Conversation>(`${SELECT} WHERE +integration = ? AND session_id IN (${subjects})`, [this.#integration, after, until]);
+    return this.#query<Conversation>(`${SELECT} WHERE integration || '' = ? AND session_id IN (${subjects})`, [
+      this.#integration,
+      after,
+      until,
+    ]);
   }
 
   /** Returns the statement that binds a thread to a new session. It fails if the thread has a session. */
@@ -83,8 +87,9 @@ export class ConversationStore {
 
   /** Records a post: without ID before it is sent, with its ID afterwards. Does nothing if the session was deleted. */
   async writePost(sessionId: string, key: string, id: string | null): Promise<void> {
-    const sql = `INSERT OR REPLACE INTO conversation_posts (session_id, key, post_id)
-      SELECT session_id, ?, ? FROM conversations WHERE session_id = ?`;
+    const sql = `INSERT INTO conversation_posts (session_id, key, post_id)
+      SELECT session_id, ?, ? FROM conversations WHERE session_id = ?
+      ON CONFLICT (session_id, key) DO UPDATE SET post_id = excluded.post_id`;
     await this.#transact([{ sql, params: [key, id, sessionId] }]);
   }
 
@@ -120,7 +125,8 @@ export class ConversationStore {
   }
 
   async writeAskedUntil(time: number): Promise<void> {
-    const sql = "INSERT OR REPLACE INTO conversation_sources (integration, asked_until) VALUES (?, ?)";
+    const sql = `INSERT INTO conversation_sources (integration, asked_until) VALUES (?, ?)
+      ON CONFLICT (integration) DO UPDATE SET asked_until = excluded.asked_until`;
     await this.#transact([{ sql, params: [this.#integration, time] }]);
   }
 

@@ -5,8 +5,9 @@ import type { RefUpdate } from "./ref-updates.ts";
 const KEPT_MS = 4 * 86_400_000;
 
 const ADD = `
-  INSERT OR REPLACE INTO session_pushes (commit_id, ref, session_id, pushed_at)
-  SELECT value ->> 'commit', value ->> 'ref', ?, ? FROM json_each(?)`;
+  INSERT INTO session_pushes (commit_id, ref, session_id, pushed_at)
+  SELECT value ->> 'commit', value ->> 'ref', ?, ? FROM json_each(?) GROUP BY 1, 2
+  ON CONFLICT (commit_id, ref) DO UPDATE SET session_id = excluded.session_id, pushed_at = excluded.pushed_at`;
 
 /** Returns the statements that record a push of a session, so that automations recognize the webhooks about it. */
 export function recordPush(sessionId: string, updates: readonly RefUpdate[], now: number): Statement[] {

@@ -48,7 +48,8 @@ const COLUMNS: Columns<AgentProgress> = {
 const OF_AGENT = "WHERE log_id = ? AND agent_type = ?";
 const WRITE = `
   INSERT INTO room_agents (log_id, agent_type, epoch, read_seq, names, backlog) VALUES (?, ?, ?, ?, ?, ?)
-  ON CONFLICT DO UPDATE SET epoch = excluded.epoch, read_seq = excluded.read_seq, names = excluded.names, backlog = excluded.backlog`;
+  ON CONFLICT (log_id, agent_type)
+  DO UPDATE SET epoch = excluded.epoch, read_seq = excluded.read_seq, names = excluded.names, backlog = excluded.backlog`;
 const BEGIN = `UPDATE room_agents SET turn_job = ?, turn_at = ?, turn_events = backlog, backlog = ? ${OF_AGENT}`;
 
 /** Stores the progress of the agents in rooms. */
@@ -114,7 +115,7 @@ export function endTurn({ logId, agentType }: AgentKey, jobId: string, error: Ro
 }
 
 export function storeSession({ logId, agentType }: AgentKey, sessionId: string, userId: string): Statement {
-  return { sql: `UPDATE room_agents SET session_id = ?, session_user = ? ${OF_AGENT}`, params: [sessionId, userId, logId, agentType] };
+  return { sql: `UPDATE room_agents SET session_id = ?, "session_user" = ? ${OF_AGENT}`, params: [sessionId, userId, logId, agentType] };
 }
 
 export function deleteProgress({ logId, agentType }: AgentKey): Statement {

@@ -121,20 +121,23 @@ export class DirectoryStore {
   }
 
   putUser(user: DirectoryUser): Statement {
-    const { names, placeholders, values } = toSql(USER, user);
-    const sql = `INSERT OR REPLACE INTO directory_users (${names}, provider) VALUES (${placeholders}, ?)`;
+    const { names, placeholders, replacements, values } = toSql(USER, user);
+    const sql = `INSERT INTO directory_users (${names}, provider) VALUES (${placeholders}, ?)
+      ON CONFLICT (id) DO UPDATE SET ${replacements}`;
     return { sql, params: [...values, this.#provider] };
   }
 
   putGroup(group: DirectoryEntry): Statement {
-    const { names, placeholders, values } = toSql(ENTRY, group);
-    const sql = `INSERT OR REPLACE INTO directory_groups (${names}, provider) VALUES (${placeholders}, ?)`;
+    const { names, placeholders, replacements, values } = toSql(ENTRY, group);
+    const sql = `INSERT INTO directory_groups (${names}, provider) VALUES (${placeholders}, ?)
+      ON CONFLICT (id) DO UPDATE SET ${replacements}`;
     return { sql, params: [...values, this.#provider] };
   }
 
   putPerson(person: DirectoryPerson): Statement {
-    const { names, placeholders, values } = toSql(PERSON, person);
-    const sql = `INSERT OR REPLACE INTO directory_people (${names}, provider) VALUES (${placeholders}, ?)`;
+    const { names, placeholders, replacements, values } = toSql(PERSON, person);
+    const sql = `INSERT INTO directory_people (${names}, provider) VALUES (${placeholders}, ?)
+      ON CONFLICT (provider, user_id) DO UPDATE SET ${replacements}`;
     return { sql, params: [...values, this.#provider] };
   }
 
