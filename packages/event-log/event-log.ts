@@ -14,6 +14,12 @@ export interface Committed {
 /** Storage backend that commits batches. */
 export interface CommitTarget {
   commit(drafts: readonly SectionDraft[]): Promise<Buffer[]>;
+  /**
+   * Checks that a commit would be accepted now. Only a remote target has it: its commits take a round trip, so logs combine them.
+   *
+   * @throws StorageError
+   */
+  checkRoom?(): Promise<void>;
 }
 
 export interface EventLogOptions {
@@ -27,6 +33,8 @@ export interface EventLogOptions {
 
 /** Delay before a failed commit is retried, in ms. */
 const RETRY_MS = 500;
+/** Maximum time for which events wait for those that `defer` announces, in ms. */
+const DEFER_MS = 10;
 
 interface Waiter {
   resolve: () => void;
@@ -34,20 +42,22 @@ interface Waiter {
 }
 
 /** A section such as a turn or deletion. It can be rejected if the commit fails, as no client has been notified of it yet. */
-interface RejectableDraft extends Waiter {
+interface RecordedDraft extends Waiter {
   draft: SectionDraft;
+  /** Whether events of its batch follow from it. It is then kept with them instead of being rejected. */
+  hasEvents: boolean;
 }
 
 /** Events collected during one event-loop tick and committed together. */
 class Batch {
   /** Events by log. They already have sequence numbers, so they are kept until they can be committed. */
   readonly events = new Map<Log, SectionDraft>();
-  readonly rejectable: RejectableDraft[] = [];
+  recorded: RecordedDraft[] = [];
   /** Sections committed with the events, such as answers to the requests that have caused them. */
   readonly attached: SectionDraft[] = [];
 
   get isEmpty(): boolean {
-    return this.events.size === 0 && this.rejectable.length === 0 && this.attached.length === 0;
+    return this.events.size === 0 && this.recorded.length === 0 && this.attached.length === 0;
   }
 }
 
@@ -58,6 +68,8 @@ class Batch {
 export class EventLog {
   readonly #options: EventLogOptions;
   #current = new Batch();
+  /** Logs of the current batch whose events start no commit. */
+  readonly #deferred = new Set<Log>();
   #scheduled = false;
   #committing = false;
   #stalled = false;
@@ -95,9 +107,9 @@ export class EventLog {
   }
 
   /** Called by `Log` only. */
-  record(draft: SectionDraft): Promise<void> {
+  record(draft: SectionDraft, hasEvents: boolean): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#current.rejectable.push({ draft, resolve, reject });
+      this.#current.recorded.push({ draft, hasEvents, resolve, reject });
       this.#schedule();
     });
   }
@@ -106,6 +118,29 @@ export class EventLog {
   attach(draft: SectionDraft): void {
     this.#current.attached.push(draft);
     this.#schedule();
+  }
+
+  /** Called by `Log` only. */
+  checkRoom(): Promise<void> | undefined {
+    return this.#options.target.checkRoom?.();
+  }
+
+  /** Called by `Log` only. */
+  defer(log: Log, until: Promise<unknown>): void {
+    if (this.#options.target.checkRoom === undefined || !this.#current.events.has(log)) return;
+    const end = () => {
+      clearTimeout(timer);
+      if (this.#deferred.delete(log)) this.#schedule();
+    };
+    const timer = setTimeout(end, DEFER_MS);
+    this.#deferred.add(log);
+    until.then(end, end);
+  }
+
+  /** Whether the current batch has anything that is not deferred. */
+  get #isDue(): boolean {
+    const { events, recorded, attached } = this.#current;
+    return events.size > this.#deferred.size || recorded.length > 0 || attached.length > 0;
   }
 
   #schedule(): void {
@@ -119,18 +154,19 @@ export class EventLog {
 
   async #commit(): Promise<void> {
     this.#committing = true;
-    while (!this.#current.isEmpty) {
+    while (this.#isDue) {
       const batch = this.#current;
       this.#current = new Batch();
+      if (this.#deferred.size > 0) this.#deferred.clear();
       await this.#commitBatch(batch);
     }
     this.#committing = false;
-    for (const resolve of this.#idle.splice(0)) resolve();
+    if (this.#current.isEmpty) for (const resolve of this.#idle.splice(0)) resolve();
   }
 
   async #commitBatch(batch: Batch): Promise<void> {
     const logs = [...batch.events.keys()];
-    const drafts = [...batch.rejectable.map(({ draft }) => draft), ...batch.events.values(), ...batch.attached];
+    const drafts = [...batch.recorded.map(({ draft }) => draft), ...batch.events.values(), ...batch.attached];
     let payloads: Buffer[];
     try {
       payloads = await this.#options.target.commit(drafts);
@@ -139,10 +175,12 @@ export class EventLog {
       return;
     }
     if (this.#stalled) this.#setStalled(false, "", []);
-    for (const { resolve } of batch.rejectable) resolve();
+    for (const { resolve } of batch.recorded) resolve();
+    // Replies go out before the events that follow from their requests.
+    if (batch.recorded.some(({ hasEvents }) => hasEvents)) await new Promise((resolve) => setImmediate(resolve));
     const committed = logs.map((log, index): Committed => {
-      const draft = drafts[batch.rejectable.length + index] as SectionDraft;
-      const frames = payloads[batch.rejectable.length + index] as Buffer;
+      const draft = drafts[batch.recorded.length + index] as SectionDraft;
+      const frames = payloads[batch.recorded.length + index] as Buffer;
       return { logId: log.id, firstSeq: draft.firstSeq, lastSeq: draft.firstSeq + draft.texts.length - 1, frames };
     });
     this.#options.publish(committed);
@@ -151,9 +189,9 @@ export class EventLog {
 
   /** After a failed commit, rejects what can be rejected. Events already have sequence numbers, so they are kept and retried. */
   async #handleFailure(batch: Batch, error: StorageError): Promise<void> {
-    for (const { reject } of batch.rejectable) reject(error);
-    batch.rejectable.length = 0;
-    if (batch.events.size === 0 && batch.attached.length === 0) return;
+    for (const { hasEvents, reject } of batch.recorded) if (!hasEvents) reject(error);
+    batch.recorded = batch.recorded.filter(({ hasEvents }) => hasEvents);
+    if (batch.isEmpty) return;
     for (const log of batch.events.keys()) log.onStalled();
     this.#setStalled(
       true,
@@ -172,7 +210,7 @@ export class EventLog {
       this.#current.events.delete(log);
     }
     for (const [log, draft] of this.#current.events) batch.events.set(log, draft);
-    batch.rejectable.push(...this.#current.rejectable);
+    batch.recorded.push(...this.#current.recorded);
     batch.attached.push(...this.#current.attached);
     this.#current = batch;
   }

@@ -63,6 +63,16 @@ export class Log {
     if (this.#events.stalled) throw new StorageError("full", "The disk is full.");
   }
 
+  /** See `CommitTarget.checkRoom`. Returns undefined if the target is local. */
+  checkRoom(): Promise<void> | undefined {
+    return this.#events.checkRoom();
+  }
+
+  /** Lets the uncommitted events wait briefly for those that follow when a promise settles, if that saves a round trip. */
+  deferCommit(until: Promise<unknown>): void {
+    this.#events.defer(this, until);
+  }
+
   /** Resolves when an event is committed and published, however long that takes. */
   whenCommitted(seq: number): Promise<void> {
     if (seq <= this.#committedSeq) return Promise.resolve();
@@ -99,10 +109,12 @@ export class Log {
   /**
    * Commits a section that is no event.
    *
+   * @param hasEvents whether the events that are appended before the next `await` follow from it. It is then never rejected, and resolves
+   * one event-loop tick before they are published
    * @throws StorageError if it could not be committed
    */
-  protected record(kind: SectionKind, text: string): Promise<void> {
-    this.#recording = this.#events.record(this.#draft(kind, text));
+  protected record(kind: SectionKind, text: string, hasEvents = false): Promise<void> {
+    this.#recording = this.#events.record(this.#draft(kind, text), hasEvents);
     return this.#recording;
   }
 

@@ -73,6 +73,11 @@ export class SharedStorage extends Storage {
     return batch.payloads;
   }
 
+  /** See `CommitTarget`. */
+  checkRoom(): Promise<void> {
+    return this.logs.checkRoom();
+  }
+
   override async applyWal(scope: WalScope): Promise<void> {
     // A registry is committed together with the events.
     if ("tenantId" in scope) return;

@@ -6,7 +6,6 @@ import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
 import { type CreditNeed, TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { type KeepAnswer, keepNothing } from "../core/storage/kept-answer.ts";
 import type { OpenTurns } from "../core/storage/session-database.ts";
 import type { FileVersions } from "../files/workspace/file-versions.ts";
 import type { FileSave, SaveResult } from "../files/workspace/save-file.ts";
@@ -39,7 +38,7 @@ import { endForkedTurn, recover } from "./state/session-recovery.ts";
 import { type ClosingReason, initialState, type SessionState } from "./state/session-state.ts";
 import { turnsBefore } from "./state/turn-admission.ts";
 import { TurnControl } from "./turn-control.ts";
-import { type AcceptedReply, type TurnAcceptance, TurnIntake } from "./turn-intake.ts";
+import { type AcceptTerms, type TurnAcceptance, TurnIntake } from "./turn-intake.ts";
 import { TurnQueue, toQueuedTurn } from "./turn-queue.ts";
 
 export interface SessionRuntimeOptions {
@@ -159,7 +158,10 @@ export class SessionRuntime {
         captureOne: (path) => files.captureOne(path),
         async captureAll(stop, report) {
           const checkpoint = options.checkpoints.afterTurn(stop);
-          await files.captureAll(stop, report).finally(() => checkpoint);
+          const capturing = files.captureAll(stop, report).finally(() => checkpoint);
+          // The end of the turn follows.
+          options.log.deferCommit(capturing);
+          await capturing;
         },
       } satisfies AgentDriverOptions["files"],
       log: options.log,
@@ -282,15 +284,14 @@ export class SessionRuntime {
    * Accepts a turn. Resolves once the turn is recorded.
    *
    * @param sender connection that learns from the reply that the turn is queued
-   * @param keep returns the answer to store with the turn; null if the request has no key
    */
   async accept(
     request: RunTurnReceived,
     userId: string,
     sender: Subscriber | null = null,
-    keep: KeepAnswer<AcceptedReply> = keepNothing,
+    terms: AcceptTerms = {},
   ): Promise<TurnAcceptance> {
-    const acceptance = await this.#intake.accept(request, userId, keep);
+    const acceptance = await this.#intake.accept(request, userId, terms);
     const begin = () => {
       acceptance.begin();
       const position = acceptance.duplicate ? 0 : this.queue.positionOf(acceptance.turnId);

@@ -4,7 +4,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { TurnCharges } from "../billing/turn-charges.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
-import type { KeepAnswer } from "../core/storage/kept-answer.ts";
+import type { KeepAnswer, KeptAnswer } from "../core/storage/kept-answer.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
 import { type AttachmentStore, attach } from "./attached-media.ts";
 import { closingError } from "./closing-error.ts";
@@ -25,13 +25,24 @@ export interface AcceptedReply {
 
 /** Result of accepting a turn. */
 export interface TurnAcceptance extends AcceptedReply {
-  /** Starts the turn. Call it after replying to the client. */
+  /** Starts the turn, unless it has started with its record. Call it after replying to the client. */
   begin: () => void;
+}
+
+/** Options of accepting a turn. */
+export interface AcceptTerms {
+  /** Returns the answer to store with the turn; null if the request has no key. */
+  readonly keep?: KeepAnswer<AcceptedReply> | undefined;
+  /**
+   * Whether the turn may start in the commit that records it, which saves a cluster a round trip. Subscribers and the agent then get it one
+   * event-loop tick after it was accepted, without waiting for `begin`.
+   */
+  readonly mayStart?: boolean;
 }
 
 export interface TurnIntakeOptions {
   readonly state: () => SessionState;
-  readonly log: Pick<SessionLog, "recordTurn">;
+  readonly log: Pick<SessionLog, "recordTurn" | "checkRoom">;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
   /** See `SessionRuntimeOptions`. */
@@ -63,35 +74,26 @@ export class TurnIntake {
     return this.#recording;
   }
 
-  /**
-   * Accepts a turn. Resolves once the turn is recorded.
-   *
-   * @param keep returns the answer to store with the turn; null if the request has no key
-   */
-  async accept(request: RunTurnReceived, userId: string, keep: KeepAnswer<AcceptedReply>): Promise<TurnAcceptance> {
+  /** Accepts a turn. Resolves once the turn is recorded. */
+  async accept(request: RunTurnReceived, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
     const { clientTurnId } = request;
-    if (clientTurnId === undefined) return this.#acceptNew(request, userId, keep);
+    if (clientTurnId === undefined) return this.#acceptNew(request, userId, terms);
     const known = this.#turnIds.get(clientTurnId);
     if (known !== undefined) return { turnId: await known, duplicate: true, begin: () => undefined };
-    const accepted = this.#acceptUnlessStored(request, clientTurnId, userId, keep);
+    const accepted = this.#acceptUnlessStored(request, clientTurnId, userId, terms);
     const turnId = accepted.then((acceptance) => acceptance.turnId);
     this.#turnIds.set(clientTurnId, turnId);
     turnId.catch(() => this.#turnIds.delete(clientTurnId));
     return accepted;
   }
 
-  async #acceptUnlessStored(
-    request: RunTurnReceived,
-    clientTurnId: string,
-    userId: string,
-    keep: KeepAnswer<AcceptedReply>,
-  ): Promise<TurnAcceptance> {
+  async #acceptUnlessStored(request: RunTurnReceived, clientTurnId: string, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
     const stored = await this.#options.findTurn?.(clientTurnId);
     if (stored !== undefined) return { turnId: stored, duplicate: true, begin: () => undefined };
-    return this.#acceptNew(request, userId, keep);
+    return this.#acceptNew(request, userId, terms);
   }
 
-  async #acceptNew(request: RunTurnReceived, userId: string, keep: KeepAnswer<AcceptedReply>): Promise<TurnAcceptance> {
+  async #acceptNew(request: RunTurnReceived, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
     for (let change = this.#options.change(); change !== null; change = this.#options.change()) await change;
     const rejection = turnRejection(this.#options.state(), request.whenBusy, this.#recording);
     if (rejection === "TURN_IN_PROGRESS")
@@ -106,25 +108,41 @@ export class TurnIntake {
     const queued = before > 0 && request.whenBusy !== "interrupt";
     let turn = this.#turnOf(request, userId);
     const reply: AcceptedReply = { turnId: turn.turnId, ...(queued ? { queued: true, position: before } : {}) };
+    let hasBegun = false;
+    const begin = () => {
+      if (hasBegun) return;
+      hasBegun = true;
+      this.#recording--;
+      this.#options.begin(turn);
+    };
     this.#recording++;
     try {
       await this.#options.charges.reserve(turn);
       if (request.attachments !== undefined)
         turn = { ...turn, ...(await attach(request.attachments, this.#options.attachments, turn.userId)) };
-      await this.#options.log.recordTurn(turn, keep(reply));
-      this.#options.hosts.open(turn.turnId);
+      await this.#record(turn, terms.keep?.(reply) ?? null, terms.mayStart ? begin : null);
     } catch (error) {
       this.#recording--;
       this.#options.charges.release(turn.turnId);
       throw error;
     }
-    return {
-      ...reply,
-      begin: () => {
-        this.#recording--;
-        this.#options.begin(turn);
-      },
-    };
+    return { ...reply, begin };
+  }
+
+  /** @param begin starts the turn; null if only the caller of `accept` may */
+  async #record(turn: AcceptedTurn, answer: KeptAnswer | null, begin: (() => void) | null): Promise<void> {
+    const { log, hosts, state } = this.#options;
+    const checking = begin === null ? undefined : log.checkRoom();
+    if (checking !== undefined) await checking;
+    // It must neither overtake another turn nor stop one before it is recorded.
+    if (checking !== undefined && turnsBefore(state(), this.#recording - 1) === 0) {
+      return log.recordTurn(turn, answer, () => {
+        hosts.open(turn.turnId);
+        begin?.();
+      });
+    }
+    await log.recordTurn(turn, answer);
+    hosts.open(turn.turnId);
   }
 
   #turnOf({ text, clientTurnId, whenBusy }: RunTurnReceived, userId: string): AcceptedTurn {

@@ -12,7 +12,7 @@ import { omitUndefined } from "../core/util/omit-undefined.ts";
 import { sessionArchived } from "./session-archived.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionsService } from "./sessions-service.ts";
-import type { AcceptedReply } from "./turn-intake.ts";
+import type { AcceptedReply, AcceptTerms } from "./turn-intake.ts";
 
 /** Runs, queues, stops and steers turns, and answers questions and permission requests of agents. */
 export class TurnsService implements TurnsHandlers<SessionCall> {
@@ -23,12 +23,17 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   }
 
   /** @param keep returns the answer to store with the turn; null if the request has no key */
-  async runTurn(message: RunTurnReceived, call: SessionCall, keep?: KeepAnswer<AcceptedReply>) {
+  runTurn(message: RunTurnReceived, call: SessionCall, keep?: KeepAnswer<AcceptedReply>) {
+    return this.acceptTurn(message, call, { keep, mayStart: true });
+  }
+
+  /** Like `runTurn`, but by default the session does not change until the call has replied. */
+  async acceptTurn(message: RunTurnReceived, call: SessionCall, terms: AcceptTerms = {}) {
     const { sessionId } = message;
     rejectArchived(call);
     await call.session.scope.admit(call);
     const { tenantId, userId } = call.membership;
-    const { turnId, duplicate, queued, position, begin } = await call.session.accept(message, userId, call.connection, keep);
+    const { turnId, duplicate, queued, position, begin } = await call.session.accept(message, userId, call.connection, terms);
     call.afterReply(begin);
     // The turn begins after the reply. A reply that waited for the name would let the next turn overtake this one.
     if (!duplicate) void this.#sessions.nameAfter(message.text, call.session, tenantId);

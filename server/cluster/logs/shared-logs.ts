@@ -106,13 +106,19 @@ export class SharedLogs {
     });
   }
 
-  /** Stores a commit of the event log, and adds it to the local write-ahead log. See `SharedStorage.commit`. */
-  async commit(drafts: readonly SectionDraft[], { bytes, payloads }: EncodedBatch): Promise<void> {
-    const { committer, local, disk, fence, log } = this.#options;
+  /** Checks that the local disk has room for a commit. @throws StorageError `full` */
+  async checkRoom(): Promise<void> {
+    const { disk, fence } = this.#options;
     await disk.check().catch((error: unknown) => {
       if (toStorageError(error).failure === "full") throw error;
       fence.close("the local copies cannot be written", error);
     });
+  }
+
+  /** Stores a commit of the event log, and adds it to the local write-ahead log. See `SharedStorage.commit`. */
+  async commit(drafts: readonly SectionDraft[], { bytes, payloads }: EncodedBatch): Promise<void> {
+    const { committer, local, disk, fence, log } = this.#options;
+    await this.checkRoom();
     try {
       const tick = this.#tickOf(drafts, bytes, payloads);
       for (const outcome of await committer.commitWith(this.#partsOf(drafts), (query, ...commit) => writeTick(query, tick, ...commit))) {

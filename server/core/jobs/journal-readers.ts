@@ -6,12 +6,12 @@ import type { StoredEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { ALONE, type Gateways } from "../util/gateways.ts";
-import { isResponsible } from "../util/responsible.ts";
 import { SerialQueue } from "../util/serial-queue.ts";
+import { ReadingSchedule } from "./reading-schedule.ts";
 
 declare module "../storage/change-notifications.ts" {
   interface ChangeNotifications {
-    /** A reader has handled the entries with sequence numbers above `after`, up to and including `until`. */
+    /** A reader has handled the entries with sequence numbers above `after`, up to and including `until`. Some concern clients. */
     "journal.read": { reader: string; after: number; until: number };
   }
 }
@@ -27,8 +27,12 @@ export interface ReaderDefinition {
    * @param entries consecutive entries in their order, at most 200
    */
   read(tenantId: string, entries: readonly StoredEntry[]): Promise<readonly Statement[]> | readonly Statement[];
-  /** Notifies this gateway's clients of entries. In a cluster, one gateway calls `read`, and each one with clients of the tenant this. */
-  announce?(tenantId: string, entries: readonly StoredEntry[]): Promise<void>;
+  readonly announcer?: {
+    /** Prefix of the types of the entries that concern clients. */
+    readonly prefix: string;
+    /** Notifies this gateway's clients of entries. In a cluster, one gateway calls `read`, and each one with clients of the tenant this. */
+    announce(tenantId: string, entries: readonly StoredEntry[]): Promise<void>;
+  };
 }
 
 export interface JournalReadersOptions {
@@ -68,8 +72,9 @@ const MOVE = `
 const READ = "SELECT * FROM journal WHERE sequence > ? AND sequence <= ? ORDER BY sequence";
 
 /** Returns the statement that advances a reader. It fails unless the reader is at `after`. */
-export function moveReader(reader: string, after: number, until: number): Statement {
-  return { sql: MOVE, params: [reader, until, after], expectChanges: 1, notification: { type: "journal.read", reader, after, until } };
+function moveReader(reader: string, after: number, until: number, isAnnounced: boolean): Statement {
+  const move = { sql: MOVE, params: [reader, until, after], expectChanges: 1 };
+  return isAnnounced ? { ...move, notification: { type: "journal.read", reader, after, until } } : move;
 }
 
 /** Returns the statement that stores the position of a reader that follows the journal by itself. */
@@ -78,7 +83,7 @@ export function setReaderPosition(reader: string, sequence: number): Statement {
   return { sql, params: [reader, sequence] };
 }
 
-/** Calls the readers of journals whenever there are new entries. In a cluster, the journals of the tenants are divided among the gateways. */
+/** Calls the readers of journals whenever there are new entries. In a cluster, `ReadingSchedule` decides when and where. */
 export class JournalReaders {
   readonly #options: JournalReadersOptions;
   readonly #definitions: ReaderDefinition[] = [];
@@ -86,8 +91,8 @@ export class JournalReaders {
   /** Readers that are running, with their tenant. */
   readonly #running = new Map<Promise<void>, string>();
   readonly #gateways: Gateways;
-  /** Tenants whose journals this gateway has left to another one. */
-  readonly #skipped = new Set<string>();
+  /** Null if the gateway is alone. */
+  readonly #schedule: ReadingSchedule | null = null;
   readonly #announcements = new SerialQueue();
   readonly #forget: (() => void)[];
   #isClosing = false;
@@ -96,10 +101,17 @@ export class JournalReaders {
     this.#options = options;
     const { storage, gateways = ALONE } = options;
     this.#gateways = gateways;
-    this.#forget = [storage.onEntries((tenantId) => this.openTenant(tenantId))];
-    if (!gateways.isCluster) return;
-    this.#forget.push(storage.onNotification("journal.read", (read, { tenantId }) => this.#announce(tenantId, read)));
-    gateways.onGone(() => this.#reconsider());
+    if (!gateways.isCluster) {
+      this.#forget = [storage.onEntries((tenantId) => this.#wakeAll(tenantId))];
+      return;
+    }
+    const schedule = new ReadingSchedule(gateways, (tenantId) => this.#wakeAll(tenantId));
+    this.#schedule = schedule;
+    this.#forget = [
+      storage.onNotification("journal.entry_added", ({ entryType }, source) => schedule.added(entryType, source)),
+      storage.onNotification("journal.read", (read, { tenantId }) => this.#announce(tenantId, read)),
+      () => schedule.close(),
+    ];
   }
 
   /** Adds a reader. In the journal of a tenant that it has not read yet, it begins with the first entry. */
@@ -109,8 +121,8 @@ export class JournalReaders {
 
   /** Lets the readers continue where they stopped in the journal of a tenant. */
   openTenant(tenantId: string): void {
-    if (isResponsible(this.#gateways, tenantId)) for (const definition of this.#definitions) this.#wake(tenantId, definition);
-    else this.#skipped.add(tenantId);
+    if (this.#schedule === null) this.#wakeAll(tenantId);
+    else this.#schedule.open(tenantId);
   }
 
   /** Waits for the readers of a tenant that is no longer active. They continue after `openTenant`. */
@@ -126,18 +138,16 @@ export class JournalReaders {
     await Promise.all(this.#running.keys());
   }
 
-  /** Reads the journals that have fallen to this gateway. */
-  #reconsider(): void {
-    const tenantIds = [...this.#skipped];
-    this.#skipped.clear();
-    for (const tenantId of tenantIds) this.openTenant(tenantId);
+  /** Wakes the readers together, so that their queries share round trips. */
+  #wakeAll(tenantId: string): void {
+    for (const definition of this.#definitions) this.#wake(tenantId, definition);
   }
 
   /** Announces the entries that a reader on any gateway has read. */
   #announce(tenantId: string, { reader: name, after, until }: ChangeNotification<"journal.read">): void {
     const { storage, hasClients, log } = this.#options;
     const database = { kind: "registry", tenantId } as const;
-    const announce = this.#definitions.find((definition) => definition.name === name)?.announce;
+    const announce = this.#definitions.find((definition) => definition.name === name)?.announcer?.announce;
     if (announce === undefined || hasClients?.(tenantId) === false) return;
     const announcing = this.#announcements
       .run(`${name} ${tenantId}`, async () => announce(tenantId, await storage.query<StoredEntry>(database, READ, [after, until])))
@@ -184,16 +194,17 @@ export class JournalReaders {
   }
 
   /** Passes the next entries to a reader. Returns their number; `BATCH` if there may be more. */
-  async #readNext(tenantId: string, { name, read, announce }: ReaderDefinition): Promise<number> {
+  async #readNext(tenantId: string, { name, read, announcer }: ReaderDefinition): Promise<number> {
     const { storage } = this.#options;
     const registry = { kind: "registry", tenantId } as const;
     const entries = await storage.query<StoredEntry & { read_until: number }>(registry, UNREAD, [name, name]);
     const last = entries.at(-1);
     if (last === undefined) return 0;
-    if (!this.#gateways.isCluster) await announce?.(tenantId, entries);
+    const isAnnounced = announcer !== undefined && entries.some(({ type }) => type.startsWith(announcer.prefix));
+    if (isAnnounced && !this.#gateways.isCluster) await announcer.announce(tenantId, entries);
     const statements = await read(tenantId, entries);
     try {
-      await storage.transact(registry, [moveReader(name, last.read_until, last.sequence), ...statements]);
+      await storage.transact(registry, [moveReader(name, last.read_until, last.sequence, isAnnounced), ...statements]);
     } catch (error) {
       if (!isConditionFailure(error)) throw error;
       const [next] = await storage.query<{ read_until: number }>(registry, UNREAD, [name, name]);

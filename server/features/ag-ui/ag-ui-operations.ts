@@ -51,7 +51,7 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
       await call.session.turn.admitAnswer(answer.requestId, { dismissed: false, ...answer }, call.membership.userId);
     }
     // The turn comes first: if it is rejected, nothing has changed. It begins after the reply.
-    const accepted = prompt && (await turns.runTurn({ ...prompt, type: "run_turn", sessionId, whenBusy }, call));
+    const accepted = prompt && (await turns.acceptTurn({ ...prompt, type: "run_turn", sessionId, whenBusy }, call));
     for (const answer of answers) await turns.answerQuestion({ dismissed: false, ...answer, type: "answer_question", sessionId }, call);
     if (prompt === null || accepted === null) return this.#respond(body, null, call);
     const { turnId, duplicate = false, queued = false } = accepted;

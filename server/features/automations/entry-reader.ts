@@ -32,7 +32,7 @@ export interface EntryReaderOptions {
 export function entryReader(options: EntryReaderOptions): ReaderDefinition {
   return {
     name: "automations",
-    announce: (tenantId, entries) => announceRuns(options, tenantId, entries),
+    announcer: { prefix: "automation_run.", announce: (tenantId, entries) => announceRuns(options, tenantId, entries) },
     async read(tenantId, entries) {
       const automations = await options.automations.withEvents(tenantId);
       const statements: Statement[] = [];

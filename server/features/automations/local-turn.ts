@@ -20,7 +20,7 @@ import { restoreSettings } from "./policy/restore-settings.ts";
 import { outcomeOf } from "./turn-outcome.ts";
 
 export interface LocalTurnOptions {
-  readonly turns: Pick<TurnsService, "runTurn">;
+  readonly turns: Pick<TurnsService, "acceptTurn">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly storage: Pick<Storage, "applyWal" | "query" | "transact">;
   readonly log: Logger;
@@ -84,7 +84,7 @@ async function begin({ turns, storage }: LocalTurnOptions, call: SessionCall, tu
     await restoreSettings(call.session, settings, owner.userId);
   }
   const message = { type: "run_turn", sessionId, text: prompt, clientTurnId, whenBusy: "queue" } as const;
-  const { turnId, duplicate = false } = await turns.runTurn(message, call);
+  const { turnId, duplicate = false } = await turns.acceptTurn(message, call);
   onTurn(turnId);
   try {
     if (assignment !== undefined) {

@@ -30,6 +30,9 @@ export interface JournalWatchOptions {
 /** Texts of failed turns that people can do something about are in the session. */
 const ENDINGS = { "turn.completed": "The agent has finished.", "turn.failed": "The turn has failed." } as const;
 
+/** A user to notify of the end of a turn, with the name of the session. */
+type AbsentUser = Pick<Notice, "userId" | "title">;
+
 /** Reads the journal of a tenant, and decides who is notified of what. */
 export class JournalWatch {
   readonly #options: JournalWatchOptions;
@@ -41,7 +44,8 @@ export class JournalWatch {
   /** Returns what follows from new entries. Reading them again has no further effect. */
   async read(tenantId: string, entries: readonly StoredEntry[]): Promise<Statement[]> {
     const statements: Statement[] = [];
-    for (const entry of entries) statements.push(...(await this.#follow(tenantId, entry)));
+    const absent = await this.#absentUsers(tenantId, entries);
+    for (const entry of entries) statements.push(...(await this.#follow(tenantId, entry, absent.get(entry.subject))));
     return statements;
   }
 
@@ -61,7 +65,7 @@ export class JournalWatch {
     }
   }
 
-  async #follow(tenantId: string, { type, subject, time, data: json }: StoredEntry): Promise<readonly Statement[]> {
+  async #follow(tenantId: string, { type, subject, time, data: json }: StoredEntry, absent?: AbsentUser): Promise<readonly Statement[]> {
     const { reminders } = this.#options;
     const data: unknown = JSON.parse(json);
     const idOf = (prefix: string) => subject.slice(prefix.length);
@@ -74,8 +78,10 @@ export class JournalWatch {
       case "permission.answered":
         return reminders.answered(requestId(), time);
       case "turn.completed":
-      case "turn.failed":
-        return this.#turnEnded(tenantId, idOf("sessions/"), type as keyof typeof ENDINGS, (data as JournalData["turn.failed"]).turnId);
+      case "turn.failed": {
+        const ending = { text: ENDINGS[type as keyof typeof ENDINGS], subject, key: (data as JournalData["turn.failed"]).turnId };
+        return absent === undefined ? [] : notify({ ...absent, kind: "turnEnded", ...ending });
+      }
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
       case "job.dead":
@@ -118,20 +124,26 @@ export class JournalWatch {
     return items.flatMap((item) => delivery.clear(item));
   }
 
-  /** Notifies whoever started a turn that it has ended, if they want that and nobody has the session open. */
-  async #turnEnded(tenantId: string, sessionId: string, type: keyof typeof ENDINGS, turnId: string): Promise<Statement[]> {
+  /** Looks up the sessions whose turns have ended, each once and all together. The keys are their subjects. */
+  async #absentUsers(tenantId: string, entries: readonly StoredEntry[]): Promise<Map<string, AbsentUser | undefined>> {
+    const subjects = new Set(entries.filter(({ type }) => type in ENDINGS).map(({ subject }) => subject));
+    const find = async (subject: string) => [subject, await this.#absentUser(tenantId, subject.slice("sessions/".length))] as const;
+    return new Map(await Promise.all([...subjects].map(find)));
+  }
+
+  /** Returns the user who started the last turn, if they want to be notified of its end and nobody has the session open. */
+  async #absentUser(tenantId: string, sessionId: string): Promise<AbsentUser | undefined> {
     const { storage, broadcaster, settings, isWatchedElsewhere } = this.#options;
-    if (broadcaster.participants(sessionId).size > 0) return [];
+    if (broadcaster.participants(sessionId).size > 0) return undefined;
     const session = await readSession(storage, tenantId, sessionId);
-    if (session === null || session.turnUser === null) return [];
+    if (session === null || session.turnUser === null) return undefined;
     const { turnUser: userId, name } = session;
     const isWanted = await settings.read(tenantId, userId).then(
       ({ settings: chosen }) => routesOf("turnEnded", chosen, 0).length > 0,
       // The job reads them again.
       () => true,
     );
-    const notice: Notice = { userId, kind: "turnEnded", title: name, text: ENDINGS[type], subject: `sessions/${sessionId}`, key: turnId };
-    return isWanted && !(await isWatchedElsewhere(tenantId, sessionId)) ? notify(notice) : [];
+    return isWanted && !(await isWatchedElsewhere(tenantId, sessionId)) ? { userId, title: name } : undefined;
   }
 
   /** Notifies whoever a job was for, otherwise the owners of the tenant. */

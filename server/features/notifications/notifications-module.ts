@@ -72,7 +72,7 @@ export function notificationsModule(
       {
         name: "notifications",
         read: (tenantId, entries) => watch.read(tenantId, entries),
-        announce: (tenantId, entries) => watch.announce(tenantId, entries),
+        announcer: { prefix: "notification.", announce: (tenantId, entries) => watch.announce(tenantId, entries) },
       },
     ],
     onMemberErasure: async (_tenantId, userId) => [deleteItemsOf(userId)],

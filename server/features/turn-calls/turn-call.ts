@@ -17,7 +17,7 @@ import { answerRequests, type RequestPolicy } from "./request-policy.ts";
 import { type CallStart, turnResult } from "./turn-result.ts";
 
 export interface TurnCallOptions {
-  readonly turns: Pick<TurnsService, "runTurn">;
+  readonly turns: Pick<TurnsService, "acceptTurn">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly storage: Pick<Storage, "applyWal" | "query">;
   readonly checker: Pick<OutputChecker, "check" | "checkSchema">;
@@ -120,7 +120,7 @@ export class TurnCall {
     let turnId = await readTurnId(await upToDateQuery(storage, sessionId), clientTurnId);
     if (turnId === undefined) {
       if (now() >= this.#deadline) throw this.#timedOut();
-      ({ turnId } = await turns.runTurn({ type: "run_turn", sessionId, text, clientTurnId, whenBusy: "queue" }, this.#call));
+      ({ turnId } = await turns.acceptTurn({ type: "run_turn", sessionId, text, clientTurnId, whenBusy: "queue" }, this.#call));
     }
     this.#turnId = turnId;
     this.#call.replied();

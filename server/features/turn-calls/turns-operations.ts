@@ -96,7 +96,7 @@ export class TurnsOperations implements rest.TurnsOperations<SessionCall> {
     const started = (turnId: string): Started => ({ status: 202, body: turnResult({ sessionId, turnId, acceptedAt }, "running") });
     const prompt = schema === null ? text : promptWithSchema(text, schema);
     const message = { type: "run_turn", sessionId, text: prompt, whenBusy, ...omitUndefined({ attachments }) } as const;
-    const { turnId } = await turns.runTurn(message, call, (accepted) => call.keptAnswer(started(accepted.turnId)));
+    const { turnId } = await turns.acceptTurn(message, call, { keep: (accepted) => call.keptAnswer(started(accepted.turnId)) });
     // The turn begins.
     call.replied();
     return started(turnId);

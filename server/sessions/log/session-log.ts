@@ -43,12 +43,15 @@ export class SessionLog extends Log {
    * Records an accepted turn. Wait for it before replying to the client.
    *
    * @param answer stored with the turn, if the request has a key
+   * @param start appends the first events of the turn to the same commit. Call `checkRoom` before, because the turn is then not rejected
    * @throws StorageError if the turn could not be recorded
    */
-  async recordTurn(turn: AcceptedTurn, answer: KeptAnswer | null = null): Promise<void> {
+  async recordTurn(turn: AcceptedTurn, answer: KeptAnswer | null = null, start?: () => void): Promise<void> {
     this.assertNotStalled();
-    const recorded = [this.record(SECTION.turn, JSON.stringify(turn))];
-    if (answer !== null) recorded.push(this.record(SECTION.answer, JSON.stringify(answer)));
+    const hasEvents = start !== undefined;
+    const recorded = [this.record(SECTION.turn, JSON.stringify(turn), hasEvents)];
+    if (answer !== null) recorded.push(this.record(SECTION.answer, JSON.stringify(answer), hasEvents));
+    start?.();
     await Promise.all(recorded);
   }
 

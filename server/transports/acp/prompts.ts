@@ -95,6 +95,8 @@ export class Prompts {
           ...(clientTurnId === undefined ? {} : { clientTurnId }),
         },
         member.userId,
+        null,
+        { mayStart: true },
       );
       prompt.turnId = turnId;
       onOwnTurn(turnId);
