@@ -79,7 +79,11 @@ export function insertMember(member: NewMember, now: number): Statement {
 
 /** Returns the statement that adds a member, also one who was removed. It fails for a current member. */
 export function addMember(userId: string, role: string, now: number): Statement {
-  const statement = insertion({ userId, email: "", role }, now, `WHERE TRUE ${REJOIN}, created_at = excluded.created_at WHERE removed = 1`);
+  const statement = insertion(
+    { userId, email: "", role },
+    now,
+    `WHERE TRUE ${REJOIN}, created_at = excluded.created_at WHERE members.removed = 1`,
+  );
   return { ...statement, expectChanges: 1 };
 }
 
