@@ -59,13 +59,14 @@ export async function sandboxPolicyOf(
 /** Builds the sandbox policy of a gateway whose data is open, and reports it in the log and the metrics. */
 export async function openSandboxPolicy(core: Core): Promise<SandboxPolicy> {
   const { config, catalogue, storage, sandboxSupport, log } = core;
+  const hasTenants = core.gateways.isCluster && (await storage.registries()).length > 0;
   const [support, { blocks, bsize }, hasEarlierData] = await Promise.all([
     sandboxSupport ?? checkSandboxSupport(config),
     statfs(storage.layout.files),
     // A gateway also starts on a full disk.
-    recordInstallation(storage.layout).catch((error: unknown) => {
+    recordInstallation(storage.layout, hasTenants).catch((error: unknown) => {
       log.warn({ error }, "recording the sandbox defaults failed");
-      return isEarlierInstallation(storage.layout);
+      return isEarlierInstallation(storage.layout, hasTenants);
     }),
   ]);
   const policy = await sandboxPolicyOf(config, catalogue, { support, diskSize: blocks * bsize, hasEarlierData });

@@ -1,4 +1,4 @@
-import { Worker } from "node:worker_threads";
+import { type MessagePort, Worker } from "node:worker_threads";
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { TransferredError } from "./fault.ts";
@@ -50,11 +50,12 @@ export class ThreadClient<C extends Calls<C>> {
   /**
    * Calls a function in the thread.
    *
+   * @param ports the ports in the request, which move to the thread
    * @throws StorageError as thrown there, or `failed` if the thread has exited
    */
-  call<Name extends keyof C & string>(call: Name, request: C[Name]["request"]): Promise<C[Name]["result"]> {
+  call<Name extends keyof C & string>(call: Name, request: C[Name]["request"], ports?: readonly MessagePort[]): Promise<C[Name]["result"]> {
     if (this.#ended !== undefined) return Promise.reject(this.#ended);
-    return this.#pending.call(null, (id) => this.#worker.postMessage({ id, call, request } satisfies CallMessage));
+    return this.#pending.call(null, (id) => this.#worker.postMessage({ id, call, request } satisfies CallMessage, ports));
   }
 
   /** Stops the thread. */

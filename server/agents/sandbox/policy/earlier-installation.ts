@@ -6,18 +6,18 @@ import { namesIn, readIfExists } from "../../../core/util/missing-files.ts";
 const EARLIER = "compatible";
 const FRESH = "strict";
 
-/** Whether a version without sandboxes has created the data. Changes nothing. */
-export async function isEarlierInstallation(layout: Layout): Promise<boolean> {
+/** Whether a version without sandboxes has created the data. Changes nothing. @param hasTenants true if PostgreSQL has any */
+export async function isEarlierInstallation(layout: Layout, hasTenants = false): Promise<boolean> {
   const recorded = await readIfExists(layout.sandboxDefaults);
   if (recorded !== null) return recorded.trim() === EARLIER;
   // Versions with sandboxes write the file before they create a tenant.
-  return (await namesIn(layout.tenants)).length > 0 || (await namesIn(layout.sessions)).length > 0;
+  return hasTenants || (await namesIn(layout.tenants)).length > 0 || (await namesIn(layout.sessions)).length > 0;
 }
 
 /** Decides `isEarlierInstallation` permanently, and returns it. Call it before the gateway serves. */
-export async function recordInstallation(layout: Layout): Promise<boolean> {
+export async function recordInstallation(layout: Layout, hasTenants = false): Promise<boolean> {
   const recorded =
     (await readIfExists(layout.sandboxDefaults)) ??
-    (await createFileOnce(layout.sandboxDefaults, `${(await isEarlierInstallation(layout)) ? EARLIER : FRESH}\n`));
+    (await createFileOnce(layout.sandboxDefaults, `${(await isEarlierInstallation(layout, hasTenants)) ? EARLIER : FRESH}\n`));
   return recorded.trim() === EARLIER;
 }

@@ -19,11 +19,10 @@ export async function answerOperator(cluster: Cluster, platform: PlatformDatabas
 }
 
 function hostOf({ storage, config }: Cluster, platform: PlatformDatabase): Host {
-  const { layout } = storage;
   return {
     platform,
     accounts: async () => new PostgresAccounts(config.databaseUrl),
-    tenant: (tenantId) => checkedTenant(layout, tenantId),
+    tenant: (tenantId) => checkedTenant(storage.tables.tenantIds, tenantId),
     async changeRegistry(tenantId, statements) {
       if (!storage.hasRegistry(tenantId)) throw new CommandFailure(`Nobody has used the tenant ${tenantId}. Sign in there once.`);
       await storage.transact({ kind: "registry", tenantId }, statements);

@@ -46,7 +46,7 @@ export function openHost(dataDir: string): Host {
   return {
     platform: new HostDatabase(database),
     accounts: async () => openAccounts(layout),
-    tenant: (tenantId) => checkedTenant(layout, tenantId),
+    tenant: (tenantId) => checkedTenant(existsSync(layout.tenants) ? readdirSync(layout.tenants).sort() : [], tenantId),
     changeRegistry: async (tenantId, statements) => changeRegistry(layout, tenantId, statements),
     close: () => database.close(),
   };
@@ -95,9 +95,8 @@ function openAccounts({ root }: Layout): Accounts {
 }
 
 /** See `Host.tenant`. */
-export function checkedTenant({ tenants }: Layout, named: string | null): string {
+export function checkedTenant(known: readonly string[], named: string | null): string {
   const tenantId = named ?? FIRST_TENANT;
-  const known = existsSync(tenants) ? readdirSync(tenants).sort() : [];
   // A new gateway has no tenant yet.
   if (known.includes(tenantId) || (known.length === 0 && tenantId === FIRST_TENANT)) return tenantId;
   throw new CommandFailure(

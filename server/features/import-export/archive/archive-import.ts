@@ -172,7 +172,6 @@ export class ArchiveImport {
   async close(): Promise<void> {
     await this.#source?.return(undefined);
     this.#zip?.close();
-    this.#context.ids.close();
   }
 
   async #openZip(): Promise<void> {
@@ -195,7 +194,7 @@ export class ArchiveImport {
     this.#entries = await ListedEntries.open(zip, manifest, this.#context);
     const entries = this.#entries;
     this.#bytes = entries.all.reduce((sum, { name, size }) => sum + (entries.defectOf(name) === null ? size : 0), 0);
-    const { count, source } = archivedSessions(entries, this.#context);
+    const { count, source } = await archivedSessions(entries, this.#context);
     this.#sessions = count;
     this.#source = source;
   }

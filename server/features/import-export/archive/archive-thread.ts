@@ -1,8 +1,13 @@
 import { availableParallelism } from "node:os";
+import { MessageChannel, type MessagePort } from "node:worker_threads";
+import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import type { TransferredError } from "../../../core/storage/fault.ts";
 import type { Folders } from "../../../core/storage/layout.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
 import { ThreadClient } from "../../../core/storage/thread-client.ts";
 import type { Tally, TallySnapshot } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
+import { type IdQuestion, type UsedId, usedSessionIds } from "../used-session-ids.ts";
 import type { ArchiveLimits } from "./archive-format.ts";
 import type { ImportRequest } from "./archive-import.ts";
 
@@ -12,7 +17,11 @@ export interface ThreadStart {
   readonly limits: ArchiveLimits;
   /** Its only element is set to 1 when the thread has to stop. */
   readonly aborted: Int32Array;
+  /** Answers each `IdQuestion` with an `IdAnswer`. */
+  readonly questions: MessagePort;
 }
+
+export type IdAnswer = UsedId[] | TransferredError;
 
 /** Result of a call, or the message of its `TransferError`. */
 export interface Outcome {
@@ -30,6 +39,7 @@ export type ThreadCall<Target> = <Name extends keyof Target & string>(
 export interface ArchiveThreadOptions {
   /** The folders of the gateway. */
   readonly root: Folders;
+  readonly storage: Storage;
   readonly limits: ArchiveLimits;
   /** Receives what the thread finds. */
   readonly tally: Tally;
@@ -53,7 +63,7 @@ export async function both<One, Other>(one: Promise<One>, other: Promise<Other>)
 /** Runs a function with its own thread, which does the compressing, hashing and parsing, so that turns are not delayed. */
 export async function withArchiveThread<Target, Result>(
   work: ThreadStart["work"],
-  { root, limits, tally, signal }: ArchiveThreadOptions,
+  { root, storage, limits, tally, signal }: ArchiveThreadOptions,
   use: (call: ThreadCall<Target>) => Promise<Result>,
 ): Promise<Result> {
   const thread = new ThreadClient<Record<string, { request: unknown; result: Outcome }>>(
@@ -63,21 +73,33 @@ export async function withArchiveThread<Target, Result>(
   );
   const aborted = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const abort = () => void Atomics.store(aborted, 0, 1);
-  const send = async (name: string, request: unknown) => {
+  const send = async (name: string, request: unknown, ports: MessagePort[] = []) => {
     signal.throwIfAborted();
-    const { value, rejection, findings } = await thread.call(name, request);
+    const { value, rejection, findings } = await thread.call(name, request, ports);
     tally.add(findings);
     if (rejection !== undefined) throw new TransferError(rejection);
     return value;
   };
+  const { port1: answers, port2: questions } = new MessageChannel();
+  answers.on("message", async (question: IdQuestion) => answers.postMessage(await answerOf(storage, question)));
   signal.addEventListener("abort", abort);
   try {
-    await send("start", { work, limits, aborted } satisfies ThreadStart);
+    await send("start", { work, limits, aborted, questions } satisfies ThreadStart, [questions]);
     return await use(((name, ...args) => send(name, args)) as ThreadCall<Target>);
   } finally {
     signal.removeEventListener("abort", abort);
     // A thread must not be terminated within a call to SQLite, and does not close its files by itself.
     abort();
-    await thread.call("close", []).finally(() => thread.terminate());
+    await thread.call("close", []).finally(() => {
+      answers.close();
+      return thread.terminate();
+    });
   }
+}
+
+function answerOf(storage: Storage, question: IdQuestion): Promise<IdAnswer> {
+  return usedSessionIds(storage, question).catch((error: unknown) => {
+    const { failure, message } = toStorageError(error);
+    return { failure, message };
+  });
 }

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { StorageError, toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import { Layout } from "../../../core/storage/layout.ts";
@@ -5,7 +6,8 @@ import type { CallMessage, ThreadOptions } from "../../../core/storage/requests.
 import { post } from "../../../core/storage/thread.ts";
 import { Tally } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
-import type { Outcome, ThreadStart } from "./archive-thread.ts";
+import type { IdQuestion } from "../used-session-ids.ts";
+import type { IdAnswer, Outcome, ThreadStart } from "./archive-thread.ts";
 import { hasRoom } from "./disk-room.ts";
 
 /* Thread that writes or reads one archive. It handles one call at a time. */
@@ -16,7 +18,7 @@ const DISK_CHECK_MS = 100;
 const tally = new Tally();
 let target: object | undefined;
 
-async function start({ work, limits, aborted }: ThreadStart): Promise<void> {
+async function start({ work, limits, aborted, questions }: ThreadStart): Promise<void> {
   const layout = new Layout((workerData as ThreadOptions).root);
   let checkedAt = Number.NEGATIVE_INFINITY;
   const checkAborted = () => {
@@ -25,7 +27,13 @@ async function start({ work, limits, aborted }: ThreadStart): Promise<void> {
     checkedAt = performance.now();
     if (!hasRoom(layout.files) || (layout.hasCopies && !hasRoom(layout.root))) throw new StorageError("full", "The disk is almost full.");
   };
-  const context = { layout, limits, tally, checkAborted };
+  const usedIds = async (question: IdQuestion) => {
+    questions.postMessage(question);
+    const [answer] = (await once(questions, "message")) as [IdAnswer];
+    if (!Array.isArray(answer)) throw new StorageError(answer.failure, answer.message);
+    return answer;
+  };
+  const context = { layout, limits, tally, usedIds, checkAborted };
   if ("exportTo" in work) target = new (await import("./archive-export.ts")).ArchiveExport(work.exportTo, context);
   else target = new (await import("./archive-import.ts")).ArchiveImport(work, context);
 }

@@ -27,12 +27,12 @@ import { type ImportContext, LAST_TIME, type ReadSession, type SessionSource } f
 const SESSION_FOLDER = /^sessions\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\//;
 
 /** Counts the sessions of a gateway's archive, and reads those that no other thread takes. @throws TransferError if there are too many */
-export function archivedSessions(entries: ListedEntries, context: ImportContext): { count: number; source: SessionSource } {
+export async function archivedSessions(entries: ListedEntries, context: ImportContext): Promise<{ count: number; source: SessionSource }> {
   const bySession = Map.groupBy(entries.all, ({ name }) => SESSION_FOLDER.exec(name)?.[1] ?? "");
   bySession.delete("");
   const { archiveItems } = context.limits;
   if (bySession.size > archiveItems) throw new TransferError(`The archive has ${bySession.size} sessions. The maximum is ${archiveItems}.`);
-  context.ids.lookUp([...bySession.keys()]);
+  await context.ids.lookUp([...bySession.keys()]);
   const sessions = [...bySession].map(([originalId, own]) => ({ originalId, names: own.map(({ name }) => name) }));
   for (const { names } of sessions) entries.skip(names);
   async function* read(): SessionSource {
@@ -67,7 +67,7 @@ class SessionImport {
   async run(names: readonly string[]): Promise<ReadSession | null> {
     const { ids, staging, tenantId, tally } = this.#context;
     const originalId = this.#originalId;
-    const { id, exists } = ids.choose(originalId, originalId);
+    const { id, exists } = await ids.choose(originalId, originalId);
     if (exists) return { originalId, id, record: null };
     try {
       const described = checkedJson<ArchivedSession>(await this.#entries.text(this.#names.session), validators.ArchivedSession);

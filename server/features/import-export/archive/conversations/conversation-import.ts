@@ -95,7 +95,7 @@ export class ConversationImport {
       return null;
     }
     const key = conversation.id ?? createHash("sha256").update(JSON.stringify(conversation)).digest("hex");
-    const { id, exists } = ids.choose(`${product}/${key}`, null);
+    const { id, exists } = await ids.choose(`${product}/${key}`, null);
     if (exists) return { originalId: null, id, record: null };
     const start = conversation.createdAt ?? messages.find(({ time }) => time !== null)?.time ?? conversation.updatedAt ?? now;
     const { events, isShortened } = conversationEvents(messages, { sessionId: id, userId, start });
