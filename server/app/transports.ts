@@ -156,6 +156,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     scim: modules.people.scim,
     hooks: { integrations: modules.integrations.service, automationWebhooks: modules.automations.automations.receiver, gate: core.gate },
     answers: modules.notifications.answers,
+    gateways: core.gateways,
     tracing,
     log,
     webSockets: [sockets, acpSockets],

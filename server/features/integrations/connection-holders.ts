@@ -80,8 +80,6 @@ export class ConnectionHolders {
    */
   async pass(key: ConnectionKey, { headers, body }: ReceivedRequest): Promise<HookAnswer | null> {
     const { gateways } = this.#options;
-    // The tenant may have been created on another gateway just now.
-    await gateways.sync();
     let holder = await this.#holderOf(key);
     if (holder === null) return null;
     for (let hops = 0; hops < HOPS; hops++) {

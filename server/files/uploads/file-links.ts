@@ -6,6 +6,7 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { SignedTokens } from "../../core/security/signed-tokens.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
 import { fileReader } from "./file-privacy.ts";
 import { fileResponse } from "./file-response.ts";
 import { fileNotFound, type Uploads } from "./uploads.ts";
@@ -27,6 +28,7 @@ export interface FileLinksOptions {
   readonly uploads: Uploads;
   readonly tokens: SignedTokens<LinkClaims>;
   readonly gate: Pick<TenantGate, "check">;
+  readonly gateways: Pick<Gateways, "sync">;
   /** Returns the current permissions of a signer; none if the member or the key is gone. */
   readonly permissionsOf: (signer: Signer) => Promise<readonly Permission[]>;
 }
@@ -50,10 +52,11 @@ export class FileLinks implements rest.FileLinksOperations<Call> {
   }
 
   async content({ token, ...wanted }: rest.FileLinksContentInput, { http }: Call) {
-    const { tokens, uploads, gate, permissionsOf } = this.#options;
+    const { tokens, uploads, gate, gateways, permissionsOf } = this.#options;
     const link = await tokens.read(token);
     if (link === null) throw new GatewayError("FORBIDDEN", "The link is invalid or has expired. Ask for a new one.");
     const { tenantId, userId, fileId } = link;
+    await gateways.sync();
     gate.check(tenantId);
     const permissions = await permissionsOf(link);
     if (!permissions.includes("file:read")) throw new GatewayError("FORBIDDEN", "The signer of the link may no longer read the file.");

@@ -15,7 +15,7 @@ export function uploadsModule(
   uploads: Uploads,
   permissionsOf: (signer: Signer) => Promise<readonly Permission[]>,
 ) {
-  const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, permissionsOf });
+  const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, gateways, permissionsOf });
   const resumable = new ResumableUploads(storage, uploads, now, gateways);
   const sweep = new FileSweep({ storage, uploads, resumable, gate, log, now });
   return {

@@ -106,7 +106,14 @@ export class BuiltinIdentity implements TokenVerifier {
     const announce: IdentityAnswers["announce"] = ({ sessionIds }) => gateways.publish(ENDED, sessionIds).then(() => true);
     const count: IdentityAnswers["count"] = (counting) => gateways.count(counting);
     const folder = identityFolder(filesDir);
-    this.#process = new OwnIdentity({ ...config, folder, databaseUrl, answers: { ...answers, announce, count }, onEnded, log });
+    this.#process = new OwnIdentity({
+      ...config,
+      folder,
+      databaseUrl,
+      answers: { ...afterSync(answers, gateways), announce, count },
+      onEnded,
+      log,
+    });
   }
 
   /** Reports that single sign-on providers have changed. */
@@ -162,4 +169,10 @@ export class BuiltinIdentity implements TokenVerifier {
     this.#verifier.close();
     await this.#process?.close();
   }
+}
+
+/** Lets each answer wait for the tenants, providers and members that other gateways have changed before the question. */
+function afterSync(answers: IdentityStart["answers"], gateways: Gateways): IdentityStart["answers"] {
+  const synced = (answer: (question: never) => unknown) => (question: never) => gateways.sync().then(() => answer(question));
+  return { ...answers, ...Object.fromEntries(Object.entries(answers).map(([type, answer]) => [type, synced(answer)])) };
 }

@@ -10,6 +10,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { Span, Tracing } from "../../core/observability/tracing.ts";
 import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
 import type { RequestAnswers } from "../../features/notifications/requests/answers.ts";
 import { applyTus } from "../../files/uploads/tus-protocol.ts";
 import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
@@ -64,6 +65,7 @@ export interface HttpServerOptions {
   hooks: HookReceivers;
   /** Answers to agents by links. */
   answers: RequestAnswers;
+  gateways: Pick<Gateways, "sync">;
   log: Logger;
   tracing: Tracing;
   webSockets: readonly WebSocketEndpoint[];
@@ -158,8 +160,12 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   addConsole(app, options);
   addFavicon(app);
   addDocs(app, { reject, proxies });
-  app.register(async (hooks) => addHookRoutes(hooks, options.hooks));
-  app.register(async (links) => addAnswerRoutes(links, options.answers, proxies));
+  app.register(async (withoutToken) => {
+    // Another gateway may just have created or suspended the tenant, or changed a member's rights.
+    withoutToken.addHook("preHandler", () => options.gateways.sync());
+    withoutToken.register(async (hooks) => addHookRoutes(hooks, options.hooks));
+    withoutToken.register(async (links) => addAnswerRoutes(links, options.answers, proxies));
+  });
   const { identity } = options;
   if (identity !== null) {
     app.register(async (auth) => {
