@@ -7,6 +7,7 @@ import type { HttpListener } from "../transports/http/http-listener.ts";
 import { type CoreOptions, openCore } from "./core.ts";
 import { DailySweep } from "./daily-sweep.ts";
 import { createModules } from "./modules.ts";
+import { startTenants } from "./start-tenants.ts";
 import type { Transports } from "./transports.ts";
 
 /** Dependencies supplied by the caller of `startApp`. */
@@ -24,7 +25,7 @@ export interface App {
   address: AddressInfo;
   /** Everything that is open on behalf of callers. */
   access: OpenAccess;
-  /** Resolves when all tenants were opened, and old data was removed. Requests are served before. */
+  /** Resolves when the work of all tenants was continued, and old data was removed. Requests are served before. */
   opened: Promise<void>;
   /** Text for whoever started the gateway, null if there is none. It may contain a secret, so keep it out of the log. */
   notice: string | null;
@@ -73,6 +74,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const logged = (work: Promise<void>) => {
     work.catch((error: unknown) => core.log.warn({ error }, "a task in the background failed"));
   };
+  const closing = new AbortController();
   const opening = parts.directory
     .openAll()
     .then(() => core.cluster?.resumed)
@@ -81,16 +83,10 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     .then(async () => {
       const tenantIds = await parts.directory.tenants();
       for (const tenantId of tenantIds) jobs.journalReaders.openTenant(tenantId);
-      await jobs.runner.openAll(tenantIds);
+      await jobs.runner.start();
     })
-    .then(async () => {
-      for (const tenantId of await parts.directory.tenants()) {
-        // An operator may have suspended it meanwhile.
-        if (!core.gate.isActive(tenantId)) continue;
-        for (const module of all) await module.startTenant?.(tenantId);
-      }
-    })
-    // The registries of a cluster are never restored without the index, and each start would add to the log of changes.
+    .then(() => startTenants(all, parts.directory, core.log, closing.signal))
+    // The registries of a cluster are never restored without the index.
     .then(async () => void (await (core.gateways.isCluster ? people.memberships.complete() : people.memberships.fill())))
     .then(() => daily.run());
   logged(opening);
@@ -103,6 +99,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     notice,
     drain: gateways.drain,
     async close(reason, isHandedOver = false) {
+      closing.abort();
       clearInterval(sweeping);
       parts.owners.close();
       parts.directory.recovery.close();

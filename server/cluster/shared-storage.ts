@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { StorageError } from "../../packages/event-log/storage-error.ts";
+import { LeftClusterError, StorageError } from "../../packages/event-log/storage-error.ts";
 import { encodeBatch, type SectionDraft } from "../../packages/event-log/wal-format.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { isDamage } from "../core/storage/copy-watch.ts";
@@ -37,6 +37,7 @@ export class SharedStorage extends Storage {
   readonly tables: Registries;
   readonly logs: SharedLogs;
   readonly disk: LocalDisk;
+  readonly #log: Logger;
   readonly #entryListeners: StorageParts["entryListeners"];
   /** Tenants with new entries in their journals, and whether this gateway has added any. */
   readonly #unannounced = new Map<string, boolean>();
@@ -56,6 +57,7 @@ export class SharedStorage extends Storage {
       applyWal: (scope) => super.applyWal(scope),
       release: (name) => this.release(name),
     };
+    this.#log = log;
     this.#entryListeners = parts.entryListeners;
     this.disk = new LocalDisk(join(this.layout.root, "probe"), log);
     this.changes = new ChangeLog({ id, database, fence, log });
@@ -119,9 +121,18 @@ export class SharedStorage extends Storage {
     return this.tables.tenantIds;
   }
 
+  override async listsRegistry(name: string): Promise<boolean> {
+    return this.tables.has(name);
+  }
+
+  /** Returns all tenants if the query fails, so that neither an outage nor the rows of one tenant cost the others their work. */
   override async tenantsWhere(sql: string, params: readonly SqlValue[] = []): Promise<string[]> {
-    const rows = await this.tables.read<{ id: string }>(ALL_SCOPES, selectTenantsWhere(sql), params);
-    return rows.map(({ id }) => id);
+    try {
+      return (await this.tables.read<{ id: string }>(ALL_SCOPES, selectTenantsWhere(sql), params)).map(({ id }) => id);
+    } catch (error) {
+      if (!(error instanceof LeftClusterError)) this.#log.warn({ error }, "finding the tenants with work failed");
+      return this.registries();
+    }
   }
 
   /** PostgreSQL vacuums its tables by itself. */

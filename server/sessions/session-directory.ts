@@ -11,7 +11,7 @@ import { SessionMemory, type SessionMemoryOptions } from "./session-memory.ts";
 import { visibleTo } from "./session-not-found.ts";
 import { type NewSession, newRecord, type SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
-import { insertSession, setSessionFields } from "./session-store.ts";
+import { insertSession, setSessionFields, tenantsWithLiveSessions } from "./session-store.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
 
 const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: false };
@@ -59,10 +59,10 @@ export class SessionDirectory {
     this.#loader.permitsProject = permits;
   }
 
-  /** Opens the registries of all tenants. Resumes the turns that were queued when the gateway exited, and the agents that have outlived it. */
+  /** Resumes the turns that were queued when the gateway exited, and the agents that have outlived it. */
   async openAll(): Promise<void> {
-    // A failure has been logged, and must not affect other tenants.
-    for (const tenantId of await this.tenants()) {
+    // A failure has been logged, and must not affect other tenants. `openTenant` rejects those that are not active.
+    for (const tenantId of await tenantsWithLiveSessions(this.#options.storage)) {
       await this.openTenant(tenantId)
         .then(() => this.recovery.resumeTenant(tenantId))
         .catch(() => undefined);
@@ -83,6 +83,17 @@ export class SessionDirectory {
     return (await storage.registries()).filter((name) => !gate.isPurged(name));
   }
 
+  /** Whether `storedTenants` lists a tenant. */
+  async isStored(tenantId: string): Promise<boolean> {
+    const { storage, gate } = this.#options;
+    return (await storage.listsRegistry(tenantId)) && !gate.isPurged(tenantId);
+  }
+
+  /** Whether `tenants` lists a tenant. */
+  async isUsable(tenantId: string): Promise<boolean> {
+    return (await this.isStored(tenantId)) && this.isActive(tenantId);
+  }
+
   /** Whether the gate admits a tenant. */
   isActive(tenantId: string): boolean {
     return this.#options.gate.isActive(tenantId);
@@ -95,7 +106,7 @@ export class SessionDirectory {
    */
   async hasTenant(tenantId: string): Promise<boolean> {
     this.#options.gate.check(tenantId);
-    return (await this.tenants()).includes(tenantId);
+    return this.isUsable(tenantId);
   }
 
   /** Stops the running turns of a tenant that the gate rejects, and ends its agents. Queued turns wait. */

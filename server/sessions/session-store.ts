@@ -162,12 +162,24 @@ export function completeSessions(storage: Reader, tenantId: string, id?: string)
     : query(storage, tenantId, "SELECT id, status FROM sessions WHERE is_copying = 0 AND id = ?", [id]);
 }
 
+const LIVE = "SELECT id, status, queued_turns, is_copying FROM sessions WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0";
+
+/** Lists the tenants that may have `liveSessions`. */
+export function tenantsWithLiveSessions(storage: Pick<Storage, "tenantsWhere">): Promise<string[]> {
+  return storage.tenantsWhere(LIVE);
+}
+
 /** Lists the sessions whose rows show an agent or a queued turn. */
 export async function liveSessions(storage: Reader, tenantId: string) {
-  const sql = "SELECT id, status, queued_turns, is_copying FROM sessions WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0";
   const { id, status, queuedTurns, isCopying } = COLUMNS;
   type Live = Pick<StoredSession, "id" | "status" | "queuedTurns" | "isCopying">;
-  return fromRows<Live>({ id, status, queuedTurns, isCopying }, await query(storage, tenantId, sql));
+  return fromRows<Live>({ id, status, queuedTurns, isCopying }, await query(storage, tenantId, LIVE));
+}
+
+/** Lists the tenants that may have `sessionsUsingRepository` for the statuses with an agent. */
+export function tenantsUsingRepository(storage: Pick<Storage, "tenantsWhere">): Promise<string[]> {
+  return storage.tenantsWhere(`SELECT 1 FROM sessions WHERE repository ->> 'state' = 'cloning' OR source ->> 'state' = 'cloning'
+    UNION ALL SELECT 1 FROM sessions WHERE status NOT IN ('inactive', 'error') AND coalesce(repository, source) IS NOT NULL`);
 }
 
 /** Lists the sessions whose repositories are being cloned, and those with a repository and one of some statuses. */

@@ -2,6 +2,7 @@ import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Claim } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import { tenantsWithLiveSessions } from "../../sessions/session-store.ts";
 import type { Cluster } from "../cluster.ts";
 import { SESSION, sessionKey, sessionOf } from "./session-ownership.ts";
 
@@ -13,8 +14,9 @@ const CHECK_MS = 10_000;
 export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate: TenantGate): void {
   cluster.every(CHECK_MS, "releasing sessions failed", () => directory.releaseIdle(REST_MS));
   cluster.adoption.idleKeys = async () => {
+    const tenantIds = (await tenantsWithLiveSessions(cluster.storage)).filter((tenantId) => gate.isActive(tenantId));
     // A registry that cannot be read is reported when its sessions are adopted.
-    const live = await Promise.allSettled((await directory.tenants()).map((tenantId) => directory.recovery.live(tenantId)));
+    const live = await Promise.allSettled(tenantIds.map((tenantId) => directory.recovery.live(tenantId)));
     return live.flatMap((read) => (read.status === "fulfilled" ? read.value.idle.map(sessionKey) : []));
   };
   cluster.adopt(SESSION, async (claim: Claim) => {

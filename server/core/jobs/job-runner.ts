@@ -4,13 +4,24 @@ import type { Logger } from "../observability/logger.ts";
 import type { Storage } from "../storage/storage.ts";
 import { ALONE, type Gateways } from "../util/gateways.ts";
 import { type JobDefinition, JobError, LaterError } from "./job.ts";
-import { nextJob, postponeJob, RUNNING, reviveJob, type TakenJob, takeJobs, takeOver, withoutCondition } from "./job-store.ts";
+import {
+  nextJob,
+  PLANNED,
+  postponeJob,
+  RUNNERS,
+  RUNNING,
+  reviveJob,
+  type TakenJob,
+  takeJobs,
+  takeOver,
+  withoutCondition,
+} from "./job-store.ts";
 import { type AttemptResult, RunningJob, type RunningJobOptions } from "./running-job.ts";
 import { SharedJobs } from "./shared-jobs.ts";
 import { TenantJobs } from "./tenant-jobs.ts";
 
 export interface JobRunnerOptions {
-  readonly storage: Pick<Storage, "transact" | "transactAndRead" | "query" | "onNotification">;
+  readonly storage: Pick<Storage, "transact" | "transactAndRead" | "query" | "tenantsWhere" | "onNotification">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   /** Logs a failure that is not reported to a client. */
@@ -59,6 +70,7 @@ export class JobRunner {
   readonly #running = new Map<Promise<void>, string>();
   readonly #forget: (() => void)[];
   #takes = 0;
+  #hasStarted = false;
   #takesJobs = true;
   #isClosing = false;
   #isOver = false;
@@ -68,7 +80,9 @@ export class JobRunner {
     this.#options = options;
     this.#id = gateways.isCluster ? gateways.id : randomUUID();
     this.#shared = gateways.isCluster ? new SharedJobs({ ...options, gateways }) : null;
-    gateways.onGone(() => void this.openAll([...this.#tenants.keys()].filter((tenantId) => this.#isActive(tenantId))));
+    gateways.onGone(() => {
+      if (this.#hasStarted || this.#tenants.size > 0) void this.start();
+    });
     gateways.onDrain(() => this.drain());
     const { storage } = options;
     this.#forget = [
@@ -77,7 +91,7 @@ export class JobRunner {
       storage.onNotification("job.cancelled", (_, { tenantId }) => this.#onCancelled(this.#open(tenantId))),
       storage.onNotification("job.attempt_ended", (_, { tenantId }) => {
         // The gateway that has ended an attempt may have no room for what follows from it, or take no more jobs.
-        if (this.#shared !== null) this.#tenants.get(tenantId)?.expect(0);
+        if (this.#shared !== null) this.#open(tenantId).expect(0);
       }),
     ];
   }
@@ -92,8 +106,19 @@ export class JobRunner {
     return this.#definitions.get(type);
   }
 
+  /** Runs the jobs of all active tenants, including those of processes that have ended. Logs failures. */
+  async start(): Promise<void> {
+    const { storage } = this.#options;
+    this.#hasStarted = true;
+    if (this.#isClosing) return;
+    // In this order, a job that is taken meanwhile is found. The end of an attempt is notified.
+    const planned = this.#shared === null ? [] : await storage.tenantsWhere(PLANNED);
+    for (const tenantId of planned) this.#tenantOf(tenantId).expect(0);
+    await this.#openAll((await storage.tenantsWhere(RUNNERS)).filter((tenantId) => this.#isActive(tenantId)));
+  }
+
   /** Opens tenants one after the other. Logs failures. */
-  async openAll(tenantIds: readonly string[]): Promise<void> {
+  async #openAll(tenantIds: readonly string[]): Promise<void> {
     for (const tenantId of tenantIds) {
       if (this.#isClosing) return;
       await this.openTenant(tenantId).catch((error: unknown) => {
@@ -159,7 +184,7 @@ export class JobRunner {
 
   /** Returns the jobs of a tenant. A registry that could not be opened at the start may have been repaired since. */
   #open(tenantId: string): TenantJobs {
-    if (!this.#tenants.has(tenantId)) void this.openAll([tenantId]);
+    if (!this.#tenants.has(tenantId)) void this.#openAll([tenantId]);
     return this.#tenantOf(tenantId);
   }
 
@@ -258,6 +283,8 @@ export class JobRunner {
         registry,
         statements,
       );
+      // A job must see the changes of access that preceded it. Taken jobs have to start, and their own queries report an outage.
+      if (this.#shared !== null && taken.flat().length > 0) await this.#options.gateways?.sync().catch(() => undefined);
       if (!this.#takesJobs) {
         const returned = taken.flat().map(({ id }) => postponeJob(id, owner, MOVED, time));
         // Without their conditions, because one of them may have been cancelled.

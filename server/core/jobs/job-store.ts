@@ -118,6 +118,9 @@ export const RUNNING = `SELECT id FROM jobs WHERE id IN (SELECT value FROM json_
 /** Reads the processes that have taken jobs and not ended them. */
 export const RUNNERS = `SELECT DISTINCT ${RUNNER} AS runner FROM jobs WHERE ended_at IS NULL AND owner IS NOT NULL`;
 
+/** Finds the jobs that wait for a time. One that waits for its lane follows one of these, or a running one. */
+export const PLANNED = "SELECT 1 FROM jobs WHERE run_at IS NOT NULL UNION ALL SELECT 1 FROM jobs WHERE revive_at IS NOT NULL";
+
 /** Time after which the end of the process is no fault of a job, in ms. */
 const SUSPICIOUS_MS = 60_000;
 const free = (operator: "=" | "<>") => `

@@ -32,7 +32,7 @@ export class SharedJobs {
   }
 
   /**
-   * Reads how many due jobs are this gateway's part. Only reads, because every gateway has to apply a transaction, even one that takes nothing.
+   * Reads how many due jobs are this gateway's part. Only reads, because a transaction locks the tenant, even one that takes nothing.
    * Gateways look one after the other, the least busy one first.
    *
    * @param running number of jobs that this gateway runs

@@ -81,6 +81,8 @@ export interface Module {
   /** Stores what is left. Runs after sessions and connections have closed and before storage does, concurrently for all modules. */
   close?(): Promise<unknown>;
 
+  /** Lists the tenants that need `startTenant` after a start, from `Storage.tenantsWhere`. All tenants by default. */
+  tenantsToStart?(): Promise<readonly string[]>;
   /** Continues the work of a tenant after a start, and when an operator resumes it. Like the next two, it may run twice in a row. */
   startTenant?(tenantId: string): Promise<void>;
   /** Ends the work that starts turns in a tenant, before its sessions close. The gate rejects the tenant already. */

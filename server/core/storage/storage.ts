@@ -3,6 +3,7 @@ import { readdir, stat } from "node:fs/promises";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { SectionDraft } from "../../../packages/event-log/wal-format.ts";
+import { namesIn } from "../util/missing-files.ts";
 import type { ChangeNotification, NotificationListener, NotificationSource, NotificationType } from "./change-notifications.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
@@ -160,6 +161,11 @@ export class Storage {
   async registries(): Promise<string[]> {
     const names = existsSync(this.layout.tenants) ? await readdir(this.layout.tenants) : [];
     return names.filter((name) => this.hasRegistry(name));
+  }
+
+  /** Like `hasRegistry`, for any text. The spelling must be exact, also on a file system that ignores case. */
+  async listsRegistry(name: string): Promise<boolean> {
+    return (await namesIn(this.layout.tenants)).includes(name) && this.hasRegistry(name);
   }
 
   /**

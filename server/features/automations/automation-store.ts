@@ -41,11 +41,15 @@ const COLUMNS: Columns<StoredAutomation> = {
   version: "version",
 };
 
+// @reads jobs: one query finds them among all automations.
+const STALLED = `SELECT * FROM automations WHERE state = 'active' AND next_at IS NOT NULL AND NOT EXISTS (
+  SELECT 1 FROM jobs WHERE type = '${FIRE_JOB}' AND dedupe_key = automations.id || '/' || next_at AND ended_at IS NULL)`;
+
 /** Reads the automations of a tenant. */
 export class AutomationStore {
-  readonly #storage: Pick<Storage, "query">;
+  readonly #storage: Pick<Storage, "query" | "tenantsWhere">;
 
-  constructor(storage: Pick<Storage, "query">) {
+  constructor(storage: Pick<Storage, "query" | "tenantsWhere">) {
     this.#storage = storage;
   }
 
@@ -70,10 +74,17 @@ export class AutomationStore {
 
   /** Lists the active automations whose next planned time no job waits for, because somebody has cancelled it. */
   stalled(tenantId: string): Promise<StoredAutomation[]> {
-    // @reads jobs: one query finds them among all automations.
-    const sql = `SELECT * FROM automations WHERE state = 'active' AND next_at IS NOT NULL AND NOT EXISTS (
-      SELECT 1 FROM jobs WHERE type = '${FIRE_JOB}' AND dedupe_key = automations.id || '/' || next_at AND ended_at IS NULL)`;
-    return this.#query(tenantId, sql, []);
+    return this.#query(tenantId, STALLED, []);
+  }
+
+  /** Lists the tenants that may have `stalled` automations. */
+  tenantsWithStalled(): Promise<string[]> {
+    return this.#storage.tenantsWhere(STALLED);
+  }
+
+  /** Lists the tenants that may have automations for GitHub. */
+  tenantsWithGithub(): Promise<string[]> {
+    return this.#storage.tenantsWhere("SELECT 1 FROM automations WHERE definition ->> 'github' IS NOT NULL");
   }
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredAutomation[]> {

@@ -67,6 +67,7 @@ export function automationsModule(
     auditNames: [{ prefix: "automations/", table: "automations", id: "id", name: "name" }],
     holdingsOf: (...member) => automations.holdingsOf(...member),
     onMemberRemoval: (...member) => automations.endingsOf(...member),
+    tenantsToStart: () => automations.tenantsToOpen(),
     startTenant: (tenantId) => automations.openTenant(tenantId),
   } satisfies Module & { automations: Automations; agentTurns: AgentTurns };
 }

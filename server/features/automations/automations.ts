@@ -24,7 +24,7 @@ export interface AutomationsOptions {
   readonly steps: StepStore;
   readonly decisions: Decisions;
   readonly webhooks: SealedWebhooks;
-  readonly directory: Pick<SessionDirectory, "hasTenant" | "openTenant" | "ofTenant">;
+  readonly directory: Pick<SessionDirectory, "hasTenant" | "openTenant" | "ofTenant" | "all">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -61,6 +61,12 @@ export class Automations {
     const stalled = await automations.stalled(tenantId);
     const statements = stalled.flatMap((automation) => plan(automation, nextSlot(timetableOf(automation), this.#now())));
     if (statements.length > 0) await storage.transact({ kind: "registry", tenantId }, statements);
+  }
+
+  /** Lists the tenants in which `openTenant` may have work. */
+  async tenantsToOpen(): Promise<string[]> {
+    const withSessions = (await this.#directory.all()).map(({ log }) => log.tenantId);
+    return [...new Set([...withSessions, ...(await this.stores.automations.tenantsWithStalled())])];
   }
 
   async holdingsOf(tenantId: string, userId: string): Promise<Holding[]> {

@@ -58,6 +58,11 @@ export class IntegrationStore {
     this.#secrets = secrets;
   }
 
+  /** Lists the tenants that may have a connection. */
+  tenants(): Promise<string[]> {
+    return this.#storage.tenantsWhere("SELECT 1 FROM integrations");
+  }
+
   async list(tenantId: string): Promise<StoredConnection[]> {
     return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, "SELECT * FROM integrations ORDER BY name", []));
   }

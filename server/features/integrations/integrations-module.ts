@@ -31,6 +31,7 @@ export function integrationsModule({ storage, gateways, gate, config, secrets, l
         connection.settings.strangers === userId ? rejectStrangers(connection, origin) : [],
       ),
     stop: () => service.close(),
+    tenantsToStart: () => store.tenants(),
     startTenant: (tenantId) => service.openTenant(tenantId),
     stopTenant: (tenantId) => service.stopTenant(tenantId),
   } satisfies Module & { service: IntegrationsService; github: GithubIntegration };

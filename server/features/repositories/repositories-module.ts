@@ -56,6 +56,7 @@ export function repositoriesModule(
       await remotes.close();
       await Promise.all([changes.stop(), mirrors.close()]);
     },
+    tenantsToStart: clones.tenantsToStart,
     startTenant: clones.startTenant,
     async closeTenant(tenantId) {
       await clones.closeTenant(tenantId);

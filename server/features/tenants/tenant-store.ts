@@ -24,7 +24,7 @@ export interface StoredTenant {
 
 export interface TenantStoreOptions {
   readonly platform: PlatformDatabase;
-  readonly storage: Pick<Storage, "query" | "hasRegistry" | "registryCreatedAt">;
+  readonly storage: Pick<Storage, "query" | "hasRegistry" | "listsRegistry" | "registryCreatedAt">;
   /** Lists the tenants that have a registry. */
   readonly withRegistry: () => Promise<string[]>;
 }
@@ -66,11 +66,10 @@ export class TenantStore {
 
   /** Returns a tenant; null if there is none. */
   async read(id: string): Promise<StoredTenant | null> {
-    const { platform, storage, withRegistry } = this.#options;
+    const { platform, storage } = this.#options;
     const [stored] = fromRows(COLUMNS, await platform.query("SELECT * FROM tenants WHERE id = ?", [id]));
     if (stored !== undefined) return stored;
-    // The list has the exact spelling, also on a file system that ignores case.
-    if (!(await withRegistry()).includes(id)) return null;
+    if (!(await storage.listsRegistry(id))) return null;
     // A tenant with a damaged registry is listed all the same. Reading its totals logs the failure.
     const joinedAt = storage.hasRegistry(id) ? await firstJoin(storage, id).catch(() => null) : null;
     return newTenant(id, joinedAt ?? (await storage.registryCreatedAt(id)));

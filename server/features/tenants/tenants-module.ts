@@ -50,7 +50,7 @@ export function tenantsModule(
   const { operators, invitations, members, memberships: index } = people;
   const store = new TenantStore({ platform, storage, withRegistry: () => directory.storedTenants() });
   const isMember = async (tenantId: string, userId: string) =>
-    (await directory.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 0;
+    (await directory.isStored(tenantId)) && (await members.read(tenantId, userId))?.removed === 0;
   const parts = {
     ...context,
     ...options,

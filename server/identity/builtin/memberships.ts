@@ -6,7 +6,7 @@ import type { TenantOfPerson } from "../provider/protocol.ts";
 export interface MembershipsOptions {
   readonly members: Pick<MemberDirectory, "read">;
   readonly index: Pick<MembershipIndex, "tenantsOf">;
-  readonly sessions: Pick<SessionDirectory, "openTenant" | "storedTenants" | "isActive">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "isStored" | "isActive">;
 }
 
 /** Finds the tenants of people who have signed in, but not chosen a tenant yet. */
@@ -23,15 +23,13 @@ export class Memberships {
    */
   async roleIn(tenantId: string, userId: string): Promise<string | null> {
     // Opening a tenant creates it.
-    return (await this.#options.sessions.storedTenants()).includes(tenantId) ? this.#read(tenantId, userId) : null;
+    return (await this.#options.sessions.isStored(tenantId)) ? this.#read(tenantId, userId) : null;
   }
 
   /** Returns all tenants of a person by name. */
   async of(userId: string): Promise<TenantOfPerson[]> {
-    const { index, sessions } = this.#options;
-    const stored = new Set(await sessions.storedTenants());
-    const tenants = (await index.tenantsOf(userId)).filter((tenantId) => stored.has(tenantId));
-    const found = await Promise.all(tenants.map(async (tenantId) => ({ tenantId, role: await this.#read(tenantId, userId) })));
+    const tenants = await this.#options.index.tenantsOf(userId);
+    const found = await Promise.all(tenants.map(async (tenantId) => ({ tenantId, role: await this.roleIn(tenantId, userId) })));
     return found.flatMap(({ tenantId, role }) => (role === null ? [] : [{ tenantId, role }]));
   }
 

@@ -18,7 +18,7 @@ test("an invitation makes somebody owner once, also if they repeat the request o
   const operators = new Operators({
     invitations,
     storage,
-    sessions: { openTenant: async () => undefined, isActive: () => true, storedTenants: async () => [] },
+    sessions: { openTenant: async () => undefined, isActive: () => true, isStored: async () => false },
     members: { read },
     index: { isEmpty: async () => false },
     changes: new SerialQueue(),

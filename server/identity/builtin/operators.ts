@@ -12,7 +12,7 @@ import { makeOwner } from "../people/members/member-store.ts";
 export interface OperatorsOptions {
   readonly invitations: OperatorInvitations;
   readonly storage: Pick<Storage, "transact">;
-  readonly sessions: Pick<SessionDirectory, "openTenant" | "isActive" | "storedTenants">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "isActive" | "isStored">;
   readonly members: Pick<MemberDirectory, "read">;
   readonly index: Pick<MembershipIndex, "isEmpty">;
   /** Runs changes of the members and roles of a tenant one after the other. */
@@ -78,7 +78,7 @@ export class Operators {
     const { invitations, storage, sessions, members, changes, onOwner, now } = this.#options;
     const { tenantId, userId, email } = operator;
     // If all tenants are suspended or archived, only a new operator can resume them.
-    if (sessions.isActive(tenantId) || !(await sessions.storedTenants()).includes(tenantId)) await sessions.openTenant(tenantId);
+    if (sessions.isActive(tenantId) || !(await sessions.isStored(tenantId))) await sessions.openTenant(tenantId);
     await changes.run(tenantId, async () => {
       const row = await members.read(tenantId, userId);
       const before = row === undefined || row.removed === 1 ? null : { role: row.role };

@@ -7,7 +7,7 @@ import type { Memberships } from "./memberships.ts";
 export interface SignInJournalOptions {
   readonly storage: Pick<Storage, "transact">;
   readonly memberships: Pick<Memberships, "of">;
-  readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "isUsable">;
 }
 
 /** Records sign-ins, and changes of accounts, in the journals of all tenants of a person. */
@@ -23,7 +23,7 @@ export class SignInJournal {
     const tenants = new Set((await memberships.of(event.userId)).map(({ tenantId }) => tenantId));
     const [, company = "", name] = /^(.*)\.([^.]*)$/.exec(event.provider ?? "") ?? [];
     // People become members only after their first single sign-on.
-    if (name !== undefined && (await sessions.tenants()).includes(company)) {
+    if (name !== undefined && (await sessions.isUsable(company))) {
       await sessions.openTenant(company);
       tenants.add(company);
     }

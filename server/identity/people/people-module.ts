@@ -94,8 +94,7 @@ export function peopleModule(
     platform,
     userIds: config.operators ?? (config.devMode ? [DEVELOPER.userId] : []),
     hasAccounts,
-    isRemoved: async (tenantId, userId) =>
-      (await sessions.storedTenants()).includes(tenantId) && (await members.read(tenantId, userId))?.removed === 1,
+    isRemoved: async (tenantId, userId) => (await sessions.isStored(tenantId)) && (await members.read(tenantId, userId))?.removed === 1,
     now,
     log,
   });

@@ -23,6 +23,7 @@ export function githubResultsModule({ storage, log, now }: ModuleContext, { peop
   const proposals = unattendedProposals({ ...repositories.proposalParts, storage, memberOf, log });
   return {
     jobs: [postJob({ ...options, proposals }), redeliverJob(options)],
+    tenantsToStart: () => options.automations.tenantsWithGithub(),
     async startTenant(tenantId) {
       const all = (await options.automations.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.automations)).filter(catchesUp);
       const statements = all.flatMap((each) => [...watchDeliveries(each, now()), runJobNow({ type: REDELIVER_JOB, dedupeKey: each.id })]);

@@ -1,6 +1,7 @@
 import type { Module, ModuleContext } from "../../../core/modules/module.ts";
 import { isResponsible } from "../../../core/util/responsible.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
+import { tenantsUsingRepository } from "../../../sessions/session-store.ts";
 import { readOnlyGit } from "../origins/read-only-git.ts";
 import { CloneQueue } from "./clone-queue.ts";
 import { SessionClones, type SessionClonesOptions } from "./session-clones.ts";
@@ -23,7 +24,9 @@ export function createClones(
   directory.keepWhile((sessionId) => queue.has(sessionId));
   gateways.onGone(() => {
     const resumeAll = async () => {
-      for (const tenantId of await directory.tenants()) if (isResponsible(gateways, tenantId)) await clones.resume(tenantId);
+      for (const tenantId of await tenantsUsingRepository(storage)) {
+        if (directory.isActive(tenantId) && isResponsible(gateways, tenantId)) await clones.resume(tenantId);
+      }
     };
     resumeAll().catch((error: unknown) => log.warn({ error }, "continuing with repositories failed"));
   });
@@ -33,6 +36,7 @@ export function createClones(
   return {
     service: clones,
     stop: () => clones.close(),
+    tenantsToStart: () => tenantsUsingRepository(storage),
     startTenant: (tenantId: string) => clones.resume(tenantId),
     async closeTenant(tenantId: string) {
       await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => clones.end(record.id)));

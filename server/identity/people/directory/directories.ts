@@ -15,7 +15,7 @@ import { DirectoryStore } from "./directory-store.ts";
 export interface DirectoriesOptions {
   readonly storage: Pick<Storage, "query" | "transact">;
   readonly store: Pick<ProviderStore, "read">;
-  readonly sessions: Pick<SessionDirectory, "openTenant" | "storedTenants" | "isActive">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "isStored" | "isActive">;
   readonly gate: Pick<TenantGate, "check">;
   readonly gateways: Pick<Gateways, "sync" | "publish" | "subscribe">;
   /** Runs changes of the members and roles of a tenant one after the other. */
@@ -43,7 +43,7 @@ export class Directories {
     const end = providerId.lastIndexOf(".");
     const tenantId = providerId.slice(0, Math.max(end, 0));
     // Opening a tenant creates it.
-    if (!(await sessions.storedTenants()).includes(tenantId)) return null;
+    if (!(await sessions.isStored(tenantId))) return null;
     if (sessions.isActive(tenantId)) await sessions.openTenant(tenantId);
     const provider = await store.read(tenantId, providerId.slice(end + 1));
     return provider === null ? null : this.of(tenantId, provider, { ...source, actor: `directory:${provider.name}` });

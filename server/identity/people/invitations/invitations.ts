@@ -54,7 +54,7 @@ export interface Newcomer {
 
 export interface InvitationsOptions {
   readonly storage: Storage;
-  readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "isUsable">;
   readonly roles: Pick<RoleStore, "grant">;
   readonly index: Pick<MembershipIndex, "add">;
   /** Runs changes of the members and roles of a tenant one after the other. */
@@ -252,7 +252,7 @@ export class Invitations {
     const { storage, sessions, now } = this.#options;
     const end = token.lastIndexOf(".");
     const tenantId = token.slice(0, Math.max(end, 0));
-    if (!(await sessions.tenants()).includes(tenantId)) return null;
+    if (!(await sessions.isUsable(tenantId))) return null;
     await sessions.openTenant(tenantId);
     const sql = `SELECT * FROM invitations WHERE token_hash = ? AND (${OPEN} OR accepted_by = ?)`;
     const params = [hashOfToken(token.slice(end + 1)), now(), userId];

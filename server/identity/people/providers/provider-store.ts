@@ -60,6 +60,11 @@ export class ProviderStore {
     return provider ?? null;
   }
 
+  /** Lists the tenants that may have a provider. */
+  tenants(): Promise<string[]> {
+    return this.#storage.tenantsWhere("SELECT 1 FROM sign_in_providers");
+  }
+
   /** Lists providers by name. */
   list(tenantId: string): Promise<StoredProvider[]> {
     return this.#query(tenantId, "SELECT * FROM sign_in_providers ORDER BY name", []);

@@ -7,7 +7,7 @@ import { maxAgeOf, type ProviderStore, type StoredProvider } from "./provider-st
 
 export interface SsoProvidersOptions {
   readonly store: ProviderStore;
-  readonly sessions: Pick<SessionDirectory, "openTenant" | "tenants" | "storedTenants" | "isActive">;
+  readonly sessions: Pick<SessionDirectory, "openTenant" | "isUsable" | "storedTenants" | "isActive">;
   readonly domains: Pick<EmailDomains, "confirmedDomains">;
   readonly autoJoin: Pick<AutoJoin, "join">;
   /** Logs a failure that is not reported to any client. */
@@ -36,12 +36,12 @@ export class SsoProviders {
 
   /** Returns the providers of all tenants, with their secrets. */
   async all(): Promise<Found> {
-    const { sessions } = this.#options;
+    const { sessions, store } = this.#options;
     const tenants = await sessions.storedTenants();
     // The links of accounts to the providers of a suspended tenant are kept.
     const unreadable = tenants.filter((tenantId) => !sessions.isActive(tenantId));
     const providers = await Promise.all(
-      tenants
+      (await store.tenants())
         .filter((tenantId) => sessions.isActive(tenantId))
         .map((tenantId) =>
           this.#ofTenant(tenantId).catch((error: unknown) => {
@@ -64,7 +64,7 @@ export class SsoProviders {
     const { provider } = person;
     const end = (provider ?? "").lastIndexOf(".");
     const tenantId = provider?.slice(0, end) ?? "";
-    if (!(await this.#options.sessions.tenants()).includes(tenantId)) return null;
+    if (!(await this.#options.sessions.isUsable(tenantId))) return null;
     const found = (await this.of(tenantId)).find(({ name }) => providerId(tenantId, name) === provider);
     if (found === undefined) return null;
     await this.#options.autoJoin.join(tenantId, found.role, person);
