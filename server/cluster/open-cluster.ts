@@ -20,6 +20,7 @@ import { checkFilesFolder } from "./files-folder.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { SharedStorage } from "./shared-storage.ts";
+import { convertSnapshots } from "./move/convert-snapshots.ts";
 import { succeedFormer } from "./succession.ts";
 
 export interface OpenClusterOptions {
@@ -61,7 +62,11 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
     undo.push(unlock);
     const database = new Database({ url: databaseUrl, name: connectionName(id), connections: CONNECTIONS, onAway });
     undo.push(() => database.close());
-    await database.persist(() => migrate(database).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
+    const migration = {
+      conversion: convertSnapshots(join(dataDir, "copies"), log),
+      onWaiting: () => log.info("waiting for another gateway to migrate the database"),
+    };
+    await database.persist(() => migrate(database, migration).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
     await checkFilesFolder(database.query, filesDir);
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());

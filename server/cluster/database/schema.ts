@@ -35,15 +35,39 @@ const ATTEMPTS = 20;
 const PAUSE_MS = 750;
 const LOCK_NOT_AVAILABLE = "55P03";
 
+/** The last version that has snapshots of the registries instead of tables. */
+const WITH_SNAPSHOTS = 2;
+/** Maximum duration of a statement of a `Conversion`, and of a pause between two, in ms. */
+const CONVERSION_MS = 3_600_000;
+/** Pause between two attempts to get `MIGRATION_LOCK`, in ms, and the number of attempts between two reports. */
+const POLL_MS = 100;
+const POLLS_PER_REPORT = 100;
+
+/** Lifts the limits of the role or the server for one transaction. `transaction_timeout` is new in PostgreSQL 17. */
+export const NO_TIME_LIMITS =
+  "SELECT set_config(name, '0', true) FROM pg_settings WHERE name IN ('statement_timeout', 'transaction_timeout')";
+
+/** Moves the snapshots of a database into tables, in the transaction that raises its version. */
+export type Conversion = (query: Query, applyMigrations: () => Promise<void>) => Promise<void>;
+
+export interface MigrateOptions {
+  readonly migrations?: readonly string[];
+  readonly attempts?: number;
+  /** Without it, a database with snapshots is rejected. */
+  readonly conversion?: Conversion;
+  /** Called every few seconds while another program migrates. */
+  readonly onWaiting?: () => void;
+}
+
 /**
- * Creates the tables, or applies the missing migrations.
+ * Creates the tables, or applies the missing migrations. Waits for as long as another program does so.
  *
  * @throws StorageError if PostgreSQL is too old, the database is more than one migration ahead, or its tables stay in use
  */
-export async function migrate(database: Database, { migrations = MIGRATIONS, attempts = ATTEMPTS } = {}): Promise<void> {
+export async function migrate(database: Database, { attempts = ATTEMPTS, ...options }: MigrateOptions = {}): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await database.transaction((query) => applyMissing(query, migrations));
+      return await migrateInTurn(database, options);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== LOCK_NOT_AVAILABLE) throw error;
     }
@@ -57,10 +81,29 @@ export async function migrate(database: Database, { migrations = MIGRATIONS, att
   }
 }
 
-async function applyMissing(query: Query, migrations: readonly string[]): Promise<void> {
-  const sql = "SELECT current_setting('server_version_num')::integer AS version, pg_advisory_xact_lock($1)";
-  const [server] = await query<{ version: number }>(sql, [MIGRATION_LOCK]);
-  if ((server?.version ?? 0) < OLDEST_SERVER) throw new StorageError("failed", "PostgreSQL is too old. Use version 15 or newer.");
+/** Polls for the lock, because a statement that waits for it would run into time limits. */
+async function migrateInTurn(database: Database, { migrations = MIGRATIONS, conversion, onWaiting }: MigrateOptions): Promise<void> {
+  for (let polls = 1; ; polls++) {
+    let outcome = await database.transaction((query) => applyMissing(query, migrations));
+    if (outcome === "has snapshots") {
+      if (conversion === undefined) throw new StorageError("failed", "An older version has used this database. Name an empty one.");
+      outcome = await database.transaction((query) => applyMissing(query, migrations, conversion), { answerMs: CONVERSION_MS });
+    }
+    if (outcome === "done") return;
+    if (polls % POLLS_PER_REPORT === 0) onWaiting?.();
+    await sleep(POLL_MS);
+  }
+}
+
+async function applyMissing(
+  query: Query,
+  migrations: readonly string[],
+  conversion?: Conversion,
+): Promise<"done" | "busy" | "has snapshots"> {
+  const sql = `SELECT current_setting('server_version_num')::integer AS version, pg_try_advisory_xact_lock($1) AS "hasLock"`;
+  const [server] = await query<{ version: number; hasLock: boolean }>(sql, [MIGRATION_LOCK]);
+  if (!server?.hasLock) return "busy";
+  if (server.version < OLDEST_SERVER) throw new StorageError("failed", "PostgreSQL is too old. Use version 15 or newer.");
   await query("CREATE TABLE IF NOT EXISTS cluster (version integer NOT NULL)");
   await query("INSERT INTO cluster (version) SELECT 0 WHERE NOT EXISTS (SELECT FROM cluster)");
   const [{ version } = { version: 0 }] = await query<{ version: number }>("SELECT version FROM cluster");
@@ -68,8 +111,18 @@ async function applyMissing(query: Query, migrations: readonly string[]): Promis
     const found = `The database has version ${version}, but this program supports only ${migrations.length + 1}.`;
     throw new StorageError("corrupt", `${found} Use the newer version of the program.`);
   }
-  if (version >= migrations.length) return;
+  if (version >= migrations.length) return "done";
+  await query(NO_TIME_LIMITS);
   await query(`SET LOCAL lock_timeout = ${LOCK_MS}`);
-  for (const step of migrations.slice(version)) await query(step);
-  await query("UPDATE cluster SET version = $1", [migrations.length]);
+  const applyMigrations = async () => {
+    for (const step of migrations.slice(version)) await query(step);
+    await query("UPDATE cluster SET version = $1", [migrations.length]);
+  };
+  if (version === 0 || version > WITH_SNAPSHOTS) await applyMigrations();
+  else if (conversion === undefined) return "has snapshots";
+  else {
+    await query(`SET LOCAL idle_in_transaction_session_timeout = ${CONVERSION_MS}`);
+    await conversion(query, applyMigrations);
+  }
+  return "done";
 }

@@ -1,6 +1,7 @@
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { createLogger } from "../../core/observability/logger.ts";
 import { DatabasePool } from "../../core/storage/database-pool.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { projectSessions } from "../../core/storage/registry-projection.ts";
@@ -9,13 +10,15 @@ import { applySections, countQueuedTurns, createSession } from "../../core/stora
 import type { Query } from "../database/database.ts";
 import { isUsed } from "../files-folder.ts";
 import { readLog } from "../logs/log-table.ts";
+import { convertSnapshots } from "./convert-snapshots.ts";
 import { copyFiles } from "./copy-files.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
 import { unloadTables } from "./unload-tables.ts";
 
 /**
- * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster does not change.
+ * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster changes only as it
+ * does when this version starts with it.
  *
  * @throws StorageError if gateways are running, or the folder is not empty
  */
@@ -25,7 +28,9 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   if ((await readdir(layout.root)).length > 0) throw new StorageError("failed", `${layout.root} is not empty. Name a new folder.`);
   const pool = new DatabasePool({ layout, capacity: OPEN_DATABASES, readonly: false });
   try {
-    return await inMove(options, async (query) => {
+    const log = createLogger("info", { write: (line) => options.report(line.trimEnd()) });
+    const conversion = convertSnapshots(join(layout.root, "copies"), log);
+    return await inMove({ ...options, conversion }, async (query) => {
       if (!(await isUsed(query))) throw new StorageError("failed", "No cluster has used this database.");
       await unloadTables(query, layout);
       const tenantIds = tenantsIn(layout);

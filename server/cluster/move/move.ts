@@ -6,7 +6,7 @@ import { ConnectError } from "../../core/util/postgres-client.ts";
 import { READ_EPOCHS } from "../../sessions/session-store.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
-import { migrate } from "../database/schema.ts";
+import { type MigrateOptions, migrate, NO_TIME_LIMITS } from "../database/schema.ts";
 import { checkFilesFolder } from "../files-folder.ts";
 
 export interface MoveOptions {
@@ -29,11 +29,15 @@ export const OPEN_DATABASES = 16;
 const STATEMENT_MS = 600_000;
 
 /** Runs a move in one transaction, during which no gateway can join. */
-export async function inMove<T>({ databaseUrl, filesDir }: MoveOptions, move: (query: Query) => Promise<T>): Promise<T> {
+export async function inMove<T>(
+  { databaseUrl, filesDir, ...migration }: MoveOptions & MigrateOptions,
+  move: (query: Query) => Promise<T>,
+): Promise<T> {
   const database = new Database({ url: databaseUrl, name: "diminuendo move", connections: 1 });
   const locked = async (query: Query) => {
     // Copying the files may take hours.
     await query("SET LOCAL idle_in_transaction_session_timeout = 0");
+    await query(NO_TIME_LIMITS);
     await query("LOCK gateways IN EXCLUSIVE MODE");
     const running = await query("SELECT FROM beats JOIN gateways ON id = gateway WHERE at > now() - takeover_ms * interval '1 ms'");
     if (running.length > 0) throw new StorageError("failed", `Gateways are using the database (${running.length}). Stop them first.`);
@@ -41,7 +45,7 @@ export async function inMove<T>({ databaseUrl, filesDir }: MoveOptions, move: (q
     return move(query);
   };
   try {
-    await migrate(database);
+    await migrate(database, migration);
     return await database.transaction(locked, { answerMs: STATEMENT_MS });
   } catch (error) {
     throw error instanceof ConnectError ? new StorageError("away", explainFailure(error, databaseUrl)) : error;

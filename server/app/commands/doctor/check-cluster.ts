@@ -25,7 +25,7 @@ const SERVER = `
     current_setting('synchronous_commit') AS "synchronousCommit", current_setting('synchronous_standby_names') AS "standbyNames",
     (SELECT count(*) FROM pg_stat_replication WHERE coalesce(sync_state, 'sync') IN ('sync', 'quorum')) AS standbys,
     to_regclass('gateways') IS NOT NULL AS "hasTables"`;
-const USED = "SELECT id FROM cluster WHERE snapshot > 0 OR EXISTS (SELECT FROM gateways)";
+const USED = "SELECT id FROM cluster WHERE EXISTS (SELECT FROM gateways) OR EXISTS (SELECT FROM log)";
 
 /** Checks the database of a cluster, and its shared folder. Changes nothing. */
 export async function checkCluster(config: ClusterConfig): Promise<Finding[]> {

@@ -145,9 +145,17 @@ const COMMIT_CHANGES = `
 
 export const COMMIT_FUNCTIONS = [RUN_STATEMENTS, COMMIT_CHANGES].join("\n");
 
-/** Keeps the transactions that follow the snapshots beside them. `changes` is never empty, so that a gateway has a row to start from. */
+/**
+ * Keeps the transactions that follow the snapshots beside them; a cluster without data keeps neither table. An older gateway that has
+ * checked the version just before fails without the column `snapshot`. `changes` is never empty, so that a gateway has a row to start from.
+ */
 export const CHANGES_AS_NEWS = `
-  CREATE TABLE snapshot_changes AS TABLE changes;
+  CREATE TABLE snapshot_changes (number bigint PRIMARY KEY, body text NOT NULL);
+  INSERT INTO snapshot_changes
+    SELECT snapshot, '[{"kind":"snapshot","state":' || snapshot_state || '}]' FROM cluster WHERE snapshot > 0
+    UNION ALL SELECT number, body FROM changes, cluster WHERE number > snapshot AND body IS NOT NULL;
+  DO $$ BEGIN IF NOT EXISTS (SELECT FROM snapshot_changes) THEN DROP TABLE snapshots, snapshot_changes; END IF; END $$;
+  ALTER TABLE cluster DROP snapshot, DROP snapshot_state;
   DELETE FROM changes;
   INSERT INTO changes DEFAULT VALUES;
   ALTER TABLE changes DROP CONSTRAINT changes_gateway_serial_key;
