@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { WebSocket } from "ws";
 
 type Event = { type: string; ref?: string } & Record<string, unknown>;
@@ -21,10 +22,11 @@ export class GatewayClient {
     socket.on("close", (code, reason) => this.#fail(new Error(`The gateway closed the connection: ${code} ${reason}`)));
   }
 
-  /** Connects and waits until it is authenticated. */
-  static async connect(port: number): Promise<GatewayClient> {
+  /** Connects and waits until it is authenticated. @param token absent in development mode */
+  static async connect(port: number, token?: string): Promise<GatewayClient> {
     const client = new GatewayClient(new WebSocket(`ws://127.0.0.1:${port}/ws`, { perMessageDeflate: false }));
-    await client.event("authenticated");
+    if (token === undefined) await client.event("authenticated");
+    else await once(client.#socket, "open").then(() => client.request({ type: "authenticate", token }));
     return client;
   }
 

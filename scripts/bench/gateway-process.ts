@@ -9,8 +9,8 @@ const MAIN = fileURLToPath(new URL("../../server/serve.js", import.meta.url));
 export interface GatewayProcess {
   child: ChildProcess;
   port: number;
-  /** Kills the process. */
-  end(): Promise<void>;
+  /** Ends the process, by default with `SIGKILL`. */
+  end(signal?: NodeJS.Signals): Promise<void>;
 }
 
 /** Starts a gateway and waits until it is ready. @param port 0 for any free port @param environment further variables */
@@ -20,10 +20,10 @@ export async function startGateway(dataDir: string, port = 0, environment: Recor
     stdio: ["ignore", "pipe", "inherit"],
   });
   killAfterFailure(child);
-  const end = async () => {
+  const end = async (signal: NodeJS.Signals = "SIGKILL") => {
     if (child.exitCode !== null || child.signalCode !== null) return;
     const ended = new Promise((resolve) => child.once("exit", resolve));
-    child.kill("SIGKILL");
+    child.kill(signal);
     await ended;
   };
   for await (const line of createInterface({ input: child.stdout })) {

@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { appendTicks, runningSessions, type Stage, withPostgres, withStorage } from "../cluster/with-cluster.ts";
-import { echoTurns } from "../echo-turns.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
 import { type Figure, percentile, report } from "../result.ts";
@@ -11,7 +10,6 @@ import { type Figure, percentile, report } from "../result.ts";
  * Measures three gateways and PostgreSQL on one machine. Each commit waits for the disk; there is no standby.
  */
 
-const TURNS = 500;
 const KILLS = 7;
 /** Sessions of the gateway that is killed. */
 const SESSIONS = 100;
@@ -20,7 +18,7 @@ const TICKS = 500;
 const start = ({ folder, env }: Stage) => startGateway(join(folder, randomUUID()), 0, env);
 
 // The commits come last, because the disk is busy with their data for a while.
-const figures = [...(await withPostgres(turns)), ...(await withPostgres(takeovers)), ...(await withPostgres(commits))];
+const figures = [...(await withPostgres(takeovers)), ...(await withPostgres(commits))];
 report({ row: "cluster", figures });
 process.exit(0);
 
@@ -42,19 +40,6 @@ function commits(stage: Stage): Promise<Figure[]> {
       { name: "100 sessions × 10 events: a commit, p50", value: percentile(durations, 0.5), unit: "ms" },
     ];
   });
-}
-
-async function turns(stage: Stage): Promise<Figure[]> {
-  const [owner, other, third] = await Promise.all([start(stage), start(stage), start(stage)]);
-  await echoTurns(other.port, TURNS / 2, owner.port);
-  const direct = await echoTurns(owner.port, TURNS);
-  const relayed = await echoTurns(other.port, TURNS, owner.port);
-  await Promise.all([owner, other, third].map((gateway) => gateway.end()));
-  return [
-    { name: "echo turn, p50", value: percentile(direct, 0.5), unit: "ms", target: { at: "most", value: 15 } },
-    { name: "echo turn, p99", value: percentile(direct, 0.99), unit: "ms" },
-    { name: "echo turn through another gateway, p50", value: percentile(relayed, 0.5), unit: "ms" },
-  ];
 }
 
 async function takeovers(stage: Stage): Promise<Figure[]> {

@@ -16,6 +16,8 @@ export interface CuttingProxy {
    * @param from text of the request with which the fault begins; by default it begins now
    */
   swallowAnswers(from?: string): Promise<void>;
+  /** Delays each answer, as a distant server does. */
+  delay(ms: number): void;
   /** Ends the fault. Resets the connections that have lost an answer. */
   restore(): void;
   /** Sends new connections to another port, as the proxy of a database does after a failover. */
@@ -36,6 +38,7 @@ export async function startCuttingProxy(targetUrl: string): Promise<CuttingProxy
   const pairs = new Set<Pair>();
   let state: "open" | "cut" | "stalled" | "swallowing" = "open";
   let swallowed = Promise.withResolvers<void>();
+  let delayMs = 0;
   let swallowFrom: string | undefined;
   /** Actions that wait for the end of a stall, in order. */
   const waiting: (() => void)[] = [];
@@ -65,7 +68,10 @@ export async function startCuttingProxy(targetUrl: string): Promise<CuttingProxy
         pair.hasLostData = true;
         swallowed.resolve();
       }
-      if (!pair.hasLostData) pass(() => client.write(data));
+      if (pair.hasLostData) return;
+      const answer = () => pass(() => client.write(data));
+      if (delayMs === 0) answer();
+      else setTimeout(answer, delayMs);
     });
     const closeWith = (one: Socket, other: Socket) => {
       // `close` follows each error.
@@ -92,6 +98,9 @@ export async function startCuttingProxy(targetUrl: string): Promise<CuttingProxy
       if (from === undefined) enter("swallowing");
       else swallowFrom = from;
       return swallowed.promise;
+    },
+    delay(ms) {
+      delayMs = ms;
     },
     follow(port) {
       address.port = port;
