@@ -103,11 +103,14 @@ export class CreditLedger {
   /** Reserves what the turn lacks, if balance and limits allow it. Returns null if it has reserved nothing. */
   async #tryReserve(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<ReservedCredits | null> {
     const now = this.#now();
-    const [charged, uncharged] = await this.#storage.transact(registryOf(reservation.tenantId), [
+    const registry = registryOf(reservation.tenantId);
+    const [charged, uncharged, ...exceeded] = await this.#storage.transact(registry, [
       reserveCharged(reservation, limits, now),
       reserveUncharged(reservation, limits, now),
-      ...limits.flatMap(reportExceeded),
+      ...limits.flatMap(countExceeded),
     ]);
+    // Apart from the reservation, because a transaction that may add a journal entry wakes its readers and all gateways.
+    if (exceeded.includes(1)) await this.#storage.transact(registry, limits.flatMap(reportExceeded));
     return charged === 1 || uncharged === 1 ? { amount: reservation.total, isCharged: charged === 1 } : null;
   }
 
@@ -136,15 +139,19 @@ export class CreditLedger {
   }
 }
 
+const IS_UNREPORTED = "period = ? AND user_id = ? AND is_reported = 0 AND amount > ?";
+
+/** Returns a statement without effect, which counts one changed row if `reportExceeded` has something to record. */
+function countExceeded({ name, userId, soft }: AppliedLimit): Statement[] {
+  return soft === null ? [] : [{ sql: `UPDATE credit_sums SET is_reported = 0 WHERE ${IS_UNREPORTED}`, params: [name, userId, soft] }];
+}
+
 /** Returns the statements that record once in each period that a soft limit is exceeded. */
 function reportExceeded({ period, name, userId, soft }: AppliedLimit): Statement[] {
   if (soft === null) return [];
   const subject = userId === "" ? "billing/budget" : `members/${userId}`;
   return [
-    {
-      sql: "UPDATE credit_sums SET is_reported = 1 WHERE period = ? AND user_id = ? AND is_reported = 0 AND amount > ?",
-      params: [name, userId, soft],
-    },
+    { sql: `UPDATE credit_sums SET is_reported = 1 WHERE ${IS_UNREPORTED}`, params: [name, userId, soft] },
     journalEntry(BY_GATEWAY, { type: "budget.exceeded", subject, data: { period }, before: null, after: { limit: fromMicros(soft) } }),
   ];
 }

@@ -24,7 +24,8 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
 
   /** @param keep returns the answer to store with the turn; null if the request has no key */
   runTurn(message: RunTurnReceived, call: SessionCall, keep?: KeepAnswer<AcceptedReply>) {
-    return this.acceptTurn(message, call, { keep, mayStart: true });
+    // The reply to a client that is behind may have to wait, and the events must not overtake it.
+    return this.acceptTurn(message, call, { keep, mayStart: call.connection?.isBehind !== true });
   }
 
   /** Like `runTurn`, but by default the session does not change until the call has replied. */

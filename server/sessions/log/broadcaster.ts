@@ -17,11 +17,12 @@ export interface Subscriber extends LogSubscriber {
   readonly userId?: string;
   /** ID of its connection, which is the same on all gateways that the connection is relayed to. */
   readonly clientId?: string;
+  /** Whether it has not read yet what was sent. */
+  readonly isBehind?: boolean;
 }
 
 /** Subscriber to the activity of a tenant's sessions. */
 export interface ActivityReader extends Subscriber {
-  /** Whether it has not read yet what was sent. */
   readonly isBehind: boolean;
   /** Resolves when it accepts more. */
   drained(): Promise<void>;

@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
+import { ADA, ask } from "../work/testing/two-gateways.ts";
+
+/** Returns the fewest statements that a gateway sends during a request. Those of work in the background fall into only some repetitions. */
+async function fewestStatements({ cluster: { database } }: ClusterGateway, request: () => Promise<unknown>): Promise<number> {
+  const once = database.once.bind(database);
+  let count = 0;
+  database.once = (...statement) => {
+    count++;
+    return once(...statement);
+  };
+  const counts: number[] = [];
+  for (let time = 0; time < 20; time++) {
+    count = 0;
+    await request();
+    counts.push(count);
+  }
+  database.once = once;
+  return Math.min(...counts);
+}
+
+test("a turn takes three round trips, one more to reserve credits, and a list of sessions two", async () => {
+  const echo = { runtime: "demo", script: "echo" } as const;
+  const catalogue = new AgentCatalogue({ free: echo, priced: { ...echo, pricing: { reserve: "5", turn: "1" } } });
+  const gateway = await (await startTestCluster()).start({ withTokens: true, catalogue, config: { creditGrants: "tenant" } });
+  await ask(gateway, "POST", "/billing/grants", { amount: "100" });
+  await ask(gateway, "PUT", "/billing/budget", { members: { ada: { month: { soft: "80", hard: "90" } } } });
+
+  for (const [agentType, trips] of Object.entries({ free: 3, priced: 4 })) {
+    const client = await gateway.connect(ADA);
+    const sessionId = await client.createSession(agentType);
+    await client.join(sessionId);
+    expect(await fewestStatements(gateway, () => client.runTurn(sessionId, "Hello")), agentType).toBe(trips);
+    // The reply comes first, although one commit has the turn and its start.
+    const types = client.heard.map(({ type }) => type).filter((type) => type === "ack" || type === "turn_started");
+    expect(types.join(" ")).toMatch(/^(ack turn_started ?)+$/);
+  }
+  expect(await ask(gateway, "GET", "/billing/balance")).toMatchObject({ available: "80" });
+
+  const client = await gateway.connect(ADA);
+  expect(await fewestStatements(gateway, () => client.request({ type: "list_sessions" }, "session_list"))).toBe(2);
+});
