@@ -14,7 +14,7 @@ import { BLANK, type Document, ownerAudience, restrictedAudience } from "./index
 import { fileText } from "./text/file-text.ts";
 
 export interface SourcesOptions {
-  readonly storage: Pick<Storage, "query">;
+  readonly storage: Pick<Storage, "query" | "tenantsWhere">;
   readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly log: Logger;

@@ -34,7 +34,7 @@ test("paths have a limited depth, and the folders of an archive a limited number
   onTestFinished(() => zip.close());
   const job = new AbortController();
   const context = { layout: new Layout(folder), limits, tally: new Tally(), checkAborted: () => job.signal.throwIfAborted() };
-  const entries = await ListedEntries.open(zip, zip.entries[0] as ZipEntry, context);
+  const entries = await ListedEntries.open(zip, zip.entries[0] as ZipEntry, { ...context, usedIds: async () => [] });
   for (const path of ["a/b/c", "a/b", "a/b/d"]) entries.makeFolder(join(folder, path));
   expect(() => entries.makeFolder(join(folder, "e"))).toThrow("more than 4 folders");
   job.abort();

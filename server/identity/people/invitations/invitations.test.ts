@@ -12,7 +12,7 @@ async function openInvitations() {
   const { storage } = await openTestStorage();
   const invitations = new Invitations({
     storage,
-    sessions: { openTenant: async () => undefined, tenants: async () => ["main"] },
+    sessions: { openTenant: async () => undefined, isUsable: async (tenantId) => tenantId === "main" },
     roles: { grant: async (_tenantId, role) => predefinedGrant(role as "member") },
     index: { add: async () => undefined },
     changes: new SerialQueue(),
