@@ -4,7 +4,7 @@ import { simulateScale } from "./scale.ts";
 import { simulate } from "./simulation.ts";
 
 /*
- * npm run simulate:cluster -- --seeds 10000            ownership under random faults
+ * npm run simulate:cluster -- --seeds 10000            ownership and commits under random faults
  * npm run simulate:cluster -- --seed 7 --flaw NAME     one run, with a planted flaw
  * npm run simulate:cluster -- --scale                  3 to 1,000 gateways on one database
  */

@@ -60,8 +60,8 @@ test("the model of the simulation answers random statements as PostgreSQL does",
     async append(id, logId) {
       const [number, isRepeated] = [model.lastNumber(logId) + random.below(2) || 1, random.chance(0.5)];
       const section = { kind: SECTION.turn, tenantId: "acme", logId, number, firstSeq: 0, payload: Buffer.from("text") };
-      const written = await writeTick(query, { gateway: id, ...joinPayloads([section]), removed: [] }, 0, null, isRepeated).then(
-        ([writer]) => (writer?.count === 1 ? "stored" : "fenced"),
+      const written = await writeTick(query, { gateway: id, ...joinPayloads([section]), removed: [] }, [0, null, "{}"], isRepeated).then(
+        ([writer]) => (writer === undefined ? "fenced" : "stored"),
         (error: unknown) => (violates(error, "log_pkey") ? "taken" : error),
       );
       return [written, model.append(id, logId, number, "text", isRepeated)];

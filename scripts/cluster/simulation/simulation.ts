@@ -1,5 +1,6 @@
 import { Random } from "../../../concordance/simulation/random.ts";
 import { Timeline } from "../../../concordance/simulation/timeline.ts";
+import { simulateCommits } from "./commit-simulation.ts";
 import type { Flaw } from "./flaws.ts";
 import { ModelDatabase } from "./model-database.ts";
 import { SimulatedGateway, type World } from "./simulated-gateway.ts";
@@ -30,9 +31,10 @@ const FAULTS_MS = 60_000;
 const QUIET_MS = 30_000;
 const STEP_MS = 50;
 
-/** Runs three gateways through random faults, and checks the invariants of ownership. Equal seeds give equal runs. */
+/** Runs three gateways through random faults, and checks the invariants of ownership and of commits. Equal seeds give equal runs. */
 export function simulate(seed: number, flaw: Flaw | null = null): RunResult {
-  return new Simulation(seed, flaw).run();
+  const result = new Simulation(seed, flaw).run();
+  return { ...result, violation: result.violation ?? simulateCommits(seed, flaw) };
 }
 
 class Simulation implements World {
