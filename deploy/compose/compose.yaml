@@ -15,7 +15,8 @@ x-gateway: &gateway
     - apparmor=unconfined
     - systempaths=unconfined
   ulimits: { core: 0 }
-  networks: [gateways]
+  # For the gateway and all its agents.
+  mem_limit: ${GATEWAY_MEMORY:-8g}
   # Further variables, for example the key of a model.
   env_file: [{ path: gateway.env, required: false }]
   volumes: ["files:/files"]
@@ -29,14 +30,15 @@ x-gateway-environment: &gateway-environment
   PEER_PORT: "8081"
   ENCRYPTION_KEYS: ${ENCRYPTION_KEYS:?Run ./create-env.sh first.}
   PUBLIC_URL: ${PUBLIC_URL:-http://localhost:8080}
-  # The ranges of Docker's networks. Only the proxy has a published port, and it replaces the forwarding headers of clients.
-  TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+  # Only the proxy, which replaces the forwarding headers of clients.
+  TRUSTED_PROXIES: ${SUBNET:-172.29.83}.2
 
 x-database: &database
   image: postgres:17-bookworm
   restart: unless-stopped
   user: postgres
   entrypoint: [sh, /postgres.sh]
+  mem_limit: ${DATABASE_MEMORY:-2g}
   shm_size: 256m
   networks: [database]
   healthcheck:
@@ -52,15 +54,18 @@ services:
   gateway-1:
     <<: *gateway
     hostname: gateway-1
-    environment: { <<: *gateway-environment, PEER_URL: "http://gateway-1:8081" }
+    environment: { <<: *gateway-environment, PEER_HOST: peer-1, PEER_URL: "http://peer-1:8081" }
+    networks: { gateways: {}, peers: { aliases: [peer-1] } }
   gateway-2:
     <<: *gateway
     hostname: gateway-2
-    environment: { <<: *gateway-environment, PEER_URL: "http://gateway-2:8081" }
+    environment: { <<: *gateway-environment, PEER_HOST: peer-2, PEER_URL: "http://peer-2:8081" }
+    networks: { gateways: {}, peers: { aliases: [peer-2] } }
   gateway-3:
     <<: *gateway
     hostname: gateway-3
-    environment: { <<: *gateway-environment, PEER_URL: "http://gateway-3:8081" }
+    environment: { <<: *gateway-environment, PEER_HOST: peer-3, PEER_URL: "http://peer-3:8081" }
+    networks: { gateways: {}, peers: { aliases: [peer-3] } }
 
   db-1:
     <<: *database
@@ -74,7 +79,11 @@ services:
   proxy:
     image: haproxy:3.0-alpine
     restart: unless-stopped
-    networks: [gateways, database]
+    mem_limit: ${PROXY_MEMORY:-1g}
+    networks:
+      clients: {}
+      gateways: { ipv4_address: "${SUBNET:-172.29.83}.2" }
+      database: {}
     ports: ["${LISTEN:-127.0.0.1:8080}:8080"]
     volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
     depends_on:
@@ -82,7 +91,19 @@ services:
       db-2: { condition: service_healthy }
 
 networks:
+  # For the published port.
+  clients:
   gateways:
+    # If true, gateways and agents reach only the containers on their networks, such as your HTTPS_PROXY.
+    internal: ${BLOCK_OUTGOING:-false}
+    ipam:
+      # Docker assigns only the upper half, so no other container gets the address of the proxy.
+      config:
+        - subnet: ${SUBNET:-172.29.83}.0/24
+          ip_range: ${SUBNET:-172.29.83}.128/25
+  # The peer port listens only here. It is not encrypted, and whoever has PEER_KEY can act there as any user.
+  peers:
+    internal: true
   database:
     internal: true
 

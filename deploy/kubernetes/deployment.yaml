@@ -71,6 +71,8 @@ spec:
           resources:
             # Add the memory of your agents: a coding agent takes some 300 MB.
             requests: { cpu: 500m, memory: 1Gi }
+            # Beyond it, Kubernetes kills the gateway with all its agents. Keep it well above SANDBOX_MEMORY.
+            limits: { memory: 8Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -83,7 +85,7 @@ spec:
             - { name: tmp, mountPath: /tmp }
             - { name: home, mountPath: /home/node }
       volumes:
-        # Copies only. A gateway builds them from the database when it starts.
+        # Only copies of event logs, which a gateway reads from the database when it needs them.
         - { name: data, emptyDir: {} }
         - { name: tmp, emptyDir: {} }
         - { name: home, emptyDir: {} }

@@ -12,5 +12,5 @@ configMapGenerator:
   - name: diminuendo
     literals:
       - PUBLIC_URL=https://agents.example.com
-      # The addresses of your ingress controller.
-      - TRUSTED_PROXIES=10.0.0.0/8
+      # Replace it by the narrowest range that has the addresses of your ingress controller.
+      - TRUSTED_PROXIES=192.0.2.0/28
