@@ -57,7 +57,8 @@ spec:
           startupProbe:
             httpGet: { path: /health, port: http }
             periodSeconds: 1
-            failureThreshold: 60
+            # The first gateway of a version migrates the database before it listens.
+            failureThreshold: 900
           # Notices a drain within DRAIN_DELAY.
           readinessProbe:
             httpGet: { path: /ready, port: http }

@@ -12,8 +12,7 @@ import { RELEASED } from "./releases.ts";
 import { User } from "./user.ts";
 
 /*
- * Records the database and the shared folder of a cluster, which later versions must open: a snapshot, and changes after it. Run it for
- * each new format:
+ * Records the database and the shared folder of a cluster, which later versions must open. Run it for each new format:
  *
  * node scripts/compatibility/record-cluster.ts cluster-2
  */

@@ -22,7 +22,10 @@ const env = withoutLineEnds(process.env);
 const dataDir = env["DATA_DIR"] || "./data";
 
 await runCommand(values.json, "No archive was written.", async (signal) => {
-  rejectCluster(dataDir, "Back up the database with pg_dump, and then FILES_DIR with tar.");
+  rejectCluster(
+    dataDir,
+    "Back up the database with `PGOPTIONS='-c diminuendo.tenant=*' pg_dump --enable-row-security`, and then FILES_DIR with tar.",
+  );
   const without = OUTSIDE_PARTS.filter((part) => values.without.includes(part));
   const problems: string[] = [];
   const bucket = without.includes("objects") ? null : readObjects({ ...env, MAX_FILE_QUOTA: "" }, problems).bucket;
