@@ -32,9 +32,11 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
     const pids = (await query<{ pid: number }>("SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend'")).map(
       ({ pid }) => pid,
     );
-    const before = await cpuTime(pids);
+    // A pool closes connections that were idle.
+    const used = () => Promise.all(pids.map((pid) => cpuTime([pid]).catch(() => 0)));
+    const before = await used();
     for (let time = 0; time < times; time++) await run();
-    return ((await cpuTime(pids)) - before) / times;
+    return (await used()).reduce((sum, time, index) => sum + Math.max(0, time - (before[index] ?? 0)), 0) / times;
   };
 
   const logs = await runningSessions(cluster, 101);
@@ -54,6 +56,9 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
   await cluster.sync();
   const rows = (await query<StoredChange>(READ_CHANGES, [cluster.id, first])).slice(1);
   const read = await costOf(TIMES, () => query(READ_CHANGES, [cluster.id, cluster.changes.position]));
+  const beforeSyncs = await cpuTime([process.pid]);
+  for (let time = 0; time < TIMES; time++) await cluster.sync();
+  const sync = ((await cpuTime([process.pid])) - beforeSyncs) / TIMES;
   const readRow = ((await costOf(TIMES / 5, () => query(READ_CHANGES, [cluster.id, first]))) - read) / rows.length;
   const used = await cpuTime([process.pid]);
   await query(REPEAT_CHANGES, [randomUUID(), first]);
@@ -71,6 +76,7 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
     figure("PostgreSQL: status, journal entries and usage of a turn", turn),
     figure("PostgreSQL: a read of changes", read),
     figure("PostgreSQL: each row that it returns", readRow),
+    figure("gateway: a read of changes", sync),
     figure("gateway: applying a row of changes", apply),
     figure("PostgreSQL: a heartbeat", heartbeat),
     figure("PostgreSQL: each gateway that it returns", heartbeatRow),
