@@ -65,6 +65,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/features/integrations/conversations/conversation-store.ts: last_seq > shown_seq",
       "server/features/integrations/conversations/conversation-store.ts: DELETE FROM conversation_messages",
       "server/sessions/session-store.ts: 'cloning' OR",
+      "server/sessions/session-store.ts: WHERE repository LIKE",
       "server/sessions/session-store.ts: GROUP BY source",
       "server/core/jobs/job-store.ts: owner IS NOT NULL",
       "server/features/audit/retention.ts: DELETE FROM journal",

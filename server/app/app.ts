@@ -80,11 +80,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     .then(() => core.cluster?.resumed)
     .then(() => parts.hosts.discardRest())
     .then(() => logged(tenants.purges.resumeAll()))
-    .then(async () => {
-      const tenantIds = await parts.directory.tenants();
-      for (const tenantId of tenantIds) jobs.journalReaders.openTenant(tenantId);
-      await jobs.runner.start();
-    })
+    .then(() => jobs.journalReaders.start())
+    .then(() => jobs.runner.start())
     .then(() => startTenants(all, parts.directory, core.log, closing.signal))
     // The registries of a cluster are never restored without the index.
     .then(async () => void (await (core.gateways.isCluster ? people.memberships.complete() : people.memberships.fill())))

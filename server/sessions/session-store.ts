@@ -178,7 +178,8 @@ export async function liveSessions(storage: Reader, tenantId: string) {
 
 /** Lists the tenants that may have `sessionsUsingRepository` for the statuses with an agent. */
 export function tenantsUsingRepository(storage: Pick<Storage, "tenantsWhere">): Promise<string[]> {
-  return storage.tenantsWhere(`SELECT 1 FROM sessions WHERE repository ->> 'state' = 'cloning' OR source ->> 'state' = 'cloning'
+  // `LIKE` as in the index `sessions_cloning` of PostgreSQL, which could not be restored from a dump if it called our functions.
+  return storage.tenantsWhere(`SELECT 1 FROM sessions WHERE repository LIKE '%"cloning"%' OR source LIKE '%"cloning"%'
     UNION ALL SELECT 1 FROM sessions WHERE status NOT IN ('inactive', 'error') AND coalesce(repository, source) IS NOT NULL`);
 }
 

@@ -36,7 +36,7 @@ export interface ReaderDefinition {
 }
 
 export interface JournalReadersOptions {
-  readonly storage: Pick<Storage, "transact" | "query" | "onEntries" | "onNotification">;
+  readonly storage: Pick<Storage, "transact" | "query" | "tenantsWhere" | "onEntries" | "onNotification">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   /** Whether clients of a tenant are connected to this gateway. True by default. */
@@ -66,6 +66,8 @@ const BACKOFF = { firstMs: 1000, maxMs: 60_000 };
 const POSITION = "coalesce((SELECT sequence FROM journal_readers WHERE name = ?), 0)";
 /** `read_until` is the position of the reader. In a join with it, SQLite would read the journal from its start. */
 const UNREAD = `SELECT *, ${POSITION} AS read_until FROM journal WHERE sequence > ${POSITION} ORDER BY sequence LIMIT ${BATCH}`;
+/** Finds a row if a reader has not reached the last entry. */
+const BEHIND = `SELECT 1 WHERE (SELECT max(sequence) FROM journal) > ${POSITION}`;
 const MOVE = `
   INSERT INTO journal_readers (name, sequence) VALUES (?, ?)
   ON CONFLICT (name) DO UPDATE SET sequence = excluded.sequence WHERE journal_readers.sequence = ?`;
@@ -117,6 +119,12 @@ export class JournalReaders {
   /** Adds a reader. In the journal of a tenant that it has not read yet, it begins with the first entry. */
   defineReader(definition: ReaderDefinition): void {
     this.#definitions.push(definition);
+  }
+
+  /** Lets the readers continue in all journals with unread entries. */
+  async start(): Promise<void> {
+    const behind = await Promise.all(this.#definitions.map(({ name }) => this.#options.storage.tenantsWhere(BEHIND, [name])));
+    for (const tenantId of new Set(behind.flat())) this.openTenant(tenantId);
   }
 
   /** Lets the readers continue where they stopped in the journal of a tenant. */

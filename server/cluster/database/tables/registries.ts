@@ -17,6 +17,7 @@ export const REGISTRY_TABLES = inByteOrder(`
   CREATE INDEX sessions_to_recover ON registry_sessions (tenant_id, id) WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0;
   CREATE INDEX sessions_by_cwd ON registry_sessions (tenant_id, cwd, updated_at, id) WHERE cwd IS NOT NULL;
   CREATE INDEX sessions_copying ON registry_sessions (tenant_id, id) WHERE is_copying = 1;
+  CREATE INDEX sessions_cloning ON registry_sessions (tenant_id) WHERE repository LIKE '%"cloning"%' OR source LIKE '%"cloning"%';
   CREATE INDEX sessions_unarchived ON registry_sessions (tenant_id, updated_at, id) WHERE archived = 0;
   CREATE INDEX sessions_by_project ON registry_sessions (tenant_id, project_id, updated_at, id) WHERE project_id IS NOT NULL;
   CREATE INDEX sessions_private ON registry_sessions (tenant_id, id) WHERE visibility = 'private';
@@ -176,6 +177,7 @@ export const REGISTRY_TABLES = inByteOrder(`
     PRIMARY KEY (tenant_id, number), UNIQUE (tenant_id, id)
   );
   CREATE INDEX jobs_due ON registry_jobs (tenant_id, priority, run_at, number) WHERE run_at IS NOT NULL;
+  CREATE INDEX jobs_taken ON registry_jobs (tenant_id) WHERE owner IS NOT NULL;
   CREATE INDEX jobs_to_revive ON registry_jobs (tenant_id, revive_at, number) WHERE revive_at IS NOT NULL;
   CREATE UNIQUE INDEX jobs_once ON registry_jobs (tenant_id, type, dedupe_key) WHERE dedupe_key IS NOT NULL AND ended_at IS NULL;
   CREATE INDEX jobs_in_lane ON registry_jobs (tenant_id, lane, number) WHERE lane IS NOT NULL AND ended_at IS NULL;
