@@ -33,7 +33,7 @@ export function postgresPrograms(): string {
 }
 
 /** Returns the user as whom PostgreSQL runs, because it does not run as root. */
-function account(): { uid?: number; gid?: number } {
+export function serverAccount(): { uid?: number; gid?: number } {
   if (process.getuid?.() !== 0) return {};
   const id = (option: string) => Number(execFileSync("id", [option, "nobody"], { encoding: "utf8" }));
   return { uid: id("-u"), gid: id("-g") };
@@ -45,7 +45,7 @@ export class Postgres {
   readonly port: number;
   readonly #isTemporary: boolean;
   readonly #isDurable: boolean;
-  readonly #as = { ...account(), cwd: "/" };
+  readonly #as = { ...serverAccount(), cwd: "/" };
   #child: ChildProcess | undefined;
 
   private constructor(folder: string, port: number, options: PostgresOptions) {

@@ -94,7 +94,14 @@ async function openStorage({ config, log }: CoreOptions): Promise<Storage> {
 export async function joinCluster({ config, version, log }: Pick<CoreOptions, "config" | "version" | "log">): Promise<Cluster | null> {
   if (config.cluster === null) return null;
   const { openCluster } = await import("../cluster/open-cluster.ts");
-  return openCluster({ config: config.cluster, dataDir: config.dataDir, version, log, onFault: faultLogger(log) });
+  return openCluster({
+    config: config.cluster,
+    hasAccounts: config.builtinIdentity !== null,
+    dataDir: config.dataDir,
+    version,
+    log,
+    onFault: faultLogger(log),
+  });
 }
 
 function faultLogger(log: Logger): FaultListener {

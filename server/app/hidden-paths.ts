@@ -33,7 +33,7 @@ export async function hiddenPaths(config: Config, { env, execArgv }: GatewayProc
     // A folder of this name is a virtual environment of Python.
     (await stat(".env").catch(() => null))?.isFile() ? ".env" : null,
     ...envFilesOf(execArgv),
-    ...(cluster === null ? [] : databaseFilesOf(cluster.databaseUrl)),
+    ...(cluster === null ? [] : [cluster.databaseUrl, cluster.listenUrl ?? ""].flatMap(databaseFilesOf)),
     ...Object.keys(env).flatMap((name) => (isSecret(name) ? [env[name]] : [])),
   ].flatMap((path) => (path ? [resolve(path)] : []));
   // An operator may have put a part of the data on another disk.

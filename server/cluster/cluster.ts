@@ -10,6 +10,7 @@ import { type Queue, SerialQueue } from "../core/util/serial-queue.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { ChangeLog } from "./changes/change-log.ts";
+import { peerNotifier } from "./changes/notify-peers.ts";
 import { ClaimAdopter } from "./claims/adoption.ts";
 import { Claims } from "./claims/claims.ts";
 import { ClusterQueue } from "./claims/cluster-queue.ts";
@@ -100,6 +101,7 @@ export class Cluster implements Gateways {
     this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
     this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
+    changes.notifyPeers = peerNotifier(this);
     membership.neededPosition = () => changes.neededPosition;
     membership.onConfirmed(() => changes.poll());
     membership.onGone((gone) => {

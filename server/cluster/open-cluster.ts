@@ -10,10 +10,10 @@ import { Layout } from "../core/storage/layout.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
 import type { FaultListener } from "../core/storage/thread-client.ts";
-import { ConnectError } from "../core/util/postgres-client.ts";
 import { Cluster } from "./cluster.ts";
-import { Database } from "./database/database.ts";
-import { explainFailure } from "./database/explain-failure.ts";
+import { prepareDatabase } from "./database/checks/check-database.ts";
+import { CONNECTIONS, Database } from "./database/database.ts";
+import { explainFailure, isMistake } from "./database/explain-failure.ts";
 import { migrate } from "./database/schema.ts";
 import { Fence } from "./fence.ts";
 import { checkFilesFolder } from "./files-folder.ts";
@@ -25,29 +25,25 @@ import { succeedFormer } from "./succession.ts";
 
 export interface OpenClusterOptions {
   readonly config: ClusterConfig;
+  /** Whether the database also has to hold accounts; false by default. */
+  readonly hasAccounts?: boolean;
   readonly dataDir: string;
   readonly version: string;
   readonly log: Logger;
   readonly onFault: FaultListener;
 }
 
-/** Maximum number of connections to PostgreSQL, beside those for heartbeats and notifications. */
-const CONNECTIONS = 8;
 /** Time for which a gateway that starts waits for PostgreSQL, in ms. */
 const START_MS = 30_000;
-/** Messages of the driver about a missing password and about TLS. */
-const DRIVER_MISTAKE = /^SASL: |does not support SSL|certificate/;
-/** SQLSTATEs of a server that rejects the role or its password, lacks the database, or denies access to it. */
-const SERVER_MISTAKE = /^(28|3D|42)/;
 
 /**
  * Joins the cluster.
  *
  * @throws StorageError if a folder cannot be used, or if PostgreSQL does not answer or rejects the gateway
  */
-export async function openCluster({ config, dataDir, version, log, onFault }: OpenClusterOptions): Promise<Cluster> {
+export async function openCluster({ config, hasAccounts = false, dataDir, version, log, onFault }: OpenClusterOptions): Promise<Cluster> {
   const id = randomUUID();
-  const { databaseUrl, takeoverMs, filesDir } = config;
+  const { databaseUrl, listenUrl, takeoverMs, filesDir } = config;
   const onAway = (error: unknown) => (error === null ? log.info("PostgreSQL answers again") : log.error({ error }, "PostgreSQL is away"));
   /** Undoes the steps so far, last first. */
   const undo: (() => unknown)[] = [];
@@ -60,8 +56,11 @@ export async function openCluster({ config, dataDir, version, log, onFault }: Op
   try {
     const unlock = lockFolder(dataDir);
     undo.push(unlock);
-    const database = new Database({ url: databaseUrl, name: connectionName(id), connections: CONNECTIONS, onAway });
+    const database = new Database({ url: databaseUrl, listenUrl, name: connectionName(id), connections: CONNECTIONS.statements, onAway });
     undo.push(() => database.close());
+    const prepare = () => prepareDatabase(database, { ...config, hasAccounts }).catch((error: Error) => withMistake(error, databaseUrl));
+    for (const { message, remedy } of await database.persist(prepare, START_MS))
+      log.warn({ problem: message, remedy }, "database check warns");
     const migration = {
       conversion: convertSnapshots(join(dataDir, "copies"), log),
       onWaiting: () => log.info("waiting for another gateway to migrate the database"),
@@ -112,8 +111,5 @@ async function emptyFolder(path: string): Promise<void> {
 
 /** Ends the wait for the first connection if the settings are wrong. Once a gateway has connected, it waits for these errors, too. */
 function withMistake(error: Error, databaseUrl: string): never {
-  if (!(error instanceof ConnectError)) throw error;
-  const { source, code = "", message } = error;
-  const isMistake = source === "settings" || (source === "server" ? SERVER_MISTAKE.test(code) : DRIVER_MISTAKE.test(message));
-  throw isMistake ? new StorageError("failed", explainFailure(error, databaseUrl)) : error;
+  throw isMistake(error) ? new StorageError("failed", explainFailure(error, databaseUrl)) : error;
 }

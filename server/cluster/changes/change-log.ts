@@ -61,6 +61,8 @@ interface Row extends StoredChange {
 
 /** The log of changes: applies the entries of all gateways in their order. */
 export class ChangeLog {
+  /** Replaces notifications while this gateway receives none, as behind a pooler: the others are unlikely to receive them either. */
+  notifyPeers: (() => void) | null = null;
   readonly #options: ChangeLogOptions;
   readonly #reading = new CoalescedTask(() => this.#catchUp());
   readonly #notifying = new CoalescedTask(() => this.#notify());
@@ -177,7 +179,8 @@ export class ChangeLog {
   async #notify(): Promise<void> {
     const { id, database } = this.#options;
     // Others also poll with each heartbeat.
-    await database.once({ name: "notify", text: "SELECT pg_notify($1, $2)" }, [CHANNEL, id]).catch(() => undefined);
+    if (this.notifyPeers !== null && !database.isListening) this.notifyPeers();
+    else await database.notify(CHANNEL, id).catch(() => undefined);
     await sleep(NOTIFY_MS);
   }
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { ConnectionError, OutcomeUnknownError } from "#concordance-client";
 import { startTimeout } from "../../../packages/async/timeout.ts";
-import { ConnectError } from "../../core/util/postgres-client.ts";
+import { ConnectError } from "../../core/util/postgres/open-connection.ts";
 import type { ConnectionState } from "../../features/settings/store-connection.ts";
 
 export interface StoreLinkOptions {

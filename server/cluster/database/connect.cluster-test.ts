@@ -26,7 +26,7 @@ async function startWithRole() {
   await server.query(`CREATE ROLE ${role} LOGIN PASSWORD 'one'; ALTER DATABASE ${role} OWNER TO ${role}`);
   const file = join(await temporaryFolder(), "password");
   await writeFile(file, "one\n");
-  const env = { ...cluster.env, DATABASE_URL: cluster.databaseUrl.replace("diminuendo@", `${role}@`), DATABASE_PASSWORD_FILE: file };
+  const env = { ...cluster.env, DATABASE_URL: cluster.databaseUrl.replace("gateway@", `${role}@`), DATABASE_PASSWORD_FILE: file };
   const disconnect = () => server.query(`SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE usename = '${role}'`);
   return { cluster, role, file, env, url: withPasswordFile(env.DATABASE_URL, file), disconnect };
 }

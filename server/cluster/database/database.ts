@@ -2,9 +2,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { LeftClusterError, StorageError } from "../../../packages/event-log/storage-error.ts";
-import { ConnectError, PostgresClient } from "../../core/util/postgres-client.ts";
+import { ConnectError } from "../../core/util/postgres/open-connection.ts";
+import { PostgresClient, type PostgresOptions } from "../../core/util/postgres/postgres-client.ts";
+import { PostgresPool } from "../../core/util/postgres/postgres-pool.ts";
 
-/** A statement that is prepared once for each connection. */
+/** A statement that is prepared once for each direct connection. */
 export interface Prepared {
   readonly name: string;
   readonly text: string;
@@ -15,12 +17,17 @@ export type Query = <Row>(sql: string | Prepared, params?: readonly unknown[]) =
 
 export interface DatabaseOptions {
   readonly url: string;
+  /** URL for `listen`, if `url` leads to a pooler. */
+  readonly listenUrl?: string | null;
   /** Name of the connections in `pg_stat_activity`. */
   readonly name: string;
   readonly connections: number;
   /** Called with the first failure of a statement that is repeated, and with null when PostgreSQL answers again. */
   readonly onAway?: (error: unknown) => void;
 }
+
+/** Maximum numbers of the connections of a gateway. */
+export const CONNECTIONS = { statements: 8, heartbeats: 3, notifications: 1 };
 
 /** Time after which an answer counts as lost, in ms. It doubles with each attempt, so that a slow statement succeeds eventually. */
 const ANSWER_MS = 5000;
@@ -37,16 +44,9 @@ const PASSING = /^(08|53|57|58|25006|25P03|40|55P03)/;
 /** Time without data after which TCP probes a connection, in ms. The one for notifications would not notice a failover for hours. */
 const KEEP_ALIVE_MS = 10_000;
 
-/**
- * Settings of each connection:
- *
- * - PostgreSQL overestimates small tables without statistics, and then compiles a short statement for seconds.
- * - A statement that was given up must stop waiting for its lock. While commits wait for a standby, repeated statements would otherwise
- *   use up the connections of the server. A server on Windows rejects this setting.
- */
-const SETTINGS = `
-  SET jit = off;
-  DO $$ BEGIN SET client_connection_check_interval = 500; EXCEPTION WHEN invalid_parameter_value THEN NULL; END $$`;
+/** The name of the channel `$1` for this schema, because all clusters in a database share the channels. */
+const CHANNEL = "concat($1::text, '_', to_regnamespace(quote_ident(current_schema()))::oid)";
+const NOTIFY: Prepared = { name: "notify", text: `SELECT pg_notify(${CHANNEL}, $2)` };
 
 const TYPES = new pg.TypeOverrides();
 TYPES.setTypeParser(pg.types.builtins.INT8, Number);
@@ -74,8 +74,9 @@ export function violates(error: unknown, constraint: string): boolean {
 export class Database {
   readonly #options: DatabaseOptions;
   readonly #closing = new AbortController();
-  #pool: pg.Pool;
+  #pool: PostgresPool;
   #isAway = false;
+  #isListening = false;
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
@@ -132,42 +133,65 @@ export class Database {
   /** Runs a function in a transaction, once. @param mode for example `ISOLATION LEVEL REPEATABLE READ` */
   async transaction<T>(run: (query: Query) => Promise<T>, { mode = "", answerMs = 12 * ANSWER_MS } = {}): Promise<T> {
     if (this.#closing.signal.aborted) throw leftCluster();
-    const client = await this.#pool.connect();
+    const { client, release } = await this.#pool.connect();
     const query: Query = async (sql, params = []) => (await client.query(configOf(sql, params, answerMs))).rows;
     try {
-      await query(`BEGIN ${mode}; SET LOCAL idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_MS}`);
+      await query(`BEGIN ${mode}`);
       const result = await run(query);
       await query("COMMIT");
-      client.release();
+      release(false);
       return result;
     } catch (error) {
       // Closing the connection rolls back.
-      client.release(true);
+      release(true);
       throw error;
     }
+  }
+
+  /** Returns whether the URL leads to a pooler. @throws ConnectError */
+  async isPooled(): Promise<boolean> {
+    const { client, release } = await this.#pool.connect();
+    release(false);
+    return client.isPooled;
+  }
+
+  /** Whether `listen` receives notifications now. Through a pooler it never does. */
+  get isListening(): boolean {
+    return this.#isListening;
+  }
+
+  /** Sends a notification once. */
+  async notify(channel: string, payload: string): Promise<void> {
+    await this.once(NOTIFY, [channel, payload]);
   }
 
   /** Calls a listener with the payload of each notification, and with null after each connection, because some may have been missed. */
   listen(channel: string, listener: (payload: string | null) => void): void {
     const { signal } = this.#closing;
+    let isPooled = false;
     const connect = async () => {
-      const client = new PostgresClient(this.#connection);
+      const opened = await PostgresClient.open({ ...this.#connection, connectionString: this.#options.listenUrl ?? this.#options.url });
+      const client = opened.driver;
+      isPooled = opened.isPooled;
       const lost = Promise.withResolvers<unknown>();
       client.on("error", lost.resolve).on("end", () => lost.resolve(null));
       client.on("notification", ({ payload = "" }) => listener(payload));
       signal.addEventListener("abort", lost.resolve);
       try {
-        await client.connect();
-        await client.query(configOf(`LISTEN ${client.escapeIdentifier(channel)}`, [], ANSWER_MS));
+        if (isPooled || signal.aborted) return;
+        const { rows } = await client.query(configOf(`SELECT ${CHANNEL} AS name`, [channel], ANSWER_MS));
+        await client.query(configOf(`LISTEN ${client.escapeIdentifier(rows[0].name)}`, [], ANSWER_MS));
+        this.#isListening = true;
         listener(null);
         await lost.promise;
       } finally {
+        this.#isListening = false;
         signal.removeEventListener("abort", lost.resolve);
         client.connection.stream.destroy();
       }
     };
     void (async () => {
-      while (!signal.aborted) {
+      while (!signal.aborted && !isPooled) {
         // Other statements report that PostgreSQL is away.
         await connect().catch(() => undefined);
         await sleep(BACKOFF.maxMs, undefined, { ref: false });
@@ -182,24 +206,19 @@ export class Database {
     void this.#pool.end();
   }
 
-  get #connection(): pg.ClientConfig {
+  get #connection(): PostgresOptions {
     const { url, name } = this.#options;
     const keepAlive = { keepAlive: true, keepAliveInitialDelayMillis: KEEP_ALIVE_MS };
-    return { connectionString: url, application_name: name, connectionTimeoutMillis: CONNECT_MS, ...keepAlive, types: TYPES };
+    const limits = { connectionTimeoutMillis: CONNECT_MS, idleTransactionMs: IDLE_TRANSACTION_MS };
+    return { connectionString: url, application_name: name, ...limits, ...keepAlive, types: TYPES };
   }
 
-  #newPool(): pg.Pool {
-    const onConnect = (client: pg.ClientBase) => client.query(configOf(SETTINGS, [], CONNECT_MS));
-    const max = this.#options.connections;
-    const pool = new pg.Pool({ ...this.#connection, Client: PostgresClient, max, idleTimeoutMillis: 60_000, onConnect });
-    // The pool drops a connection that has failed, and its statement is rejected.
-    pool.on("error", () => undefined);
-    pool.on("connect", (client) => client.on("error", () => undefined));
-    return pool;
+  #newPool(): PostgresPool {
+    return new PostgresPool({ ...this.#connection, max: this.#options.connections, idleTimeoutMillis: 60_000 });
   }
 
   /** Replaces all connections, because after a failover each would cost a timeout. */
-  #replace(pool: pg.Pool): void {
+  #replace(pool: PostgresPool): void {
     if (pool !== this.#pool || this.#closing.signal.aborted) return;
     this.#pool = this.#newPool();
     void pool.end();

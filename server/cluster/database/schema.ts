@@ -23,10 +23,8 @@ export const MIGRATIONS: readonly string[] = [
   [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
 ];
 
-/** Key of the advisory lock that gateways take while they migrate. */
-const MIGRATION_LOCK = 0x64696d69;
-/** The oldest version of PostgreSQL that is supported, as `server_version_num`. */
-export const OLDEST_SERVER = 150_000;
+/** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */
+export const MIGRATION_LOCK = `${0x64696d69} # coalesce(hashtextextended(nullif(current_schema(), 'public'), 0), 0)`;
 
 /** Time for which a migration waits for a table, in ms. The statements of running gateways queue behind it meanwhile. */
 const LOCK_MS = 250;
@@ -43,10 +41,6 @@ const CONVERSION_MS = 3_600_000;
 const POLL_MS = 100;
 const POLLS_PER_REPORT = 100;
 
-/** Lifts the limits of the role or the server for one transaction. `transaction_timeout` is new in PostgreSQL 17. */
-export const NO_TIME_LIMITS =
-  "SELECT set_config(name, '0', true) FROM pg_settings WHERE name IN ('statement_timeout', 'transaction_timeout')";
-
 /** Moves the snapshots of a database into tables, in the transaction that raises its version. */
 export type Conversion = (query: Query, applyMigrations: () => Promise<void>) => Promise<void>;
 
@@ -62,7 +56,7 @@ export interface MigrateOptions {
 /**
  * Creates the tables, or applies the missing migrations. Waits for as long as another program does so.
  *
- * @throws StorageError if PostgreSQL is too old, the database is more than one migration ahead, or its tables stay in use
+ * @throws StorageError if the database is more than one migration ahead, or its tables stay in use
  */
 export async function migrate(database: Database, { attempts = ATTEMPTS, ...options }: MigrateOptions = {}): Promise<void> {
   for (let attempt = 1; ; attempt++) {
@@ -100,10 +94,8 @@ async function applyMissing(
   migrations: readonly string[],
   conversion?: Conversion,
 ): Promise<"done" | "busy" | "has snapshots"> {
-  const sql = `SELECT current_setting('server_version_num')::integer AS version, pg_try_advisory_xact_lock($1) AS "hasLock"`;
-  const [server] = await query<{ version: number; hasLock: boolean }>(sql, [MIGRATION_LOCK]);
+  const [server] = await query<{ hasLock: boolean }>(`SELECT pg_try_advisory_xact_lock(${MIGRATION_LOCK}) AS "hasLock"`);
   if (!server?.hasLock) return "busy";
-  if (server.version < OLDEST_SERVER) throw new StorageError("failed", "PostgreSQL is too old. Use version 15 or newer.");
   await query("CREATE TABLE IF NOT EXISTS cluster (version integer NOT NULL)");
   await query("INSERT INTO cluster (version) SELECT 0 WHERE NOT EXISTS (SELECT FROM cluster)");
   const [{ version } = { version: 0 }] = await query<{ version: number }>("SELECT version FROM cluster");
@@ -112,7 +104,6 @@ async function applyMissing(
     throw new StorageError("corrupt", `${found} Use the newer version of the program.`);
   }
   if (version >= migrations.length) return "done";
-  await query(NO_TIME_LIMITS);
   await query(`SET LOCAL lock_timeout = ${LOCK_MS}`);
   const applyMigrations = async () => {
     for (const step of migrations.slice(version)) await query(step);

@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import type { AuditPage } from "../../../generated/gateway/types.ts";
 import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
+import { ACCOUNT_TABLES } from "../../identity/provider/store/postgres-tables.ts";
 import { CLIENT, CompanyProvider } from "../../test/fixtures/company-provider.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
 import type { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
@@ -55,6 +56,8 @@ test("people sign in across gateways that started together, and an ended session
   const person = () => new RoamingPerson(both);
   const opened = () => Promise.all(both.map(async (gateway) => (await person().auth("invitation", { token: linkOf(gateway) })).status));
   expect(await cluster.query("SELECT FROM identity.jwks")).toHaveLength(1);
+  const tables = await cluster.query<{ name: string }>("SELECT tablename AS name FROM pg_tables WHERE schemaname = 'identity'");
+  expect(tables.map(({ name }) => name).sort()).toEqual(ACCOUNT_TABLES.toSorted());
   expect(await opened()).toEqual([200, 200]);
   const owner = person();
   await owner.join(linkOf(first), EMAIL);

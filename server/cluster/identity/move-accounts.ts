@@ -9,12 +9,20 @@ import { type IdentityAnswers, OwnIdentity } from "../../identity/builtin/own-id
 import { audienceFile } from "../../identity/people/auth/audience-file.ts";
 import { SECRETS_FILE } from "../../identity/provider/secrets.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
-import { SCHEMA } from "../../identity/provider/store/postgres-tables.ts";
+import { accountsSchemaSql } from "../../identity/provider/store/postgres-schema.ts";
+import { ACCOUNT_TABLES, MARKER_TABLE } from "../../identity/provider/store/postgres-tables.ts";
 import { DATABASE_FILE } from "../../identity/provider/store/sqlite-accounts.ts";
 import type { DataPart } from "../database/data-part.ts";
 import type { Query } from "../database/database.ts";
 
 type Row = Record<string, unknown>;
+
+interface AccountTable {
+  readonly name: string;
+  /** The quoted name with its schema. */
+  readonly table: string;
+  readonly columns: string[];
+}
 
 /** Tables that others refer to. */
 const FIRST = ["user", "session"];
@@ -24,8 +32,6 @@ const LAST = "sign_in_event";
 const OWN_COLUMNS = ["rowid", "position", "is_announced"];
 /** Number of rows that one statement writes. */
 const AT_ONCE = 500;
-const COLUMNS = `SELECT table_name::text AS name, array_agg(column_name::text) AS columns FROM information_schema.columns
-  WHERE table_schema = $1 GROUP BY table_name`;
 /** Interval of readiness checks, and time limit for the start of the identity process, in ms. */
 const LOOK_MS = 100;
 const START_MS = 120_000;
@@ -41,9 +47,9 @@ export const ACCOUNTS_PART: DataPart = {
     const sqlite = new Database(path, { readonly: true });
     try {
       const known = sqlite.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").pluck().all();
-      for (const { name } of await tablesOf(query)) {
-        await query(`DELETE FROM ${SCHEMA}."${name}"`);
-        if (known.includes(name)) await insertRows(query, name, sqlite.prepare(`SELECT * FROM "${name}"`).all() as Row[]);
+      for (const { name, table } of await tablesOf(query, databaseUrl)) {
+        await query(`DELETE FROM ${table}`);
+        if (known.includes(name)) await insertRows(query, table, sqlite.prepare(`SELECT * FROM "${name}"`).all() as Row[]);
       }
       report(`Accounts: ${sqlite.prepare("SELECT count(*) FROM user").pluck().get()}.`);
     } finally {
@@ -51,17 +57,17 @@ export const ACCOUNTS_PART: DataPart = {
     }
   },
 
-  async export({ dataDir, filesDir, query, report }) {
+  async export({ dataDir, filesDir, databaseUrl, query, report }) {
     await copyIfExists(audienceFile(filesDir), audienceFile(dataDir));
-    const tables = await tablesOf(query);
+    const tables = await tablesOf(query, databaseUrl);
     if (tables.length === 0) return;
     await createTables(filesDir, dataDir, null, query);
     const sqlite = new Database(join(identityFolder(dataDir), DATABASE_FILE), { fileMustExist: true });
     try {
       sqlite.exec("BEGIN");
-      for (const { name, columns } of tables) {
+      for (const { name, table, columns } of tables) {
         const order = columns.includes("position") ? "ORDER BY position" : "";
-        const rows = await query<Row>(`SELECT * FROM ${SCHEMA}."${name}" ${order}`);
+        const rows = await query<Row>(`SELECT * FROM ${table} ${order}`);
         const moved = columns.filter((column) => !OWN_COLUMNS.includes(column));
         const insert = sqlite.prepare(`INSERT INTO "${name}" (${quoted(moved)}) VALUES (${moved.map(() => "?").join()})`);
         sqlite.exec(`DELETE FROM "${name}"`);
@@ -76,15 +82,18 @@ export const ACCOUNTS_PART: DataPart = {
 };
 
 /** Returns the tables of accounts in PostgreSQL, in the order in which they are filled. */
-async function tablesOf(query: Query): Promise<{ name: string; columns: string[] }[]> {
+async function tablesOf(query: Query, databaseUrl: string): Promise<AccountTable[]> {
   const rank = (name: string) => (FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length + Number(name === LAST));
-  const tables = await query<{ name: string; columns: string[] }>(COLUMNS, [SCHEMA]);
+  const sql = `
+    SELECT table_name::text AS name, format('%I.%I', table_schema, table_name) AS table, array_agg(column_name::text) AS columns
+    FROM information_schema.columns WHERE table_schema = ${accountsSchemaSql(databaseUrl)} AND table_name = ANY ($1) GROUP BY 1, 2`;
+  const tables = await query<AccountTable>(sql, [ACCOUNT_TABLES]);
+  if (!tables.some(({ name }) => name === MARKER_TABLE)) return [];
   return tables.sort((a, b) => rank(a.name) - rank(b.name));
 }
 
-async function insertRows(query: Query, name: string, rows: readonly Row[]): Promise<void> {
+async function insertRows(query: Query, table: string, rows: readonly Row[]): Promise<void> {
   const columns = quoted(Object.keys(rows[0] ?? {}).filter((column) => !OWN_COLUMNS.includes(column)));
-  const table = `${SCHEMA}."${name}"`;
   const sql = `INSERT INTO ${table} (${columns}) SELECT ${columns} FROM json_populate_recordset(NULL::${table}, $1)`;
   // PostgreSQL rejects the character U+0000.
   const storable = (_: string, value: unknown) => (typeof value === "string" ? value.replaceAll("\0", "\ufffd") : value);

@@ -1,6 +1,6 @@
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Peer } from "../../core/util/gateways.ts";
-import { Database } from "../database/database.ts";
+import { CONNECTIONS, Database } from "../database/database.ts";
 import type { Fence } from "../fence.ts";
 import { answered, answerTime, type Heartbeat, heartbeatInterval, startDetector, worksUntil } from "./failure-detector.ts";
 import { DECLARE_GONE, DISCONNECT, HEARTBEAT, JOIN, SUCCEED } from "./statements.ts";
@@ -49,7 +49,7 @@ export class Membership {
 
   constructor(options: MembershipOptions) {
     this.#options = options;
-    this.#database = new Database({ url: options.databaseUrl, name: connectionName(options.self.id), connections: 3 });
+    this.#database = new Database({ url: options.databaseUrl, name: connectionName(options.self.id), connections: CONNECTIONS.heartbeats });
     this.#members = [{ ...options.self, draining: false }];
     options.fence.onClose(() => this.#stop());
   }

@@ -2,11 +2,13 @@ import { existsSync, readdirSync } from "node:fs";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { DatabasePool } from "../../core/storage/database-pool.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { ConnectError } from "../../core/util/postgres-client.ts";
+import { ConnectError } from "../../core/util/postgres/open-connection.ts";
 import { READ_EPOCHS } from "../../sessions/session-store.ts";
+import { identityFolder } from "../../identity/builtin/identity-folder.ts";
+import { prepareDatabase } from "../database/checks/check-database.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
-import { type MigrateOptions, migrate, NO_TIME_LIMITS } from "../database/schema.ts";
+import { type MigrateOptions, migrate } from "../database/schema.ts";
 import { checkFilesFolder } from "../files-folder.ts";
 
 export interface MoveOptions {
@@ -30,14 +32,13 @@ const STATEMENT_MS = 600_000;
 
 /** Runs a move in one transaction, during which no gateway can join. */
 export async function inMove<T>(
-  { databaseUrl, filesDir, ...migration }: MoveOptions & MigrateOptions,
+  { databaseUrl, dataDir, filesDir, ...migration }: MoveOptions & MigrateOptions,
   move: (query: Query) => Promise<T>,
 ): Promise<T> {
   const database = new Database({ url: databaseUrl, name: "diminuendo move", connections: 1 });
   const locked = async (query: Query) => {
     // Copying the files may take hours.
     await query("SET LOCAL idle_in_transaction_session_timeout = 0");
-    await query(NO_TIME_LIMITS);
     await query("LOCK gateways IN EXCLUSIVE MODE");
     const running = await query("SELECT FROM beats JOIN gateways ON id = gateway WHERE at > now() - takeover_ms * interval '1 ms'");
     if (running.length > 0) throw new StorageError("failed", `Gateways are using the database (${running.length}). Stop them first.`);
@@ -45,6 +46,7 @@ export async function inMove<T>(
     return move(query);
   };
   try {
+    await prepareDatabase(database, { databaseUrl, hasAccounts: existsSync(identityFolder(dataDir)) });
     await migrate(database, migration);
     return await database.transaction(locked, { answerMs: STATEMENT_MS });
   } catch (error) {

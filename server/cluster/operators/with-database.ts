@@ -21,6 +21,7 @@ export async function withDatabase<T>({ databaseUrl }: Pick<ClusterConfig, "data
 }
 
 function explained(error: NodeJS.ErrnoException, databaseUrl: string): never {
-  if (error.code === UNDEFINED_TABLE) throw new StorageError("failed", "No gateway has used this database. Check DATABASE_URL.");
+  if (error.code === UNDEFINED_TABLE)
+    throw new StorageError("failed", "No gateway has used this database. Check DATABASE_URL and DATABASE_SCHEMA.");
   throw new StorageError("away", explainFailure(error, databaseUrl));
 }

@@ -9,7 +9,8 @@ import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../
 import type { Cluster } from "../cluster.ts";
 import { DECLARE_GONE } from "../membership/statements.ts";
 
-const OWNER = "gateway";
+/** The role of gateways. */
+export const OWNER = "gateway";
 const CREATE_OWNER = `DO $$ BEGIN CREATE ROLE ${OWNER} LOGIN; EXCEPTION WHEN duplicate_object OR unique_violation THEN NULL; END $$`;
 
 /** A gateway of a cluster in this process. */

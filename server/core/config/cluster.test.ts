@@ -36,6 +36,7 @@ test("the peer port listens where the gateway does, and blanks and line ends are
   });
   expect(cluster).toMatchObject({
     databaseUrl: CLUSTER.DATABASE_URL,
+    listenUrl: null,
     filesDir: "/files",
     peerHost: "127.0.0.1",
     peerPort: 0,
@@ -46,6 +47,11 @@ test("the peer port listens where the gateway does, and blanks and line ends are
 
 test.each([
   ["DATABASE_URL", "postgresql://ada@/diminuendo?host=/run/postgresql", "mysql://ada:secret@db/diminuendo"],
+  ["DATABASE_URL", "postgres://db/app?sslmode=require", "postgres://db/app?sslmode=required"],
+  ["DATABASE_URL", "postgres://db/app?sslrootcert=system", "postgres://db/app?sslrootcert=system&sslmode=require"],
+  ["DATABASE_LISTEN_URL", "postgres://db/app", "db:5432"],
+  ["DATABASE_SCHEMA", "team-1", "a,b"],
+  ["PGSSLMODE", "allow", "on"],
   ["DATABASE_URL", "postgres://ada:12%2Fsecret@db/diminuendo", "postgres://ada:12/secret@db/diminuendo"],
   ["DATABASE_URL", "postgres://ada:12%23secret@db/diminuendo", "postgres://ada:12#secret@db/diminuendo"],
   ["DATABASE_URL", "postgres://db/diminuendo?user=ada@example.com", "postgres://ada:?secret=@db/diminuendo"],

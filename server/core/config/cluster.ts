@@ -1,12 +1,16 @@
 import { resolve } from "node:path";
 import { withPasswordFile } from "../util/password-file.ts";
+import { parametersOf, SCHEMA_PARAMETER, withDefaults } from "../util/postgres/database-url.ts";
+import { sslModeOf, tlsMistakeIn } from "../util/postgres/ssl-mode.ts";
 import type { VariableName } from "./variable-definitions.ts";
 import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** Configuration of a gateway that is one of several. */
 export interface ClusterConfig {
-  /** Connection URL of PostgreSQL, for `PostgresClient`. It includes `DATABASE_PASSWORD_FILE`. */
+  /** Connection URL of PostgreSQL, for `PostgresClient`. It includes `DATABASE_PASSWORD_FILE`, `DATABASE_SCHEMA` and `PGSSL…`. */
   readonly databaseUrl: string;
+  /** Like `databaseUrl`, for notifications; null if they use that. */
+  readonly listenUrl: string | null;
   /** Folder that all gateways share. */
   readonly filesDir: string;
   /** Secret with which gateways authenticate to each other. */
@@ -19,10 +23,11 @@ export interface ClusterConfig {
   readonly takeoverMs: number;
 }
 
-const VARIABLES = ["DATABASE_URL", "FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"] as const;
+const VARIABLES = ["FILES_DIR", "PEER_KEY", "PEER_HOST", "PEER_PORT", "PEER_URL", "TAKEOVER_TIME"] as const;
 /** Default of `PEER_KEY` in dev mode. */
 export const DEV_KEY = "dev";
 const HAS_PASSWORD = /^[^/]*\/\/[^:/?#]*:[^/?#]+@|[?&]password=[^&]/;
+const SCHEMA_NAME = /^(?!pg_|identity$|information_schema$)[a-z_][a-z0-9_-]{0,62}$/;
 const SHORTEST_KEY = 32;
 const TAKEOVER_MS = { least: 1000, most: 3_600_000 };
 
@@ -34,15 +39,10 @@ export function readCluster(
 ): ClusterConfig | null {
   const ofValues: string[] = [];
   const values = VARIABLES.map((name) => plain(env, name, ofValues));
-  const [DATABASE_URL = "", FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
-  const passwordFile = plain(env, "DATABASE_PASSWORD_FILE", ofValues);
+  const [FILES_DIR = "", PEER_KEY, PEER_HOST, PEER_PORT, PEER_URL, TAKEOVER_TIME] = values;
+  const urls = readUrls(env, ofValues);
   if (!env["DATABASE_URL"]) return null;
   problems.push(...ofValues);
-  const mistake = mistakeIn(DATABASE_URL);
-  if (mistake !== null) problems.push(`DATABASE_URL: ${mistake}`);
-  else if (passwordFile && HAS_PASSWORD.test(DATABASE_URL)) {
-    problems.push("DATABASE_PASSWORD_FILE: must not be set while DATABASE_URL has a password. Remove the password from the URL.");
-  }
   if (!FILES_DIR) problems.push("FILES_DIR: must be set together with DATABASE_URL. Name a folder that all gateways share.");
   const peerKey = PEER_KEY || DEV_KEY;
   if (!/^[!-~]+$/.test(peerKey) || (!devMode && peerKey.length < SHORTEST_KEY)) {
@@ -63,8 +63,37 @@ export function readCluster(
     problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.least} to ${TAKEOVER_MS.most}.`);
   }
   const peerUrl = PEER_URL ? PEER_URL.replace(/\/$/, "") : null;
-  const databaseUrl = passwordFile ? withPasswordFile(DATABASE_URL, resolve(passwordFile)) : DATABASE_URL;
-  return { databaseUrl, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+  return { ...urls, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
+}
+
+/** Reads the URLs of the database, and adds the variables that apply to each connection. */
+function readUrls(env: Variables, problems: string[]): Pick<ClusterConfig, "databaseUrl" | "listenUrl"> {
+  const read = (name: VariableName) => plain(env, name, problems);
+  const [passwordFile, schema, mode] = [read("DATABASE_PASSWORD_FILE"), read("DATABASE_SCHEMA"), read("PGSSLMODE")];
+  const files = { sslrootcert: read("PGSSLROOTCERT"), sslcert: read("PGSSLCERT"), sslkey: read("PGSSLKEY") };
+  if (schema && !SCHEMA_NAME.test(schema)) {
+    problems.push(
+      "DATABASE_SCHEMA: must be up to 63 lowercase letters, digits, _ and -, and not identity or a schema of PostgreSQL itself.",
+    );
+  }
+  const complete = (name: VariableName, given: string) => {
+    const mistake = mistakeIn(given) ?? tlsMistakeIn(given);
+    const { ssl } = parametersOf(given);
+    // As with psql, files in the environment do not make TLS mandatory.
+    const kept = files.sslrootcert !== "system" && (files.sslrootcert || files.sslcert) ? sslModeOf(given) : "";
+    const url = withDefaults(given, { sslmode: ssl ? "" : mode || kept, ...files, [SCHEMA_PARAMETER]: schema });
+    if (mistake !== null) problems.push(`${name}: ${mistake}`);
+    else if (tlsMistakeIn(url) !== null) problems.push(`${mode ? "PGSSLMODE" : "PGSSLROOTCERT"}: ${tlsMistakeIn(url)}`);
+    else if (passwordFile && HAS_PASSWORD.test(given)) {
+      problems.push(`DATABASE_PASSWORD_FILE: must not be set while ${name} has a password. Remove the password from the URL.`);
+    }
+    return passwordFile ? withPasswordFile(url, resolve(passwordFile)) : url;
+  };
+  const listenUrl = read("DATABASE_LISTEN_URL");
+  return {
+    databaseUrl: complete("DATABASE_URL", read("DATABASE_URL")),
+    listenUrl: listenUrl ? complete("DATABASE_LISTEN_URL", listenUrl) : null,
+  };
 }
 
 /** Reads a variable without the blanks around it. Rejects quotes and comments, which `docker run --env-file` and `kubectl` pass on. */

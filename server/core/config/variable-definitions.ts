@@ -222,6 +222,17 @@ const CLUSTER = {
     about:
       "file whose only line is the password, which `DATABASE_URL` must then omit. It is read for each connection, so the password can be [rotated](../operate/cluster.md#rotate-the-password)",
   },
+  DATABASE_SCHEMA: {
+    ifUnset: "from the role's `search_path`",
+    about: "[schema](../operate/database.md#role-and-schema) for the tables of this cluster",
+  },
+  DATABASE_LISTEN_URL: {
+    about: "direct address of the same database for notifications, if `DATABASE_URL` leads to a [pooler](../operate/database.md#poolers)",
+  },
+  PGSSLMODE: { ifUnset: "`prefer`", about: "[`sslmode`](../operate/database.md#tls) for a URL that has none" },
+  PGSSLROOTCERT: { about: "`sslrootcert` for a URL that has none: file with the authorities of the database's certificate" },
+  PGSSLCERT: { about: "`sslcert` for a URL that has none: file with the client certificate" },
+  PGSSLKEY: { about: "`sslkey` for a URL that has none: file with the key of the client certificate" },
   FILES_DIR: { about: "folder that all gateways share, for workspaces and uploaded files. Required" },
   PEER_KEY: { about: "secret of at least 32 characters with which gateways authenticate to each other. Required outside of dev mode" },
   PEER_HOST: { ifUnset: "`HOST`", about: "address to listen on for other gateways" },

@@ -7,7 +7,7 @@ import { describeUnknownField, unknownFieldsOf } from "../../../agents/unknown-f
 import { readAssistant } from "../../../core/config/assistant.ts";
 import { ConfigError } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
-import type { Finding } from "./finding.ts";
+import type { Finding } from "../../../core/util/finding.ts";
 
 /** Checks the file of agents, and whether their programs exist. */
 export async function checkAgents(file: string | null, env: Env): Promise<Finding[]> {

@@ -9,7 +9,7 @@ import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { configuredAgents } from "../../configured-files.ts";
 import { checkSandboxSettings, sandboxPolicyOf } from "../../sandbox-setup.ts";
-import type { Finding } from "./finding.ts";
+import type { Finding } from "../../../core/util/finding.ts";
 
 const check = "sandbox";
 

@@ -7,7 +7,7 @@ import { checkRepositoryRoots } from "./check-repository-roots.ts";
 import { checkRooms } from "./check-rooms.ts";
 import { checkSandbox } from "./check-sandbox.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
-import type { Finding } from "./finding.ts";
+import type { Finding } from "../../../core/util/finding.ts";
 
 const MARKS = { ok: ["green", "✓"], warning: ["yellow", "!"], failed: ["red", "✗"] } as const;
 
@@ -40,7 +40,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     // Without CONCORDANCE_URL, a cluster keeps its configuration in its database.
     cluster !== null && config.concordance === null ? [] : checkStore(config),
     checkDisk(config.dataDir),
-    cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster)),
+    cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster, config.builtinIdentity !== null)),
   ]);
   return [runtime, environment, ...results.flat()];
 }

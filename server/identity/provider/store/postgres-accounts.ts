@@ -1,16 +1,20 @@
 import pg from "pg";
-import { PostgresClient } from "../../../core/util/postgres-client.ts";
+import { PostgresPool } from "../../../core/util/postgres/postgres-pool.ts";
 import type { Accounts, Statement } from "./account-store.ts";
-import { SCHEMA } from "./postgres-tables.ts";
+import { accountsSchemaSql } from "./postgres-schema.ts";
+import { ACCOUNT_TABLES } from "./postgres-tables.ts";
 
 /** A connection of the pool. */
 export interface Connection {
+  /** Schema of the accounts, which may not exist yet. */
+  readonly schema: string;
   query(sql: string, params?: readonly unknown[], types?: pg.CustomTypesConfig): Promise<pg.QueryResult>;
   /** Returns it to the pool; closes it if a statement has failed. */
   release(): void;
 }
 
-const CONNECTIONS = 5;
+/** Maximum number of connections of a process. */
+export const ACCOUNT_CONNECTIONS = 5;
 /** Time limit for connecting, and for a statement, in ms. */
 const TIMEOUT_MS = 10_000;
 /** Time after which the server ends a transaction of a process that hangs, and releases its locks, in ms. */
@@ -24,38 +28,33 @@ AS_IN_SQLITE.setTypeParser(TIMESTAMPTZ, (text) => (pg.types.getTypeParser(TIMEST
 
 /** Accounts in the database of a cluster. A statement fails if the database is away. */
 export class PostgresAccounts implements Accounts {
-  readonly #pool: pg.Pool;
+  readonly #pool: PostgresPool;
 
   /** Does not connect before the first call. */
   constructor(url: string) {
-    this.#pool = new pg.Pool({
-      Client: PostgresClient,
+    this.#pool = new PostgresPool({
       connectionString: url,
       application_name: "diminuendo identity",
-      max: CONNECTIONS,
+      max: ACCOUNT_CONNECTIONS,
       keepAlive: true,
       connectionTimeoutMillis: TIMEOUT_MS,
       query_timeout: TIMEOUT_MS,
-      onConnect: (client) => {
-        // The statement that is running, or the next one, fails with the error.
-        client.on("error", () => undefined);
-        return client.query(`SET search_path = ${SCHEMA}; SET idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_MS}`);
-      },
+      idleTransactionMs: IDLE_TRANSACTION_MS,
+      schemaSql: accountsSchemaSql(url),
     });
-    // The pool replaces an idle connection that has failed.
-    this.#pool.on("error", () => undefined);
   }
 
   async connect(): Promise<Connection> {
-    const client = await this.#pool.connect();
+    const { client, release } = await this.#pool.connect();
     let hasFailed = false;
     return {
+      schema: client.schema ?? "",
       query: (text, params = [], types) =>
         client.query({ text, values: params.map(storable), ...(types === undefined ? {} : { types }) }).catch((error: unknown) => {
           hasFailed = true;
           throw error;
         }),
-      release: () => client.release(hasFailed),
+      release: () => release(hasFailed),
     };
   }
 
@@ -69,7 +68,8 @@ export class PostgresAccounts implements Accounts {
 
   transact(statements: readonly Statement[], lock?: string): Promise<boolean> {
     return this.inTransaction(async (connection) => {
-      if (lock !== undefined) await connection.query("SELECT pg_advisory_xact_lock(hashtextextended($1, 0))", [`${SCHEMA} ${lock}`]);
+      if (lock !== undefined)
+        await connection.query("SELECT pg_advisory_xact_lock(hashtextextended($1, 0))", [`${connection.schema} ${lock}`]);
       for (const statement of statements) {
         const { rowCount } = await execute(connection, statement);
         if (statement.isCondition && rowCount === 0) return false;
@@ -79,8 +79,8 @@ export class PostgresAccounts implements Accounts {
   }
 
   async tables(): Promise<string[]> {
-    const rows = await this.query<{ name: string }>("SELECT tablename AS name FROM pg_tables WHERE schemaname = ?", SCHEMA);
-    return rows.map(({ name }) => name);
+    const rows = await this.query<{ name: string }>("SELECT tablename AS name FROM pg_tables WHERE schemaname = current_schema()");
+    return rows.map(({ name }) => name).filter((name) => ACCOUNT_TABLES.includes(name));
   }
 
   close(): Promise<void> {

@@ -1,13 +1,14 @@
 import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { PostgresDialect, type PostgresPool } from "kysely";
+import pg from "pg";
 import type { AccountStore } from "./account-store.ts";
 import { PostgresAccounts } from "./postgres-accounts.ts";
-import { DEFINITIONS, SCHEMA } from "./postgres-tables.ts";
+import { DEFINITIONS, MARKER_DEFINITION, MARKER_TABLE } from "./postgres-tables.ts";
 
 /** Interval at which a process checks whether another one has finished its start, in ms. */
 const WAIT_MS = 100;
-/** Identifies the definitions. The schema has it as its comment once they are applied. */
+/** Identifies the definitions. The marker table has it as its comment once they are applied. */
 const FINGERPRINT = createHash("sha256").update(DEFINITIONS).digest("hex");
 
 /** The database that the identity processes of all gateways share. */
@@ -20,10 +21,11 @@ export class PostgresStore extends PostgresAccounts implements AccountStore {
 
   async starting<Result>(start: (isNew: boolean) => Promise<Result>): Promise<Result> {
     for (;;) {
-      const started = await this.#ifFree("start", async () => {
+      const started = await this.#ifFree("start", async (schema) => {
         // Creating needs a privilege that is not needed if an administrator has created the schema.
-        if ((await this.query("SELECT FROM pg_namespace WHERE nspname = ?", SCHEMA)).length === 0)
-          await this.run(`CREATE SCHEMA ${SCHEMA}`);
+        if ((await this.query("SELECT FROM pg_namespace WHERE nspname = ?", schema)).length === 0)
+          await this.run(`CREATE SCHEMA ${pg.escapeIdentifier(schema)}`);
+        await this.run(MARKER_DEFINITION);
         return start(!(await this.tables()).includes("user"));
       });
       if (started !== null) return started.result;
@@ -35,10 +37,12 @@ export class PostgresStore extends PostgresAccounts implements AccountStore {
   beforeMigration(): void {}
 
   async finish(): Promise<void> {
-    const sql = "SELECT obj_description(oid, 'pg_namespace') AS applied FROM pg_namespace WHERE nspname = ?";
-    const [schema] = await this.query<{ applied: string | null }>(sql, SCHEMA);
+    const [marker] = await this.query<{ applied: string | null }>(
+      "SELECT obj_description(?::regclass, 'pg_class') AS applied",
+      MARKER_TABLE,
+    );
     // Defining triggers locks tables that the other gateways are using.
-    if (schema?.applied !== FINGERPRINT) await this.run(`${DEFINITIONS} COMMENT ON SCHEMA ${SCHEMA} IS '${FINGERPRINT}'`);
+    if (marker?.applied !== FINGERPRINT) await this.run(`${DEFINITIONS} COMMENT ON TABLE ${MARKER_TABLE} IS '${FINGERPRINT}'`);
   }
 
   async alone(name: string, task: () => Promise<void>): Promise<void> {
@@ -58,10 +62,12 @@ export class PostgresStore extends PostgresAccounts implements AccountStore {
   rewrite(): void {}
 
   /** Runs a task while it holds a lock. Returns null if another process has the lock. */
-  #ifFree<Result>(lock: string, task: () => Promise<Result>): Promise<{ result: Result } | null> {
+  #ifFree<Result>(lock: string, task: (schema: string) => Promise<Result>): Promise<{ result: Result } | null> {
     return this.inTransaction(async (connection) => {
-      const { rows } = await connection.query("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 1)) AS held", [`${SCHEMA} ${lock}`]);
-      return rows[0].held ? { result: await task() } : null;
+      const { rows } = await connection.query("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 1)) AS held", [
+        `${connection.schema} ${lock}`,
+      ]);
+      return rows[0].held ? { result: await task(connection.schema) } : null;
     });
   }
 }

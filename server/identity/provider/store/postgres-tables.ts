@@ -1,12 +1,18 @@
 import type { AccountChange } from "../protocol.ts";
 
-/** Schema of all tables, whose names the library chooses. */
-export const SCHEMA = "identity";
+/** The table that is created first. It marks the schema of the accounts, and tells their tables from those of other programs. */
+export const MARKER_TABLE = "sign_in_event";
+export const MARKER_DEFINITION = `
+  CREATE TABLE IF NOT EXISTS ${MARKER_TABLE} (
+    position bigserial PRIMARY KEY, kind text NOT NULL, user_id text NOT NULL, session_id text, address text,
+    second_factor integer NOT NULL, time bigint NOT NULL
+  )`;
+const LIBRARY_TABLES = ["user", "session", "account", "verification", "jwks", "passkey", "twoFactor", "deviceCode", "ssoProvider"];
 
 const NOW = "floor(extract(epoch FROM clock_timestamp()) * 1000)";
 const INSERT = "INSERT INTO sign_in_event (kind, user_id, session_id, address, second_factor, time)";
 /** Triggers also run in the `psql` of an operator, who has another search path. */
-const TRIGGER_FUNCTION = `RETURNS trigger LANGUAGE plpgsql SET search_path = ${SCHEMA}`;
+const TRIGGER_FUNCTION = "RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT";
 const TWO_FACTOR = 'UPDATE OF "twoFactorEnabled" ON "user"';
 
 /** Returns a trigger that notes a change of an account. `user` is the column with the ID of the person. */
@@ -16,7 +22,7 @@ const changeTrigger = (kind: AccountChange, event: string, user: string, conditi
   CREATE OR REPLACE TRIGGER ${kind} AFTER ${event} FOR EACH ROW WHEN (${condition}) EXECUTE FUNCTION ${kind}();
 `;
 
-/** The tables and triggers of `sqlite-tables.ts`. `ended_session.is_announced` is true once all gateways have been notified. */
+/** The other tables and the triggers of `sqlite-tables.ts`. `ended_session.is_announced` is true once all gateways have been notified. */
 export const DEFINITIONS = `
   CREATE TABLE IF NOT EXISTS used_code (user_id text NOT NULL, code text NOT NULL, used_at bigint NOT NULL, PRIMARY KEY (user_id, code));
   CREATE TABLE IF NOT EXISTS failure (rowid bigserial PRIMARY KEY, email text NOT NULL, failed_at bigint NOT NULL);
@@ -29,10 +35,6 @@ export const DEFINITIONS = `
     hash text PRIMARY KEY, session_id text NOT NULL REFERENCES session (id) ON DELETE CASCADE, replaced_at bigint
   );
   CREATE INDEX IF NOT EXISTS refresh_token_by_session ON refresh_token (session_id);
-  CREATE TABLE IF NOT EXISTS sign_in_event (
-    position bigserial PRIMARY KEY, kind text NOT NULL, user_id text NOT NULL, session_id text, address text,
-    second_factor integer NOT NULL, time bigint NOT NULL
-  );
   CREATE TABLE IF NOT EXISTS signed_in (session_id text PRIMARY KEY);
   CREATE TABLE IF NOT EXISTS company (provider text PRIMARY KEY, issuer text NOT NULL);
   CREATE TABLE IF NOT EXISTS device_provider (device_code text PRIMARY KEY, provider text);
@@ -62,3 +64,10 @@ export const DEFINITIONS = `
   ${changeTrigger("two_factor_enabled", TWO_FACTOR, "new.id", 'new."twoFactorEnabled" AND old."twoFactorEnabled" IS NOT TRUE')}
   ${changeTrigger("two_factor_disabled", TWO_FACTOR, "new.id", 'old."twoFactorEnabled" AND new."twoFactorEnabled" IS NOT TRUE')}
 `;
+
+/** All tables of accounts. Their schema may have others. */
+export const ACCOUNT_TABLES: readonly string[] = [
+  MARKER_TABLE,
+  ...LIBRARY_TABLES,
+  ...(DEFINITIONS.match(/(?<=TABLE IF NOT EXISTS )\w+/g) ?? []),
+];
