@@ -6,28 +6,30 @@ import type { GatewayProcess } from "../gateway-process.ts";
 import { type Figure, report } from "../result.ts";
 
 /*
- * Measures the CPU time of gateways for each echo turn of the same 12 clients, each of another tenant. Heartbeats and other work in the
+ * Measures the CPU time of gateways for each echo turn of clients without pauses, each of another tenant. Heartbeats and other work in the
  * background are included.
  */
 
-const TENANTS = 12;
-/** Sessions of each tenant in a measurement. */
-const SESSIONS = 5;
+const CLIENTS = 12;
+/** Sessions of each client in a measurement. */
+const SESSIONS = 4;
 /** Time for the work that follows the last turn, in ms. */
 const SETTLE_MS = 1000;
 
 const figures = await withTenants(async (stage): Promise<Figure[]> => {
   const first = await stage.start();
-  await runTurns(stage, [first]);
+  await runTurns(stage, [first], CLIENTS);
   const [alone = 0] = await costOfTurn(stage, [first], [first]);
   const others = await Promise.all([stage.start(), stage.start()]);
   const all = [first, ...others];
-  for (const other of others) await runTurns(stage, [other]);
-  const together = (await costOfTurn(stage, all, all)).reduce((sum, ms) => sum + ms);
+  await runTurns(stage, others, 2 * CLIENTS);
+  const ofAll = async (clients: number) => (await costOfTurn(stage, all, all, clients)).reduce((sum, ms) => sum + ms);
+  const [grown, shared] = [await ofAll(3 * CLIENTS), await ofAll(CLIENTS)];
   const [serving = 0, ...rest] = await costOfTurn(stage, [first], all);
   const idle = Math.max(...rest);
   await Promise.all(all.map((gateway) => gateway.end()));
   const note = (one: number, other: number) => `${one.toFixed(2)} and ${other.toFixed(2)} ms a turn`;
+  const againstOne = (ms: number) => ({ value: ms / alone, unit: "×", target: { at: "most", value: 1.3 }, note: note(ms, alone) }) as const;
   return [
     {
       name: "a gateway without clients, against the serving one",
@@ -36,31 +38,31 @@ const figures = await withTenants(async (stage): Promise<Figure[]> => {
       target: { at: "most", value: 10 },
       note: note(idle, serving),
     },
-    {
-      name: "three gateways that share the clients, against one",
-      value: together / alone,
-      unit: "×",
-      target: { at: "most", value: 1.3 },
-      note: note(together, alone),
-    },
+    { name: "three gateways against one, 12 clients on each", ...againstOne(grown) },
+    { name: "three gateways against one, 12 clients in all", ...againstOne(shared) },
   ];
 });
 report({ row: "cluster CPU time", figures });
 process.exit(0);
 
-async function runTurns(stage: TenantStage, serving: readonly GatewayProcess[]): Promise<void> {
+async function runTurns(stage: TenantStage, serving: readonly GatewayProcess[], clients: number): Promise<void> {
   const work = async (_: unknown, tenant: number) => {
     const gateway = serving[tenant % serving.length] as GatewayProcess;
     for (let session = 0; session < SESSIONS; session++) await stage.runTurns(gateway, tenant, PER_CONNECTION);
   };
-  await Promise.all(Array.from({ length: TENANTS }, work));
+  await Promise.all(Array.from({ length: clients }, work));
   await sleep(SETTLE_MS);
 }
 
 /** Returns the CPU time that each measured gateway spends for a turn of the cluster, in ms. */
-async function costOfTurn(stage: TenantStage, serving: readonly GatewayProcess[], measured: readonly GatewayProcess[]): Promise<number[]> {
+async function costOfTurn(
+  stage: TenantStage,
+  serving: readonly GatewayProcess[],
+  measured: readonly GatewayProcess[],
+  clients = CLIENTS,
+): Promise<number[]> {
   const used = () => Promise.all(measured.map(({ child }) => cpuTime([child.pid ?? 0])));
   const before = await used();
-  await runTurns(stage, serving);
-  return (await used()).map((time, index) => (time - (before[index] ?? 0)) / 1000 / (TENANTS * SESSIONS * PER_CONNECTION));
+  await runTurns(stage, serving, clients);
+  return (await used()).map((time, index) => (time - (before[index] ?? 0)) / 1000 / (clients * SESSIONS * PER_CONNECTION));
 }

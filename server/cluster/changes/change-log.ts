@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import type { Logger } from "../../core/observability/logger.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
@@ -31,7 +31,7 @@ const SYNC_MS = 30_000;
 /** Minimum time between two notifications of this gateway, in ms. Each locks the whole server while it commits. */
 const NOTIFY_MS = 5;
 /** Delay before gateways look for the entries of commits of events, in ms. Nobody waits for them: a request syncs by itself. */
-const SPREAD_MS = 100;
+const SPREAD_MS = 250;
 
 /** Finds a row before which no transaction is open: one that a gateway has applied. */
 const START = "SELECT greatest((SELECT max(position) FROM beats), (SELECT min(number) FROM changes)) AS number";
@@ -71,6 +71,8 @@ export class ChangeLog {
   readonly #topics = new Map<string, ((data: never, from: string) => void)[]>();
   /** Callers that wait until a row is applied, by its number. */
   readonly #waiting = new Map<number, PromiseWithResolvers<void>>();
+  /** The read that all requests of this event-loop tick share. */
+  #nextRead: Promise<void> | null = null;
   #last: StoredChange | null = null;
   #position = 0;
   #lastOwn = 0;
@@ -117,7 +119,11 @@ export class ChangeLog {
 
   /** See `Gateways.sync`. @throws StorageError `away` */
   sync(): Promise<void> {
-    return this.#reading.run();
+    this.#nextRead ??= setImmediate().then(() => {
+      this.#nextRead = null;
+      return this.#reading.run();
+    });
+    return this.#nextRead;
   }
 
   /** Looks for new rows in the background. */

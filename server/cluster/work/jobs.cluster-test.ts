@@ -79,7 +79,10 @@ test("three gateways share jobs and entries, each has its effect once, and a loo
       // All jobs of a lane but the first become due by the end of another one.
       read: (_tenantId, entries) =>
         entries.flatMap(({ sequence }) => addJob({ type: "test.run", input: sequence, ...(sequence > 54 && { lane: "last" }) })),
-      announce: async (_tenantId, entries) => void subjects.push(...entries.map(({ subject }) => subject)),
+      announcer: {
+        prefix: "session.",
+        announce: async (_tenantId, entries) => void subjects.push(...entries.map(({ subject }) => subject)),
+      },
     });
     return subjects;
   });
@@ -181,7 +184,8 @@ test("another gateway reads a journal when its reader is gone, and one gateway s
       return [];
     },
   });
-  await other.storage.transact(ACME, [entry("one")]);
+  // It has no readers, as if it were killed before they ran.
+  await reader.storage.transact(ACME, [entry("one")]);
   await reader.close();
   await meet([other]);
   await expect.poll(() => read, PATIENT).toEqual([1]);

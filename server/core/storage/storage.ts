@@ -19,8 +19,6 @@ import type { WalPosition, WriteAheadLog } from "./write-ahead-log.ts";
 const NOTICE_BYTES = 1024 * 1024;
 /** Number of committed bytes that the writer thread has not been notified of. Beyond it, commits wait. */
 const UNANNOUNCED_BYTES = 64 * 1024 * 1024;
-/** Maximum delay before the writer thread is notified of a commit, in ms. */
-const NOTICE_DELAY_MS = 20;
 
 /**
  * Stores the data of the gateway on disk: a write-ahead log for commits, and SQLite databases in two worker threads. Does not block the
@@ -33,6 +31,8 @@ export class Storage {
     applyWal: ({ logId }) => this.applyWal({ sessionId: logId }),
     events: ({ logId, ...range }) => this.events({ sessionId: logId, ...range }),
   };
+  /** Maximum delay before the writer thread is notified of a commit. */
+  protected readonly noticeDelayMs: number = 20;
   readonly #writer: ThreadClient<WriterCalls>;
   readonly #reader: ThreadClient<ReaderCalls>;
   readonly #wal: WriteAheadLog;
@@ -320,7 +320,7 @@ export class Storage {
   }
 
   #notifyLater(): void {
-    this.#noticeTimer ??= setTimeout(() => void this.#notify(), NOTICE_DELAY_MS);
+    this.#noticeTimer ??= setTimeout(() => void this.#notify(), this.noticeDelayMs);
   }
 
   /** Notifies the writer thread of all commits. Resolves when its backlog is small enough for more. */

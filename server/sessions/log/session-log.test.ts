@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { EventLog } from "../../../packages/event-log/event-log.ts";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
+import { SessionLog } from "./session-log.ts";
+
+const TURN = { turnId: "turn", text: "Hello", userId: "ada", position: 1 };
+const EVENT = { type: "session_state", status: "running", previous: "ready" } as const;
+
+/** Opens two logs on a remote target, whose first commits fail. */
+function openLogs(failures = 0) {
+  const commits: (readonly SectionDraft[])[] = [];
+  let attempts = 0;
+  const commit = async (drafts: readonly SectionDraft[]) => {
+    if (attempts++ < failures) throw new StorageError("full", "The disk is full.");
+    commits.push(drafts);
+    return drafts.map(() => Buffer.alloc(0));
+  };
+  const ignore = async () => undefined;
+  const events = new EventLog({ target: { commit, checkRoom: ignore }, publish: ignore, onStall: ignore, now: Date.now });
+  return { commits, events, log: new SessionLog(events, "acme", "one", 0), other: new SessionLog(events, "acme", "other", 0) };
+}
+
+test("a turn that has started with its record outlasts a failed commit, and is answered before its events", async () => {
+  const { commits, log, other } = openLogs(1);
+  const recorded = log.recordTurn(TURN, null, () => log.append(EVENT));
+  await expect(other.recordTurn(TURN)).rejects.toMatchObject({ failure: "full" });
+  await recorded;
+  expect(log.committedSeq).toBe(0);
+  await log.whenCommitted(1);
+  expect(commits).toMatchObject([[{ kind: SECTION.turn, logId: "one" }, { kind: SECTION.events }]]);
+});
+
+test("deferred events are committed although nothing follows, and delay no other log", async () => {
+  const { events, log, other } = openLogs();
+  const never = new Promise(() => undefined);
+  log.append(EVENT);
+  log.deferCommit(never);
+  await events.flush();
+  expect(log.committedSeq).toBe(1);
+
+  log.append(EVENT);
+  log.deferCommit(never);
+  other.append(EVENT);
+  await new Promise((resolve) => setImmediate(resolve));
+  expect([log.committedSeq, other.committedSeq]).toEqual([2, 1]);
+});
