@@ -45,7 +45,7 @@ function runSeeds(flaw: Flaw | null): void {
 function printScale(): void {
   const percent = (share: number) => `${Math.round(share * 100)} %`;
   console.log(
-    "| gateways | PostgreSQL: events | changes | heartbeats | each gateway: applying changes | a commit, p50 | gateways with held agents |",
+    "| gateways | PostgreSQL: commits | news | heartbeats | each gateway: following news | a commit, p50 | gateways with held agents |",
   );
   console.log(`|${" ---: |".repeat(7)}`);
   for (const size of SIZES) {

@@ -6,16 +6,19 @@ import { SimulatedGateway, type World } from "./simulated-gateway.ts";
 /** CPU time in ms, as `npm run bench -- cluster-costs` measures it. */
 const COSTS = {
   /** In PostgreSQL: a heartbeat, and each gateway that it returns. */
-  heartbeat: 0.31,
-  heartbeatRow: 0.0011,
+  heartbeat: 0.47,
+  heartbeatRow: 0.0016,
   /** In PostgreSQL: a commit of events, and each session in it. */
-  tick: 0.52,
-  tickRow: 0.008,
+  tick: 0.53,
+  tickRow: 0.014,
+  /** In PostgreSQL: the status, journal entries and usage of a turn. */
+  turn: 1.9,
   /** In PostgreSQL: a read of the log of changes, and each row that it returns. */
-  read: 0.07,
-  readRow: 0.004,
-  /** In each gateway: applying a row of the log of changes. */
-  apply: 0.1,
+  read: 0.2,
+  readRow: 0.0034,
+  /** In each gateway: a read of the log of changes, and the news of each row. */
+  sync: 0.36,
+  apply: 0.01,
 };
 
 /** Work of each gateway: as many agents as fit into 32 GB, of which a tenth write at any time. */
@@ -25,8 +28,10 @@ const LOAD = {
   tickMs: 10,
   /** Sections a second of a session that writes. */
   sectionsPerSecond: 50,
-  /** A turn of 20 s causes five rows. */
-  changesPerSecond: 2.5,
+  /** A turn lasts 20 s. */
+  turnsPerSecond: 0.5,
+  /** Its start and its end each change the registry, and add a row of news. */
+  changesPerTurn: 2,
 };
 const DATABASE_CORES = 32;
 const TAKEOVER_MS = 6000;
@@ -38,7 +43,7 @@ export interface ScaleResult {
   readonly gateways: number;
   /** Shares of the CPUs of PostgreSQL. */
   readonly database: Readonly<Record<"beats" | "events" | "changes", number>>;
-  /** Share of one CPU that each gateway needs to apply the changes of all. */
+  /** Share of one CPU that each gateway needs to follow the news of all. */
   readonly applying: number;
   /** Median duration of a commit of events, in ms. */
   readonly commitMs: number;
@@ -64,6 +69,7 @@ class Scale implements World {
   /** Functions that wake the readers that wait for a change. */
   #waiting: (() => void)[] = [];
   #changes = 0;
+  #applyingMs = 0;
 
   run(count: number): ScaleResult {
     const { timeline } = this;
@@ -85,7 +91,7 @@ class Scale implements World {
     return {
       gateways: count,
       database: { beats: share(beats), events: share(events), changes: share(changes) },
-      applying: (this.#changes * COSTS.apply) / DURATION_MS,
+      applying: this.#applyingMs / (count * DURATION_MS),
       commitMs: this.#commits.sort((left, right) => left - right)[this.#commits.length >> 1] ?? Number.POSITIVE_INFINITY,
       disturbed: disturbed.size,
     };
@@ -120,8 +126,8 @@ class Scale implements World {
     const began = timeline.now;
     const seconds = Math.max(began - since, LOAD.tickMs) / 1000;
     const rows = LOAD.writingSessions * Math.min(1, seconds * LOAD.sectionsPerSecond);
-    const changes = Math.floor(seconds * LOAD.changesPerSecond + this.#random.next());
-    this.#execute("events", COSTS.tick + COSTS.tickRow * rows, () => {
+    const changes = Math.floor(seconds * LOAD.turnsPerSecond * LOAD.changesPerTurn + this.#random.next());
+    this.#execute("events", COSTS.tick + COSTS.tickRow * rows + (COSTS.turn * changes) / LOAD.changesPerTurn, () => {
       this.#commits.push(timeline.now - began);
       this.#changes += changes;
       if (changes > 0) for (const wake of this.#waiting.splice(0)) wake();
@@ -134,8 +140,10 @@ class Scale implements World {
     const rows = this.#changes - position;
     if (rows === 0) this.#waiting.push(() => this.#read(position));
     else
-      this.#execute("changes", COSTS.read + COSTS.readRow * rows, () =>
-        this.timeline.after(rows * COSTS.apply, () => this.#read(position + rows)),
-      );
+      this.#execute("changes", COSTS.read + COSTS.readRow * rows, () => {
+        const costMs = COSTS.sync + COSTS.apply * rows;
+        this.#applyingMs += costMs;
+        this.timeline.after(costMs, () => this.#read(position + rows));
+      });
   }
 }
