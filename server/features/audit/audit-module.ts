@@ -7,9 +7,9 @@ import { JournalReader } from "./journal-reader.ts";
 import { JournalStreams } from "./journal-streams.ts";
 import { Retention } from "./retention.ts";
 
-export function auditModule({ storage, modules, log, now }: ModuleContext, { streams }: Sessions, { configStore }: Settings) {
+export function auditModule({ storage, gateways, modules, log, now }: ModuleContext, { streams }: Sessions, { configStore }: Settings) {
   const journal = new JournalReader(storage, () => modules.flatMap(({ auditNames = [] }) => auditNames));
-  const journalStreams = new JournalStreams(journal, storage, streams);
+  const journalStreams = new JournalStreams(journal, storage, streams, gateways);
   const readerNames = () => modules.flatMap(({ readers = [] }) => readers.map(({ name }) => name));
   const retention = new Retention({ storage, store: configStore, readers: readerNames, now, log });
   const denials = new Denials({ storage, log });

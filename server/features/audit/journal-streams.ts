@@ -1,5 +1,6 @@
 import type { HttpContext } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { type EventStream, sse } from "../../sessions/event-stream.ts";
 import type { EventStreams } from "../../sessions/event-streams.ts";
 import { positionText, resumeFrom } from "./journal-position.ts";
@@ -22,8 +23,10 @@ export class JournalStreams {
   readonly #reader: JournalReader;
   readonly #storage: Pick<Storage, "onEntries">;
   readonly #streams: EventStreams;
+  readonly #gateways: Pick<Gateways, "sync">;
 
-  constructor(reader: JournalReader, storage: Pick<Storage, "onEntries">, streams: EventStreams) {
+  constructor(reader: JournalReader, storage: Pick<Storage, "onEntries">, streams: EventStreams, gateways: Pick<Gateways, "sync"> = ALONE) {
+    this.#gateways = gateways;
     this.#reader = reader;
     this.#storage = storage;
     this.#streams = streams;
@@ -76,6 +79,8 @@ export class JournalStreams {
     for (let position = after; ; ) {
       const options = { ...filter, scope: scope(), order: "oldest", start: position, limit: PAGE } as const;
       const { rows, reached, isComplete } = await this.#reader.read(tenantId, options);
+      // The rows may be newer than the end of the caller's access at another gateway.
+      if (rows.length > 0) await this.#gateways.sync();
       for (const row of rows) stream.push(`id: ${positionText(row)}\n${sse(row.type, serialize(row))}`);
       if (reached > (rows.at(-1)?.sequence ?? position)) stream.push(await this.#positionEvent(tenantId, reached));
       position = reached;

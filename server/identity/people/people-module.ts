@@ -81,6 +81,7 @@ export function peopleModule(
   const access = new OpenAccess(now, gate);
   const index = new MembershipIndex({ database: platform, storage, tenants: () => sessions.storedTenants(), log });
   const members = new MemberDirectory({
+    gateways,
     storage,
     sessions,
     index,

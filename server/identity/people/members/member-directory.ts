@@ -7,6 +7,7 @@ import { customGrant, isPredefined, NO_ROLE, predefinedGrant, type RoleGrant } f
 import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import type { Gateways } from "../../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import { notAMember } from "./member-errors.ts";
 import {
@@ -27,6 +28,7 @@ type Person = Required<Omit<NewMember, "role">>;
 export interface MemberDirectoryOptions {
   storage: Storage;
   sessions: Pick<SessionDirectory, "openTenant">;
+  gateways?: Pick<Gateways, "sync">;
   index: Pick<MembershipIndex, "add">;
   /** Role for users with a valid token who are not members yet; null rejects them. */
   autoJoinRole: Role | null;
@@ -141,7 +143,9 @@ export class MemberDirectory {
 
   /** Returns a member with their current permissions; null if the user is not a member, and must not join by this. */
   async current(tenantId: string, userId: string): Promise<Member | null> {
-    if ((await this.read(tenantId, userId)) === undefined) return null;
+    // No request precedes a message from a chat or the step of a job, and a member in memory follows other gateways only by a sync.
+    const [row] = await Promise.all([this.read(tenantId, userId), this.#options.gateways?.sync()]);
+    if (row === undefined) return null;
     try {
       return await this.membership({ tenantId, userId, email: "", expiresAt: null });
     } catch (error) {
