@@ -128,7 +128,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     automations,
     previews,
     ...Object.entries(features).map(([name, create]) => ({
-      ...create(contextOf(name), { ...services, parts, repositories, credential }),
+      ...create(contextOf(name), { ...services, parts, repositories, credential, sharedIndexes: shared?.searchIndexes ?? null }),
       name,
     })),
     rooms,

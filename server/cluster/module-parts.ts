@@ -5,18 +5,21 @@ import { ANSWER_MS, type GatewaySetup } from "../features/gateways/gateways-modu
 import { countRunningTurns } from "../features/gateways/lone-gateway.ts";
 import type { SessionStore } from "../features/import-export/session-store.ts";
 import type { SharedRooms } from "../features/rooms/room-directory.ts";
+import type { Indexes } from "../features/search/index/indexes.ts";
 import type { ConnectStore } from "../features/settings/store-connection.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterDrain, type GatewayConnections } from "./drain/cluster-drain.ts";
 import { ClusterHealth } from "./operators/cluster-health.ts";
 import { ClusterRegister } from "./operators/cluster-register.ts";
+import { sharedIndexes } from "./search/shared-indexes.ts";
 import { joinTenants } from "./tenants/join-tenants.ts";
 
 /** The parts that modules use in a cluster in place of local ones. */
 export interface ModuleParts {
   readonly configStore: () => Promise<ConnectStore>;
   readonly sessionStore: () => Promise<SessionStore>;
+  readonly searchIndexes: (context: ModuleContext) => Indexes;
   readonly rooms: SharedRooms;
   readonly gateway: (context: ModuleContext, directory: SessionDirectory, name: string) => GatewaySetup;
   readonly joinTenants: typeof joinTenants;
@@ -36,6 +39,7 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
       (await import("./configuration/database-store.ts")).databaseStore({ database: cluster.database, gateways: cluster, log: logger }),
     sessionStore: async () =>
       new (await import("./tenants/shared-session-store.ts")).SharedSessionStore(cluster.storage.layout, cluster.logs),
+    searchIndexes: (context) => sharedIndexes(cluster, context),
     rooms: {
       async logsOf(tenantId, options) {
         // The sync brings the definitions that the former owner has changed.

@@ -18,9 +18,9 @@ import { migrate } from "./database/schema.ts";
 import { Fence } from "./fence.ts";
 import { checkFilesFolder } from "./files-folder.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
+import { convertSnapshots } from "./move/convert-snapshots.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { SharedStorage } from "./shared-storage.ts";
-import { convertSnapshots } from "./move/convert-snapshots.ts";
 import { succeedFormer } from "./succession.ts";
 
 export interface OpenClusterOptions {
@@ -79,6 +79,8 @@ export async function openCluster({ config, hasAccounts = false, dataDir, versio
 
     const layout = new Layout({ root: join(dataDir, "copies"), shared: { root: filesDir, gatewayId: id } });
     await emptyFolder(layout.root);
+    // Older versions kept their search indexes there.
+    await removeTree(join(dataDir, "search"));
     const { parts } = await startStorage({ root: layout.folders, openDatabases: LIMITS.openDatabases, onFault });
     const storage = new SharedStorage(parts, { id, database, fence, log });
     undo.push(() => storage.close());

@@ -1,7 +1,6 @@
 import type { SessionStatus } from "../../generated/gateway/types.ts";
 import { type Columns, flag, fromRows, group, json, type Row, toSql } from "../core/storage/columns.ts";
 import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
-import type { OpenDatabase } from "../core/storage/open-database.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
 import { IS_VISIBLE } from "../core/storage/session-visibility.ts";
 import type { Storage } from "../core/storage/storage.ts";
@@ -73,8 +72,11 @@ export async function readSession(storage: Reader, tenantId: string, id: string)
 }
 
 /** Like `readSession`, for a thread with its own connection to the registry. */
-export function readSessionIn(registry: OpenDatabase, id: string): StoredSession | null {
-  return fromRows(COLUMNS, registry.statement(READ).all(id) as Row[])[0] ?? null;
+export async function readSessionIn(
+  registry: (sql: string, id: string) => Row[] | Promise<Row[]>,
+  id: string,
+): Promise<StoredSession | null> {
+  return fromRows(COLUMNS, await registry(READ, id))[0] ?? null;
 }
 
 /** Returns those of some sessions that exist, by ID. */

@@ -9,6 +9,7 @@ import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
 import { ROOM_TABLES } from "./tables/rooms.ts";
+import { SEARCH_TABLES } from "./tables/search.ts";
 import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
 
 /**
@@ -19,7 +20,7 @@ export const MIGRATIONS: readonly string[] = [
   [CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES].join("\n"),
   [LINEAGE_COLUMN, COUNTER_TABLES].join("\n"),
   // Two steps, because gateways that keep copies of the registries must reject the database.
-  [SQLITE_FUNCTIONS, COMMIT_TABLES, REGISTRY_TABLES, PLATFORM_TABLES].join("\n"),
+  [SQLITE_FUNCTIONS, COMMIT_TABLES, REGISTRY_TABLES, PLATFORM_TABLES, SEARCH_TABLES].join("\n"),
   [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
 ];
 

@@ -1,6 +1,7 @@
 import type { PurgeStep } from "../../core/modules/module.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import type { Cluster } from "../cluster.ts";
+import { purgeIndex } from "../search/index-tables.ts";
 import { removeFromSnapshots } from "../snapshots/stored-snapshots.ts";
 
 /** Number of logs that one statement removes. */
@@ -25,6 +26,7 @@ export class TenantRemains implements PurgeStep {
     for (let at = 0; at < found.length; at += LOGS_AT_ONCE) await logs.remove(found.slice(at, at + LOGS_AT_ONCE).map(({ id }) => id));
     for (const table of ["claims", "takeovers"]) await database.query(`DELETE FROM ${table} WHERE tenant_id = $1`, [tenantId]);
     await database.persist(() => database.transaction((query) => removeFromSnapshots(query, tenantId)));
+    await purgeIndex(database, tenantId);
     await cluster.removeIncomingOfGone();
     await membership.refresh();
     await this.#cleanAllGateways(null);

@@ -66,14 +66,9 @@ export class Layout {
     return join(this.tenant(tenantId), "rooms.parked.journal");
   }
 
-  /** In a cluster: folder of the search indexes. It is beside the copies, which each start deletes, because embedding costs money. */
-  get searchIndexes(): string {
-    return join(this.root, "..", "search");
-  }
-
   /** Search index of a tenant. It can be rebuilt from the other data. */
   searchIndex(tenantId: string): string {
-    return this.hasCopies ? join(this.searchIndexes, `${tenantId}.db`) : join(this.tenant(tenantId), "search.db");
+    return join(this.tenant(tenantId), "search.db");
   }
 
   /** Folder for files about API keys that belong to no tenant. */

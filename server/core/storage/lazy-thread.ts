@@ -1,5 +1,6 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Folders } from "./layout.ts";
+import type { ThreadOptions } from "./requests.ts";
 import { type Calls, type FaultListener, ThreadClient } from "./thread-client.ts";
 
 /** Time without calls after which a thread ends, in ms. */
@@ -13,9 +14,8 @@ export class LazyThread<C extends Calls<C>> {
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
-  /** @param heapMib see `ThreadOptions` */
-  constructor(module: URL, root: Folders, onFault: FaultListener, heapMib?: number) {
-    this.#start = () => new ThreadClient<C>(module, { root, databases: 0, ...(heapMib !== undefined && { heapMib }) }, onFault);
+  constructor(module: URL, root: Folders, onFault: FaultListener, options: Pick<ThreadOptions, "heapMib" | "settings"> = {}) {
+    this.#start = () => new ThreadClient<C>(module, { root, databases: 0, ...options }, onFault);
   }
 
   get isRunning(): boolean {

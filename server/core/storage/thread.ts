@@ -4,12 +4,13 @@ import type { CallMessage, ThreadMessage } from "./requests.ts";
 
 type Handlers<Calls> = { [Name in keyof Calls]: (request: never) => unknown };
 
-/** Handles calls in a worker thread, one at a time and in order. `after` runs after each call. */
+/** Handles calls in a worker thread, one at a time and in order, except while a handler awaits something. `after` runs after each call. */
 export function serveCalls<Calls>(handlers: Handlers<Calls>, after: () => void = () => undefined): void {
-  parentPort?.on("message", ({ id, call, request }: CallMessage) => {
+  parentPort?.on("message", async ({ id, call, request }: CallMessage) => {
     try {
       const handler = handlers[call as keyof Calls] as (request: unknown) => unknown;
-      const result = handler(request);
+      const returned = handler(request);
+      const result: unknown = returned instanceof Promise ? await returned : returned;
       const frames = (result as { frames?: Uint8Array<ArrayBuffer> } | null)?.frames;
       post({ id, result }, frames ? [frames.buffer] : []);
     } catch (error) {

@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { Layout } from "../../core/storage/layout.ts";
 import { changeRows, readRows } from "../../test/fixtures/disk-state.ts";
 import { TransferClient } from "../import-export/testing/transfer-client.ts";
-import { runStep } from "./index/index-step.ts";
+import { runStep } from "./sqlite/run-step.ts";
 import { indexBytes, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";
 
-const STEP = { tenantId: "acme", loaded: [], applied: [], unavailable: [] };
+const STEP = { tenantId: "acme", loaded: [], applied: [], unavailable: [], upTo: Number.MAX_SAFE_INTEGER, isAwaited: true };
 
 test("an index that is lost, damaged, of another version or ahead of the journal is rebuilt while the gateway runs", async () => {
   const log: string[] = [];
@@ -73,16 +73,16 @@ test("a step adds no messages to a full disk, waits for a copy to end, and creat
   await gateway.close();
   const options = { layout, onFault: () => expect.unreachable(), durationMs: Number.POSITIVE_INFINITY, reservedBytes: 0 };
   const messages = () => readRows(layout.searchIndex("acme"), "SELECT 1 FROM documents WHERE type = 'message'").length;
-  expect(runStep(STEP, { ...options, reservedBytes: Number.POSITIVE_INFINITY })).toMatchObject({ hasMore: false, isBlocked: true });
+  expect(await runStep(STEP, { ...options, reservedBytes: Number.POSITIVE_INFINITY })).toMatchObject({ hasMore: false, isBlocked: true });
   changeRows(layout.registry("acme"), "UPDATE sessions SET is_copying = 1");
   const lists = { ...STEP, loaded: ["skills", "settings"].map((source) => [source, []] as const) };
-  expect(runStep(lists, options)).toMatchObject({ hasMore: false, isBlocked: false, isSettled: false });
+  expect(await runStep(lists, options)).toMatchObject({ hasMore: false, isBlocked: false, isSettled: false });
   expect(messages()).toBe(0);
   changeRows(layout.registry("acme"), "UPDATE sessions SET is_copying = 0");
-  expect(runStep(STEP, options)).toMatchObject({ isSettled: true });
+  expect(await runStep(STEP, options)).toMatchObject({ isSettled: true });
   expect(messages()).toBe(2);
   rmSync(layout.tenant("acme"), { recursive: true });
-  runStep(STEP, options);
+  await runStep(STEP, options);
   expect(existsSync(layout.tenant("acme"))).toBe(false);
 });
 
@@ -95,7 +95,7 @@ test("a session that changes after its events were applied stays pending until t
   // The registry knows of a turn whose events are still in the write-ahead log.
   changeRows(layout.registry("acme"), "UPDATE sessions SET last_seq = last_seq + 6");
   const applied = { ...STEP, applied: [sessionId] };
-  expect(runStep(applied, options)).toMatchObject({ behind: [sessionId] });
+  expect(await runStep(applied, options)).toMatchObject({ behind: [sessionId] });
   // Events that are lost must not keep the index busy.
-  expect(runStep(applied, options)).toMatchObject({ behind: [] });
+  expect(await runStep(applied, options)).toMatchObject({ behind: [] });
 });

@@ -1,20 +1,27 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Settings } from "../settings/settings-module.ts";
+import type { Indexes } from "./index/indexes.ts";
 import { SearchOperations } from "./search-operations.ts";
 import { SearchService } from "./search-service.ts";
+import { sqliteIndexes } from "./sqlite/indexes.ts";
 
-export function searchModule(
-  { storage, gate, config, onFault, log }: ModuleContext,
-  { parts, settings }: { parts: SessionParts; settings: Settings },
-) {
+interface Needs {
+  readonly parts: SessionParts;
+  readonly settings: Settings;
+  /** Returns the indexes of a cluster; null on a single gateway. */
+  readonly sharedIndexes: ((context: ModuleContext) => Indexes) | null;
+}
+
+export function searchModule(context: ModuleContext, { parts, settings, sharedIndexes }: Needs) {
+  const { storage, gate, config, onFault, log } = context;
   const search = new SearchService({
     storage,
     uploads: parts.uploads,
     store: settings.configStore,
     gate,
     embedding: config.embedding,
-    onFault,
+    indexes: sharedIndexes?.(context) ?? sqliteIndexes(storage, onFault),
     log,
   });
   return {

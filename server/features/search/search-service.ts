@@ -2,12 +2,12 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { EmbeddingConfig } from "../../core/config/embedding.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import type { Person } from "../../core/request/membership.ts";
-import { LazyThread } from "../../core/storage/lazy-thread.ts";
+import type { LazyThread } from "../../core/storage/lazy-thread.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import type { FaultListener } from "../../core/storage/thread-client.ts";
 import { hiddenSessionIds } from "../../sessions/session-store.ts";
 import { EmbeddingModel } from "./embedding-model.ts";
-import type { FindRequest, IndexCalls, QueryCalls, QueryRequest, ResultPage } from "./index/calls.ts";
+import type { FindRequest, QueryCalls, QueryRequest, ResultPage } from "./index/calls.ts";
+import type { Indexes } from "./index/indexes.ts";
 import { Sources, type SourcesOptions } from "./sources.ts";
 import { TenantIndexer, type TenantIndexerOptions } from "./tenant-indexer.ts";
 
@@ -15,7 +15,7 @@ export interface SearchServiceOptions extends Omit<SourcesOptions, "storage"> {
   readonly storage: Storage;
   readonly gate: Pick<TenantGate, "isActive" | "check">;
   readonly embedding: EmbeddingConfig | null;
-  readonly onFault: FaultListener;
+  readonly indexes: Indexes;
 }
 
 /** The answer of an index. */
@@ -30,7 +30,7 @@ const EMBEDDING_MS = 2000;
 /** Time for which searches do without the model after it has failed, in ms. */
 const EMBEDDING_PAUSE_MS = 10_000;
 
-/** Keeps the search index of each tenant, and queries it. One thread writes all indexes and another reads them; both start on demand. */
+/** Keeps the search index of each tenant, and queries it. */
 export class SearchService {
   readonly #options: SearchServiceOptions;
   readonly #indexing: TenantIndexerOptions;
@@ -41,19 +41,21 @@ export class SearchService {
   #isClosed = false;
 
   constructor(options: SearchServiceOptions) {
-    const { storage, gate, embedding, onFault, log } = options;
-    const root = storage.layout.folders;
+    const { storage, gate, embedding, indexes, log } = options;
     this.#options = options;
-    this.#queries = new LazyThread<QueryCalls>(new URL("./index/query.worker.ts", import.meta.url), root, onFault);
+    this.#queries = indexes.reader;
     this.#indexing = {
       storage,
-      thread: new LazyThread<IndexCalls>(new URL("./index/index.worker.ts", import.meta.url), root, onFault),
+      indexes,
       sources: new Sources(options),
       model: embedding === null ? null : new EmbeddingModel(embedding),
       log,
     };
-    this.#forget = storage.onEntries((tenantId) => {
-      if (!storage.layout.hasCopies && gate.isActive(tenantId)) this.#indexerOf(tenantId).schedule();
+    this.#forget = storage.onEntries((tenantId, isOwn) => {
+      if (isOwn && gate.isActive(tenantId)) this.#indexerOf(tenantId).schedule();
+    });
+    indexes.onAbandoned?.(async (tenantId) => {
+      if (this.#isServed(tenantId)) await this.#indexerOf(tenantId).update();
     });
   }
 
@@ -69,11 +71,13 @@ export class SearchService {
 
   /** Continues indexing that a restart or a suspension has interrupted. Logs failures. */
   async resume(tenantId: string): Promise<void> {
-    const { gate, log } = this.#options;
-    if (this.#isClosed || !gate.isActive(tenantId)) return;
-    await this.#indexerOf(tenantId)
-      .resume()
-      .catch((error: unknown) => log.warn({ tenantId, error }, "reading the state of the search index failed"));
+    const { indexes, log } = this.#options;
+    try {
+      const wasInterrupted = this.#isServed(tenantId) && (await indexes.wasInterrupted?.(tenantId));
+      if (wasInterrupted && this.#isServed(tenantId)) this.#indexerOf(tenantId).schedule();
+    } catch (error) {
+      log.warn({ tenantId, error }, "reading the state of the search index failed");
+    }
   }
 
   async stop(tenantId: string): Promise<void> {
@@ -86,7 +90,7 @@ export class SearchService {
     this.#isClosed = true;
     this.#forget();
     await Promise.all([...this.#indexers.values()].map((indexer) => indexer.stop()));
-    await Promise.all([this.#indexing.thread.close(), this.#queries.close()]);
+    await Promise.all([this.#options.indexes.writer.close(), this.#queries.close()]);
   }
 
   async #ask<Result>(
@@ -128,6 +132,10 @@ export class SearchService {
       log.warn({ tenantId, error }, "embedding a query failed");
       return null;
     }
+  }
+
+  #isServed(tenantId: string): boolean {
+    return !this.#isClosed && this.#options.gate.isActive(tenantId);
   }
 
   #indexerOf(tenantId: string): TenantIndexer {

@@ -1,19 +1,19 @@
-import { existsSync } from "node:fs";
+import { Backoff } from "../../../packages/async/backoff.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import { setReaderPosition } from "../../core/jobs/journal-readers.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import type { LazyThread } from "../../core/storage/lazy-thread.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { EmbeddingModel } from "./embedding-model.ts";
 import type { IndexCalls, StepRequest, StepResult } from "./index/calls.ts";
 import type { Document } from "./index/document.ts";
+import type { Indexes, IndexState } from "./index/indexes.ts";
+import { EMBEDDING_MS } from "./index/vectors.ts";
 import type { Sources } from "./sources.ts";
 
 export interface TenantIndexerOptions {
-  readonly storage: Pick<Storage, "layout" | "query" | "transact" | "applyWal">;
-  readonly thread: LazyThread<IndexCalls>;
+  readonly storage: Pick<Storage, "applyWal">;
+  readonly indexes: Indexes;
   readonly sources: Pick<Sources, "load">;
   /** Null if none is configured. */
   readonly model: EmbeddingModel | null;
@@ -26,15 +26,8 @@ const DELAY_MS = 2000;
 const RETRY_MS = 30_000;
 /** Maximum time that a search waits for the index, in ms. */
 const PATIENCE_MS = 1000;
-const EMBEDDING_MS = 120_000;
-/** Size from which a tenant gets an index before its first search. A smaller one is indexed while that search waits. */
-const LARGE = { entries: 2000, sessions: 500 };
-
-/** `indexed` is the entry up to which the index is known to be complete. It only saves starting the thread after a restart. */
-// @reads sessions, journal_readers: one query for each tenant when the gateway starts.
-const STATE = `
-  SELECT (SELECT coalesce(max(sequence), 0) FROM journal) AS newest, (SELECT coalesce(max(rowid), 0) FROM sessions) AS sessions,
-    (SELECT sequence FROM journal_readers WHERE name = 'search') AS indexed`;
+/** Delays before an index that another gateway writes is tried again. */
+const BUSY = { firstMs: 20, maxMs: 1000 };
 
 /** Decides when the index of a tenant is updated, and supplies what the index thread cannot read by itself. */
 export class TenantIndexer {
@@ -49,6 +42,10 @@ export class TenantIndexer {
   /** Result of the last step that left no work. */
   #reached: StepResult | null = null;
   #isDamaged = false;
+  /** The last entry of the journal that is due. */
+  #newest = 0;
+  /** Whether a search waits for the next run. */
+  #isAwaited = false;
 
   constructor(tenantId: string, options: TenantIndexerOptions) {
     this.#tenantId = tenantId;
@@ -60,26 +57,29 @@ export class TenantIndexer {
     const dueAt = performance.now() + delayMs;
     if (this.#isStopped || (this.#timer !== null && this.#timer.dueAt <= dueAt)) return;
     clearTimeout(this.#timer?.handle);
-    const run = async () => {
+    const run = () => {
       this.#timer = null;
-      const { newest, sessions } = await this.#state();
-      if (this.#exists || newest >= LARGE.entries || sessions >= LARGE.sessions) await this.#indexing.run();
+      void this.update();
     };
-    this.#timer = { handle: setTimeout(() => void this.#logged("updating the search index failed", run), delayMs).unref(), dueAt };
+    this.#timer = { handle: setTimeout(run, delayMs).unref(), dueAt };
   }
 
-  /** Continues the work that an earlier process has left. */
-  async resume(): Promise<void> {
-    if (!this.#exists) return;
-    const { newest, indexed } = await this.#state();
-    if (this.#isOneOfMany || indexed !== newest) this.schedule();
+  /** Updates the index now, if the tenant has one or is large. Logs failures. */
+  update(): Promise<void> {
+    return this.#logged("updating the search index failed", async () => {
+      const { exists, isLarge } = await this.#state();
+      if (exists || isLarge) await this.#indexing.run();
+    });
   }
 
   /** Updates the index for a search. Waits only briefly. Returns whether it has everything that was committed before the call. */
   async catchUp(): Promise<boolean> {
     await this.#options.storage.applyWal({ tenantId: this.#tenantId });
-    const { newest } = await this.#state();
-    if (this.#reached?.isSettled === true && this.#reached.sequence === newest && this.#exists) return true;
+    const { newest, isCurrent } = await this.#state();
+    // The model may be new, or the gateway that was embedding may have ended.
+    if (isCurrent && this.#reached === null && this.#options.model !== null) this.schedule(0);
+    if (!this.#isDamaged && (isCurrent || this.#isSettledAt(newest))) return true;
+    this.#isAwaited = true;
     // A run that has lasted long is a rebuild, which no search should wait for.
     const patienceMs = PATIENCE_MS - this.#indexing.elapsedMs;
     await waitAtMost(this.#indexing.run(), patienceMs);
@@ -104,55 +104,57 @@ export class TenantIndexer {
     return this.#stopped.signal.aborted;
   }
 
-  /** Whether other gateways have their own indexes. The registry, which all share, then does not show how far this one is. */
-  get #isOneOfMany(): boolean {
-    return this.#options.storage.layout.hasCopies;
+  #isSettledAt(sequence: number): boolean {
+    return this.#reached?.isSettled === true && this.#reached.sequence === sequence;
   }
 
-  get #exists(): boolean {
-    return existsSync(this.#options.storage.layout.searchIndex(this.#tenantId));
-  }
-
-  async #state(): Promise<{ newest: number; sessions: number; indexed: number | null }> {
-    type State = { newest: number; sessions: number; indexed: number | null };
-    const [state] = await this.#options.storage.query<State>({ kind: "registry", tenantId: this.#tenantId }, STATE, []);
-    return state as State;
+  async #state(): Promise<IndexState> {
+    const state = await this.#options.indexes.state(this.#tenantId);
+    this.#newest = Math.max(this.#newest, state.newest);
+    // The index was removed, or another gateway is rebuilding it.
+    if (!state.exists || (state.isCurrent === false && this.#isSettledAt(state.newest))) this.#reached = null;
+    return state;
   }
 
   async #index(): Promise<void> {
+    const isAwaited = this.#isAwaited;
+    this.#isAwaited = false;
     try {
-      await this.#runSteps();
+      await this.#runSteps(isAwaited);
     } catch (error) {
       if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
       this.discard(error);
-      await this.#runSteps();
+      await this.#runSteps(isAwaited);
     }
     if (this.#reached?.isBlocked === true) this.schedule(RETRY_MS);
     if (this.#options.model !== null) void this.#embedding.run();
   }
 
   /** Runs steps until no work is left. */
-  async #runSteps(): Promise<void> {
-    const { storage, thread } = this.#options;
+  async #runSteps(isAwaited: boolean): Promise<void> {
+    const { indexes } = this.#options;
     const tenantId = this.#tenantId;
     let input: Pick<StepRequest, "loaded" | "applied"> = { loaded: [], applied: [] };
-    if (!this.#exists) this.#reached = null;
+    const backoff = new Backoff(BUSY);
     while (!this.#isStopped) {
       if (this.#isDamaged) {
-        await thread.call("discard", { tenantId });
+        await indexes.writer.call("discard", { tenantId });
         [this.#isDamaged, this.#reached] = [false, null];
       }
       const unavailable = [...this.#failed.keys()].filter((kind) => this.#hasFailed(kind));
-      const result = await thread.call("step", { tenantId, ...input, unavailable });
+      const result = await indexes.writer.call("step", { tenantId, ...input, unavailable, upTo: this.#newest, isAwaited });
       if (this.#isDamaged || this.#isStopped) continue;
+      if (result === null) {
+        await backoff.wait();
+        continue;
+      }
       if (result.hasMore) {
         input = { loaded: await this.#load(result.wanted), applied: await this.#apply(result.behind) };
         continue;
       }
-      const isNews = result.isSettled && (this.#reached?.isSettled !== true || this.#reached.sequence !== result.sequence);
+      const isNews = result.isSettled && !this.#isSettledAt(result.sequence);
       this.#reached = result;
-      if (isNews && !this.#isOneOfMany)
-        await storage.transact({ kind: "registry", tenantId }, [setReaderPosition("search", result.sequence)]);
+      if (isNews) await indexes.markSettled?.(tenantId, result.sequence);
       return;
     }
   }
@@ -187,12 +189,12 @@ export class TenantIndexer {
 
   /** Gives vectors to the documents that have none. Runs beside the indexing, so that a slow model does not delay the words. */
   async #embed(): Promise<void> {
-    const { thread, model } = this.#options;
+    const { indexes, model } = this.#options;
     if (model === null || this.#isStopped) return;
     if (this.#hasFailed("model")) return this.schedule(RETRY_MS);
     let vectors: IndexCalls["embed"]["request"]["vectors"] = [];
     while (!this.#isStopped) {
-      const texts = await thread.call("embed", { tenantId: this.#tenantId, model: model.name, vectors });
+      const texts = await indexes.writer.call("embed", { tenantId: this.#tenantId, model: model.name, vectors });
       if (texts.length === 0) return;
       const signal = AbortSignal.any([this.#stopped.signal, AbortSignal.timeout(EMBEDDING_MS)]);
       const inputs = texts.map(({ text }) => text);

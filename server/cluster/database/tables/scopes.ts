@@ -6,7 +6,8 @@ export const SCOPE_SETTING = "diminuendo.tenant";
 export const PLATFORM_SCOPE = "(platform)";
 export const ALL_SCOPES = "*";
 
-const SCOPE = `current_setting('${SCOPE_SETTING}', true)`;
+/** The scope of the transaction, in SQL. */
+export const SCOPE = `current_setting('${SCOPE_SETTING}', true)`;
 
 /** The tenant column of a table of the registries. */
 export const TENANT = `tenant_id text NOT NULL DEFAULT nullif(nullif(${SCOPE}, ''), '${ALL_SCOPES}')`;
@@ -41,8 +42,8 @@ export function scopedToPlatform(table: string): string {
   return rowSecurity(table, `'${PLATFORM_SCOPE}'`);
 }
 
-/** `coalesce` keeps the planner from taking the policy for a selective condition. */
-function rowSecurity(table: string, scope: string): string {
+/** Shows the rows of a table only in their scope. `coalesce` keeps the planner from taking the policy for a selective condition. */
+export function rowSecurity(table: string, scope: string): string {
   return `
     ALTER TABLE ${table} ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
     CREATE POLICY in_scope ON ${table} USING (coalesce(${SCOPE} IN (${scope}, '${ALL_SCOPES}'), false));`;

@@ -10,6 +10,10 @@ export interface StepRequest {
   readonly applied: readonly string[];
   /** Kinds of sources that cannot be loaded at present, for example `files`. */
   readonly unavailable: readonly string[];
+  /** The last entry of the journal to read. Later ones wait for the next batch, so that the steps of a busy tenant end. */
+  readonly upTo: number;
+  /** Whether a search waits. Otherwise the sessions of other gateways are left to them. */
+  readonly isAwaited: boolean;
 }
 
 /** The outcome of a step of indexing. */
@@ -20,7 +24,7 @@ export interface StepResult {
   readonly hasMore: boolean;
   /** Whether no source is pending. Copies in progress and unavailable sources stay pending without being work. */
   readonly isSettled: boolean;
-  /** Whether a pending source is unavailable, or the disk is too full to add documents. */
+  /** Whether a pending source is unavailable or left to another gateway, or the disk is too full to add documents. */
   readonly isBlocked: boolean;
   /** Sources that the next step needs the documents of. */
   readonly wanted: string[];
@@ -36,7 +40,8 @@ export interface EmbeddedText {
 
 /** Calls to the thread that writes indexes. */
 export interface IndexCalls {
-  step: { request: StepRequest; result: StepResult };
+  /** The result is null while another gateway writes the index. */
+  step: { request: StepRequest; result: StepResult | null };
   /** Removes a damaged index. */
   discard: { request: { tenantId: string }; result: null };
   /** Stores vectors, and returns the next texts that have none. A vector is null if the model has rejected its text. */
@@ -54,11 +59,17 @@ export interface QueryRequest {
   readonly limit: number;
 }
 
+/** The vector of a query. */
+export interface Meaning {
+  readonly model: string;
+  readonly vector: readonly number[];
+}
+
 /** A search for a page of results. */
 export interface FindRequest extends QueryRequest {
   readonly offset: number;
   /** Meaning of the query; null to search only by words. */
-  readonly meaning: { readonly model: string; readonly vector: readonly number[] } | null;
+  readonly meaning: Meaning | null;
 }
 
 /** A page of results. */

@@ -1,8 +1,10 @@
 import { hash } from "node:crypto";
 import type { SearchType } from "../../../../generated/gateway/types.ts";
 import type { Readers } from "../../../core/request/session-access.ts";
+import { type Expression, exactly } from "../text/query.ts";
+import { type Terms, termsOf } from "../text/terms.ts";
 
-/** A searchable text, as a row of the table `documents`. */
+/** A searchable text. */
 export interface Document {
   readonly type: SearchType;
   /** Path of the resource. */
@@ -21,6 +23,11 @@ export interface Document {
   /** Name of the resource; empty for a message. */
   readonly title: string;
   readonly text: string;
+}
+
+/** A row of the table `documents`. */
+export interface StoredDocument extends Document {
+  readonly id: number;
 }
 
 /** Conditions on documents beside their words. */
@@ -43,6 +50,32 @@ export interface DocumentFilter {
 export const BLANK = { seq: 0, agentType: null, projectId: null, userId: null, turnId: null, role: null, title: "", text: "" } as const;
 
 export const SESSIONS = "sessions/";
+
+/** The fields of a document. */
+export const COLUMNS = [
+  "type",
+  "subject",
+  "seq",
+  "time",
+  "audience",
+  "agentType",
+  "projectId",
+  "userId",
+  "turnId",
+  "role",
+  "title",
+  "text",
+] as const;
+
+/** Returns the fields of a document in the order of `COLUMNS`. */
+export function valuesOf(document: Document): (string | number | null)[] {
+  return COLUMNS.map((column) => document[column]);
+}
+
+/** Returns the terms of a document. `names` are those of its name; null if it has none. */
+export function termsOfDocument({ type, title, text }: Document): Terms & { names: string[] | null } {
+  return { ...termsOf(`${title} ${text}`), names: title !== "" && type !== "entry" ? termsOf(title).all : null };
+}
 
 /** Returns the audience of a file that only its owner may read. */
 export function ownerAudience(userId: string): string {
@@ -69,17 +102,16 @@ export function sessionOf({ type, subject }: Pick<Document, "type" | "subject">)
   return type === "session" || type === "message" ? subject.slice(SESSIONS.length) : null;
 }
 
-/** Returns the terms by which filters find a document. With them, FTS5 skips other matches without reading their rows. */
+/** Returns the terms by which filters find a document. With them, a search skips other matches without reading their rows. */
 export function tagsOf(document: Document): string[] {
   const { audience } = document;
   const audiences = audience.startsWith("[") ? (JSON.parse(audience) as string[]) : [audience];
   return [...audiences.map((one) => tag("audience", one)), ...fieldTags({ ...document, sessionId: sessionOf(document) })];
 }
 
-/** Returns the expression of FTS5 for all conditions of a filter except the time. */
-export function filterExpression(filter: DocumentFilter): string {
-  const audiences = filter.audiences.map((audience) => `"${tag("audience", audience)}"`).join(" OR ");
-  return [...fieldTags(filter).map((term) => `"${term}"`), `(${audiences})`].join(" AND ");
+/** Returns the expression for all conditions of a filter except the time. */
+export function filterExpression(filter: DocumentFilter): Expression {
+  return [...fieldTags(filter).map((term) => [exactly(term)]), filter.audiences.map((audience) => exactly(tag("audience", audience)))];
 }
 
 const FIELDS = ["type", "sessionId", "agentType", "projectId", "userId"] as const;

@@ -1,14 +1,12 @@
+import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { SearchHit } from "../../../../generated/gateway/types.ts";
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
-import { parseQuery, type Query } from "../text/query.ts";
+import { type Expression, exactly, parseQuery, type Query } from "../text/query.ts";
 import { markText, snippetOf } from "../text/snippet.ts";
 import type { FindRequest, ResultPage } from "./calls.ts";
-import { sessionOf } from "./document.ts";
-import type { StoredDocument } from "./document-writer.ts";
-import { allOf, Matcher } from "./matcher.ts";
-import { type Candidate, facetsOf, fuse, newestFirst } from "./ranking.ts";
-import { findNearest } from "./vectors.ts";
+import { COLUMNS, type StoredDocument, sessionOf } from "./document.ts";
+import type { Matcher } from "./engine.ts";
+import { facetsOf, fuse, newestFirst } from "./ranking.ts";
 
 /** One more than is ranked, which shows that there are more. */
 const MAX_MATCHES = LIMITS.searchMatches + 1;
@@ -17,21 +15,14 @@ const MAX_SIMILAR = 10;
 const NAME_WEIGHT = 2;
 const PHRASE_WEIGHT = 2;
 
-const CANDIDATES = `
-  SELECT documents.id, documents.type, seq, time, agentType, projectId, userId, turnId FROM json_each(?) JOIN documents ON documents.id = value`;
-
 /** Searches an index. */
-export function find(index: OpenDatabase, { text, filter, offset, limit, meaning }: FindRequest): ResultPage {
+export async function find(matcher: Matcher, { text, offset, limit, meaning }: FindRequest): Promise<ResultPage> {
   const query = parseQuery(text);
-  const matcher = new Matcher(index, filter);
-  const lists = matchWords(matcher, query);
+  const lists = await matchWords(matcher, query);
   const byWords = new Set(lists.flatMap(({ ids }) => ids));
-  const nearest = meaning === null ? [] : findNearest(index, meaning);
-  const similar = Iterator.from(nearest)
-    .filter((id) => matcher.accepts(id))
-    .take(MAX_SIMILAR)
-    .toArray();
-  const rows = index.statement(CANDIDATES).all(JSON.stringify([...new Set([...byWords, ...similar])])) as Candidate[];
+  const similar = meaning === null ? [] : await matcher.similar(meaning, MAX_SIMILAR);
+  const found = [...new Set([...byWords, ...similar])];
+  const rows = await matcher.read(found, ["id", "type", "seq", "time", "agentType", "projectId", "userId", "turnId"]);
   const byId = new Map(rows.map((row) => [row.id, row]));
   const candidatesOf = (ids: readonly number[]) => ids.flatMap((id) => byId.get(id) ?? []);
   const fused = fuse([
@@ -39,8 +30,10 @@ export function find(index: OpenDatabase, { text, filter, offset, limit, meaning
     { candidates: candidatesOf(similar), weight: 1 },
   ]);
   const ranked = fused.slice(0, LIMITS.searchMatches);
+  const shown = ranked.slice(offset, offset + limit).map(({ id }) => id);
+  const documents = await matcher.read(shown, ["id", ...COLUMNS]);
   return {
-    items: ranked.slice(offset, offset + limit).map(({ id }) => hitOf(index, id, query, byWords.has(id) ? "words" : "meaning")),
+    items: documents.map((document) => hitOf(document, query, byWords.has(document.id) ? "words" : "meaning")),
     total: ranked.length,
     truncated: fused.length > ranked.length || lists.some(({ ids }) => ids.length === MAX_MATCHES),
     facets: facetsOf(ranked),
@@ -48,26 +41,33 @@ export function find(index: OpenDatabase, { text, filter, offset, limit, meaning
 }
 
 /** Returns the matches of ever looser forms of a query. The closer a document matches, the more lists it is in. */
-function matchWords(matcher: Matcher, query: Query): { ids: number[]; weight: number }[] {
+async function matchWords(matcher: Matcher, query: Query): Promise<{ ids: number[]; weight: number }[]> {
   const { conditions, phrase } = query;
   if (conditions.length === 0) return [];
-  const [exact, loose] = [allOf(conditions.map(({ exact }) => exact)), allOf(conditions.map(({ loose }) => loose))];
-  const whole = matcher.newest("words", exact, MAX_MATCHES);
-  const begun = loose === exact ? whole : matcher.newest("words", loose, MAX_MATCHES);
-  const inner = begun.length === MAX_MATCHES ? null : matcher.withInnerMatches(query);
-  const adjacent = phrase === null || whole.length === 0 ? [] : matcher.newest("words", phrase, MAX_MATCHES, whole.at(-1));
+  const [exact, loose] = [conditions.map(({ exact }) => [exact]), conditions.map(({ loose }) => loose)];
+  const whole = await matcher.newest("words", exact, MAX_MATCHES);
+  const begun = isDeepStrictEqual(loose, exact) ? whole : await matcher.newest("words", loose, MAX_MATCHES);
+  const inner = begun.length === MAX_MATCHES ? null : await withInnerMatches(matcher, query);
+  const adjacent = phrase === null || whole.length === 0 ? [] : await matcher.newest("words", [[phrase]], MAX_MATCHES, whole.at(-1));
   const isWhole = new Set(whole);
   return [
-    { ids: matcher.newest("names", loose, MAX_MATCHES), weight: NAME_WEIGHT },
+    { ids: await matcher.newest("names", loose, MAX_MATCHES), weight: NAME_WEIGHT },
     { ids: adjacent.filter((id) => isWhole.has(id)), weight: PHRASE_WEIGHT },
     { ids: whole, weight: 1 },
     { ids: begun, weight: 1 },
-    { ids: inner === null ? begun : matcher.newest("words", inner, MAX_MATCHES), weight: 1 },
+    { ids: inner === null ? begun : await matcher.newest("words", inner, MAX_MATCHES), weight: 1 },
   ];
 }
 
-function hitOf(index: OpenDatabase, id: number, { needles }: Query, matchedBy: SearchHit["matchedBy"]): SearchHit {
-  const document = index.statement("SELECT * FROM documents WHERE id = ?").get(id) as StoredDocument;
+/** Returns the expression that also matches the words of a query inside other words; null if no word contains one. */
+async function withInnerMatches(matcher: Matcher, { conditions }: Query): Promise<Expression | null> {
+  const containing: string[][] = [];
+  for (const { inner } of conditions) containing.push(inner === null ? [] : await matcher.containing(inner));
+  if (containing.every((terms) => terms.length === 0)) return null;
+  return conditions.map(({ loose }, at) => [...loose, ...(containing[at] ?? []).map((term) => exactly(term))]);
+}
+
+function hitOf(document: StoredDocument, { needles }: Query, matchedBy: SearchHit["matchedBy"]): SearchHit {
   const { type, subject, time, seq, title, text, turnId, role, agentType, projectId, userId } = document;
   const optional = { sessionId: sessionOf(document), turnId, seq: seq === 0 ? null : seq, role, agentType, projectId, userId };
   return {

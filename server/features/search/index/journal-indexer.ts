@@ -1,9 +1,9 @@
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import type { StoredEntry } from "../../../core/storage/journal-entry.ts";
 import { PRIVATE_AMONG, sessionInSubject } from "../../../core/storage/session-visibility.ts";
 import { BLANK, type Document, SESSIONS, sessionAudience } from "./document.ts";
-import type { DocumentWriter } from "./document-writer.ts";
+import type { RunSql } from "./engine.ts";
+import type { SourceDocuments } from "./source-documents.ts";
 
 /** Source of the documents of entries. */
 const JOURNAL = "journal";
@@ -14,110 +14,131 @@ const ROUTINE = /^(turn\.started|turn\.completed|credits\.spent|notification\.)/
 /** Types of entries after which other people can see a session. */
 const CHANGES_ACCESS: ReadonlySet<string> = new Set(["session.access_changed", "session.opened"]);
 // @reads file_uses: the index thread has its own connection to the registry.
-const ATTACHED_FILES = "SELECT 'files/' || file_id FROM file_uses WHERE session_id = ?";
+const ATTACHED_FILES = "SELECT 'files/' || file_id AS source FROM file_uses WHERE session_id = ?";
 /** Sources that are loaded as a whole. */
 const LISTS = ["skills", "settings"];
 /** Tables of the registry whose rows are sources, with the order in which they are indexed. */
 const TABLES = { sessions: "updated_at", files: "number", automations: "number" };
-/** A source that is not pending yet comes first, so that new sessions are found while an index is being built. */
-const MARK_CHANGED = "INSERT OR IGNORE INTO pending VALUES (?, 0)";
 
 /** Follows the journal of a tenant: indexes its entries, and marks the sources that they concern as pending. */
 export class JournalIndexer {
-  readonly #index: OpenDatabase;
-  readonly #registry: OpenDatabase;
-  readonly #writer: DocumentWriter;
-  readonly #oldest: number;
+  readonly #index: RunSql;
+  readonly #registry: RunSql;
+  readonly #documents: SourceDocuments;
+  #oldest = 1;
   /** The last entry that was read. */
-  sequence: number;
+  sequence = 0;
   /** Sources that `readNext` has marked as pending. */
   readonly changed = new Set<string>();
 
-  /** @throws StorageError `corrupt` if the index has to be rebuilt */
-  constructor(index: OpenDatabase, registry: OpenDatabase, writer: DocumentWriter) {
+  constructor(index: RunSql, registry: RunSql, documents: SourceDocuments) {
     this.#index = index;
     this.#registry = registry;
-    this.#writer = writer;
-    this.#oldest = registry.statement("SELECT coalesce(min(sequence), 1) FROM journal").pluck().get() as number;
-    const progress = index.statement("SELECT sequence, entry_id FROM progress").get() as { sequence: number; entry_id: string | null };
-    this.sequence = progress.sequence;
-    if (progress.entry_id === null) this.#begin();
-    else if (!this.#continues(progress.entry_id)) throw new StorageError("corrupt", "The search index does not match the journal.");
+    this.#documents = documents;
   }
 
-  /** Reads the next entries. Returns whether more may follow. */
-  readNext(): boolean {
-    const sql = `SELECT * FROM journal WHERE sequence > ? ORDER BY sequence LIMIT ${BATCH}`;
-    const entries = this.#registry.statement(sql).all(this.sequence) as StoredEntry[];
-    for (const source of new Set(entries.flatMap((entry) => [...sourcesOf(entry), ...this.#filesOf(entry)]))) {
-      this.#index.statement(MARK_CHANGED).run(source);
-      this.changed.add(source);
+  /** Finds the position in the journal. Call it first. @throws StorageError `corrupt` if the index has to be rebuilt */
+  async open(): Promise<void> {
+    const [oldest] = await this.#registry<{ sequence: number }>("SELECT sequence FROM journal ORDER BY sequence LIMIT 1");
+    const [progress] = await this.#index<{ sequence: number; entry_id: string | null }>("SELECT sequence, entry_id FROM progress");
+    this.#oldest = oldest?.sequence ?? 1;
+    this.sequence = progress?.sequence ?? 0;
+    if (progress?.entry_id === null) return this.#begin();
+    if (progress === undefined || !(await this.#continues(progress.entry_id))) {
+      throw new StorageError("corrupt", "The search index does not match the journal.");
     }
-    for (const subject of new Set(entries.filter(({ type }) => CHANGES_ACCESS.has(type)).map(({ subject }) => subject)))
-      this.#renew(subject);
-    for (const entry of entries)
-      if (!ROUTINE.test(entry.type)) this.#writer.add(JOURNAL, documentOf(entry, this.#audienceOf(entry.subject)));
+  }
+
+  /** Reads the next entries, up to a sequence number. Returns whether more may follow. */
+  async readNext(upTo: number): Promise<boolean> {
+    const sql = `SELECT * FROM journal WHERE sequence > ? AND sequence <= ? ORDER BY sequence LIMIT ${BATCH}`;
+    const entries = this.sequence < upTo ? await this.#registry<StoredEntry>(sql, this.sequence, upTo) : [];
     const last = entries.at(-1);
-    if (last !== undefined) this.#moveTo(last.sequence, last.id);
+    if (last === undefined) return false;
+    const audienceOf = await this.#audiencesOf(entries);
+    const subjectsOf = (isWanted: (type: string) => boolean) =>
+      new Set(entries.flatMap(({ type, subject }) => (isWanted(type) ? subject : [])));
+    const sources = new Set(entries.flatMap(sourcesOf));
+    for (const subject of subjectsOf((type) => CHANGES_ACCESS.has(type))) {
+      for (const file of await this.#filesOf(subject)) sources.add(file);
+      await this.#renew(subject, audienceOf(subject));
+    }
+    for (const subject of subjectsOf((type) => type === "turn.started")) {
+      // A turn may have attached a file. Nothing changes for those that the tenant sees, in a session that it sees.
+      const isPrivate = audienceOf(subject) !== sessionAudience(null);
+      for (const file of await this.#filesOf(subject)) {
+        if (isPrivate || (await this.#documents.audienceOf(file, 0)) !== "file:read") sources.add(file);
+      }
+    }
+    for (const source of sources) this.changed.add(source);
+    // A source that is not pending yet comes first, so that new sessions are found while an index is being built.
+    await this.#mark([...sources].map((source) => [source, 0]));
+    const documents = entries.flatMap((entry) => (ROUTINE.test(entry.type) ? [] : documentOf(entry, audienceOf(entry.subject))));
+    await this.#documents.add(JOURNAL, documents);
+    await this.#moveTo(last.sequence, last.id);
     return entries.length === BATCH;
   }
 
   /** Removes some documents of entries that the journal no longer has. Returns whether more may follow. */
-  removeExpired(): boolean {
-    return this.#writer.removeSome(JOURNAL, 0, this.#oldest - 1);
+  async removeExpired(): Promise<boolean> {
+    return this.#oldest > 1 && this.#documents.removeSome(JOURNAL, 0, this.#oldest - 1);
   }
 
-  #audienceOf(subject: string): string {
-    const sessionId = sessionInSubject(subject);
-    if (sessionId === null) return "audit:read";
-    const row = this.#registry.statement(PRIVATE_AMONG).get(JSON.stringify([sessionId])) as { readers: string } | undefined;
-    return sessionAudience(row === undefined ? null : (JSON.parse(row.readers) as string[]));
+  /** Returns a function that gives the current audience of the subjects of some entries. */
+  async #audiencesOf(entries: readonly StoredEntry[]): Promise<(subject: string) => string> {
+    const sessionIds = new Set(entries.flatMap(({ subject }) => sessionInSubject(subject) ?? []));
+    const rows = await this.#registry<{ id: string; readers: string }>(PRIVATE_AMONG, JSON.stringify([...sessionIds]));
+    const readers = new Map(rows.map((row) => [row.id, JSON.parse(row.readers) as string[]]));
+    return (subject) => {
+      const sessionId = sessionInSubject(subject);
+      return sessionId === null ? "audit:read" : sessionAudience(readers.get(sessionId) ?? null);
+    };
   }
 
   /** Gives the indexed entries about a session, and about the keys of its configuration, its current audience. */
-  #renew(subject: string): void {
-    const audience = this.#audienceOf(subject);
+  async #renew(subject: string, audience: string): Promise<void> {
     const sql = "SELECT * FROM journal WHERE subject >= ? AND subject < ? AND +sequence <= ?";
-    const isOutdated = this.#index.statement("SELECT 1 FROM documents WHERE source = ? AND seq = ? AND audience <> ?");
-    for (const entry of this.#registry.statement(sql).all(subject, `${subject}0`, this.sequence) as StoredEntry[]) {
-      if (isOutdated.get(JOURNAL, entry.sequence, audience) === undefined) continue;
-      this.#writer.removeSome(JOURNAL, entry.sequence, entry.sequence);
-      this.#writer.add(JOURNAL, documentOf(entry, audience));
+    for (const entry of await this.#registry<StoredEntry>(sql, subject, `${subject}0`, this.sequence)) {
+      const indexed = ROUTINE.test(entry.type) ? null : await this.#documents.audienceOf(JOURNAL, entry.sequence);
+      if (indexed === null || indexed === audience) continue;
+      await this.#documents.removeSome(JOURNAL, entry.sequence, entry.sequence);
+      await this.#documents.add(JOURNAL, [documentOf(entry, audience)]);
     }
   }
 
-  /** Returns the uploaded files whose audience an entry about a session may have changed. */
-  #filesOf({ type, subject }: StoredEntry): string[] {
-    if (type !== "turn.started" && !CHANGES_ACCESS.has(type)) return [];
-    const sessionId = subject.slice(SESSIONS.length);
-    const files = this.#registry.statement(ATTACHED_FILES).pluck().all(sessionId) as string[];
-    if (files.length === 0 || type !== "turn.started") return files;
-    // A turn may have attached one of them. Nothing changes for those that the tenant sees, in a session that it sees.
-    const isOpen = this.#index.statement("SELECT 1 FROM documents WHERE source = ? AND audience = 'file:read'");
-    return this.#audienceOf(subject) === sessionAudience(null) ? files.filter((file) => isOpen.get(file) === undefined) : files;
+  /** Returns the sources of the uploaded files that were attached in a session. */
+  async #filesOf(subject: string): Promise<string[]> {
+    return (await this.#registry<{ source: string }>(ATTACHED_FILES, subject.slice(SESSIONS.length))).map(({ source }) => source);
   }
 
   /** Whether the journal continues where it was left. It does not after a restore from a backup, or if unread entries have expired. */
-  #continues(entryId: string): boolean {
+  async #continues(entryId: string): Promise<boolean> {
     if (this.sequence === this.#oldest - 1) return true;
-    return this.#registry.statement("SELECT id FROM journal WHERE sequence = ?").pluck().get(this.sequence) === entryId;
+    const [entry] = await this.#registry<{ id: string }>("SELECT id FROM journal WHERE sequence = ?", this.sequence);
+    return entry?.id === entryId;
   }
 
   /** Marks all sources as pending, the oldest first, because searches take a higher ID for a newer document. */
-  #begin(): void {
-    const mark = this.#index.statement("INSERT OR IGNORE INTO pending VALUES (?, ?)");
-    for (const source of LISTS) mark.run(source, 0);
+  async #begin(): Promise<void> {
+    await this.#mark(LISTS.map((source) => [source, 0]));
     // @reads sessions, files, automations: the index thread has its own connection to the registry.
     for (const [table, order] of Object.entries(TABLES)) {
-      const rows = this.#registry.statement(`SELECT id, ${order} AS position FROM ${table}`).all() as { id: string; position: number }[];
-      for (const { id, position } of rows) mark.run(`${table}/${id}`, position);
+      const rows = await this.#registry<{ id: string; position: number }>(`SELECT id, ${order} AS position FROM ${table}`);
+      await this.#mark(rows.map(({ id, position }) => [`${table}/${id}`, position]));
     }
-    this.#moveTo(this.#oldest - 1, "");
+    await this.#moveTo(this.#oldest - 1, "");
   }
 
-  #moveTo(sequence: number, entryId: string): void {
+  async #mark(sources: readonly [source: string, position: number][]): Promise<void> {
+    for (let at = 0; at < sources.length; at += BATCH) {
+      const rows = sources.slice(at, at + BATCH);
+      await this.#index(`INSERT OR IGNORE INTO pending (source, position) VALUES ${rows.map(() => "(?, ?)").join(", ")}`, ...rows.flat());
+    }
+  }
+
+  async #moveTo(sequence: number, entryId: string): Promise<void> {
     this.sequence = sequence;
-    this.#index.statement("UPDATE progress SET sequence = ?, entry_id = ?").run(sequence, entryId);
+    await this.#index("UPDATE progress SET sequence = ?, entry_id = ?", sequence, entryId);
   }
 }
 

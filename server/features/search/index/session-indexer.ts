@@ -3,12 +3,13 @@ import { type StorageError, toStorageError } from "../../../../packages/event-lo
 import { readersOf } from "../../../core/request/session-access.ts";
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
+import { readDatabase } from "../../../core/storage/read-database.ts";
 import { CONVERSATION, HAS_TEXT, SEPARATED_TURNS, TURN_PARTS } from "../../../sessions/history/history.ts";
 import { readSessionIn } from "../../../sessions/session-store.ts";
 import { separate } from "../../../sessions/state/turn-text.ts";
 import { BLANK, type Document, SESSIONS, sessionAudience } from "./document.ts";
-import type { DocumentWriter } from "./document-writer.ts";
-import { readDatabase } from "./index-file.ts";
+import type { RunSql } from "./engine.ts";
+import type { SourceDocuments } from "./source-documents.ts";
 
 /** State of a session after some of its changes were indexed. */
 export type SessionProgress =
@@ -21,9 +22,9 @@ export type SessionProgress =
   | "waiting";
 
 export interface SessionIndexerOptions {
-  readonly index: OpenDatabase;
-  readonly registry: OpenDatabase;
-  readonly writer: DocumentWriter;
+  readonly index: RunSql;
+  readonly registry: RunSql;
+  readonly documents: SourceDocuments;
   readonly layout: Layout;
   /** Whether documents may be added. */
   readonly hasRoom: boolean;
@@ -54,6 +55,8 @@ const MESSAGES = `
   FROM ${CONVERSATION} WHERE seq > ? AND ${HAS_TEXT} ORDER BY seq`;
 /** A rewind removes the end of the conversation, so the messages up to this one are unchanged. */
 const KEPT = "SELECT coalesce(max(seq), 0) FROM said WHERE seq <= ?";
+const SAVE = `
+  INSERT INTO sessions (source, seq, stamp) VALUES (?, ?, ?) ON CONFLICT (source) DO UPDATE SET seq = excluded.seq, stamp = excluded.stamp`;
 
 /** Makes the documents of sessions agree with their names and conversations. */
 export class SessionIndexer {
@@ -64,32 +67,31 @@ export class SessionIndexer {
   }
 
   /** Indexes the next changes of a session. @param isApplied whether its database has just received all committed events */
-  advance(source: string, isApplied: boolean): SessionProgress {
-    const { index, registry, writer, hasRoom } = this.#options;
+  async advance(source: string, isApplied: boolean): Promise<SessionProgress> {
+    const { index, registry, documents, layout, hasRoom } = this.#options;
     const sessionId = source.slice(SESSIONS.length);
-    const row = readSessionIn(registry, sessionId);
+    const row = await readSessionIn(registry, sessionId);
     if (row === null) {
-      index.statement("DELETE FROM sessions WHERE source = ?").run(source);
-      return writer.removeSome(source, 0) ? "more" : "done";
+      await index("DELETE FROM sessions WHERE source = ?", source);
+      return (await documents.removeSome(source, 0)) ? "more" : "done";
     }
     if (row.isCopying) return "waiting";
     const readers = readersOf(row);
     const stamp = JSON.stringify([row.epoch, row.agentType, row.projectId, ...(readers ?? [])]);
-    const known = index.statement("SELECT seq FROM sessions WHERE source = ? AND stamp = ?").pluck().get(source, stamp) as
-      | number
-      | undefined;
-    const reading = this.#read(sessionId, known ?? 0);
+    const [known] = await index<{ seq: number }>("SELECT seq FROM sessions WHERE source = ? AND stamp = ?", source, stamp);
+    const reading = this.#read(sessionId, known?.seq ?? 0);
     if (reading === null) return "done";
-    // In a cluster the database is a copy, which may be missing. Its messages would be removed, and then embedded again.
-    if (!isApplied && reading.lastSeq < (known ?? 0)) return "behind";
-    const save = (seq: number) => index.statement("INSERT OR REPLACE INTO sessions VALUES (?, ?, ?)").run(source, seq, stamp);
-    save(reading.keptSeq);
-    if (writer.removeSome(source, reading.keptSeq + 1)) return "more";
+    // In a cluster the database is a copy, which may be missing, or older than the one that was indexed last.
+    if (!isApplied && reading.lastSeq < Math.max(known?.seq ?? 0, layout.hasCopies ? row.lastSeq : 0)) return "behind";
+    if (reading.keptSeq !== known?.seq) await index(SAVE, source, reading.keptSeq, stamp);
+    if (await documents.removeSome(source, reading.keptSeq + 1)) return "more";
     if (!hasRoom) return "waiting";
     const shared = { ...BLANK, subject: source, audience: sessionAudience(readers), agentType: row.agentType, projectId: row.projectId };
-    writer.replace(source, [{ ...shared, type: "session", time: row.createdAt, userId: row.createdBy, title: row.name }]);
-    for (const message of reading.messages) if (message.text !== "") writer.add(source, { ...shared, ...message, type: "message" });
-    save(reading.messages.at(-1)?.seq ?? reading.keptSeq);
+    await documents.replace(source, [{ ...shared, type: "session", time: row.createdAt, userId: row.createdBy, title: row.name }]);
+    const messages = reading.messages.map((message): Document => ({ ...shared, ...message, type: "message" }));
+    const [withText, last] = [messages.filter(({ text }) => text !== ""), messages.at(-1)];
+    await documents.add(source, withText);
+    if (last !== undefined) await index(SAVE, source, last.seq, stamp);
     if (reading.hasMore) return "more";
     return reading.lastSeq < row.lastSeq ? "behind" : "done";
   }

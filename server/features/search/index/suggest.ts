@@ -1,29 +1,25 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import { parseQuery, SHORTEST_PREFIX } from "../text/query.ts";
 import { type Word, wordsOf } from "../text/words.ts";
 import type { QueryRequest } from "./calls.ts";
-import { allOf, Matcher } from "./matcher.ts";
+import type { Matcher } from "./engine.ts";
 
 /** Number of matches whose words are counted, and the length of their texts. */
 const MAX_DOCUMENTS = 200;
 const MAX_LENGTH = 300_000;
 const MAX_WORD_LENGTH = 40;
+/** Number of documents that are read at a time. */
+const PAGE = 25;
 
 const segmenter = new Intl.Segmenter(undefined, { granularity: "word" });
 
 /** Completes the last word of a query. Takes the words from matches and not from the vocabulary, which ignores permissions. */
-export function suggest(index: OpenDatabase, { text, filter, limit }: QueryRequest): string[] {
+export async function suggest(matcher: Matcher, { text, limit }: QueryRequest): Promise<string[]> {
   const last = [...wordsOf(text)].at(-1);
   if (last === undefined || last.start + last.text.length < text.length || [...last.folded].length < SHORTEST_PREFIX) return [];
-  const expression = allOf(parseQuery(text).conditions.map(({ loose }) => loose));
+  const expression = parseQuery(text).conditions.map(({ loose }) => loose);
   const counts = new Map<string, { spelling: string; count: number }>();
-  let length = 0;
-  for (const id of new Matcher(index, filter).newest("words", expression, MAX_DOCUMENTS)) {
-    if (length > MAX_LENGTH) break;
-    const sql = "SELECT CASE type WHEN 'entry' THEN title ELSE title || ' ' || text END FROM documents WHERE id = ?";
-    const found = index.statement(sql).pluck().get(id) as string;
-    length += found.length;
+  for await (const found of textsOf(matcher, await matcher.newest("words", expression, MAX_DOCUMENTS))) {
     for (const [folded, spelling] of completionsIn(found, last)) {
       const entry = counts.get(folded) ?? { spelling, count: 0 };
       entry.count++;
@@ -35,6 +31,19 @@ export function suggest(index: OpenDatabase, { text, filter, limit }: QueryReque
     .map(({ spelling }) => text.slice(0, last.start) + spelling)
     .filter((query) => query.length <= SCALARS.SearchQuery.maxLength)
     .slice(0, limit);
+}
+
+/** Yields the texts of documents until they exceed `MAX_LENGTH`. */
+async function* textsOf(matcher: Matcher, ids: readonly number[]): AsyncGenerator<string> {
+  let length = 0;
+  for (let at = 0; at < ids.length; at += PAGE) {
+    for (const { type, title, text } of await matcher.read(ids.slice(at, at + PAGE), ["type", "title", "text"])) {
+      const found = type === "entry" ? title : `${title} ${text}`;
+      yield found;
+      length += found.length;
+      if (length > MAX_LENGTH) return;
+    }
+  }
 }
 
 /** Returns the words of a text that begin with a word, by their folded form. */

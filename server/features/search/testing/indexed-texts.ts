@@ -2,10 +2,12 @@ import { join } from "node:path";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import type { FindRequest } from "../index/calls.ts";
 import { BLANK, type Document } from "../index/document.ts";
-import { DocumentWriter } from "../index/document-writer.ts";
 import { find } from "../index/find.ts";
-import { changeIndex, readIndex } from "../index/index-file.ts";
+import { SourceDocuments } from "../index/source-documents.ts";
 import { suggest } from "../index/suggest.ts";
+import { SqliteWriter } from "../sqlite/document-writer.ts";
+import { changeIndex, readIndex, sqlOf } from "../sqlite/index-file.ts";
+import { SqliteMatcher } from "../sqlite/matcher.ts";
 import { bracketed } from "./searched-gateway.ts";
 
 const REQUEST = { tenantId: "acme", filter: { audiences: ["file:read"] }, offset: 0, limit: 50, meaning: null };
@@ -20,19 +22,19 @@ export function fileOf(text: string | Partial<Document>, position = 0): Document
 export async function indexTexts(texts: readonly (string | Partial<Document>)[]) {
   const path = join(await temporaryFolder(), "search.db");
   const replace = (next: typeof texts) =>
-    changeIndex(path, (index) => {
-      const writer = new DocumentWriter(index);
-      writer.replace("files", next.map(fileOf));
+    changeIndex(path, async (index) => {
+      const writer = new SqliteWriter(index);
+      await new SourceDocuments(sqlOf(index), writer).replace("files", next.map(fileOf));
       writer.finish();
     });
   const page = (text: string, request: Partial<FindRequest> = {}) =>
-    readIndex(path, (index) => find(index, { ...REQUEST, text, ...request }));
-  replace(texts);
+    readIndex(path, (index) => find(new SqliteMatcher(index, request.filter ?? REQUEST.filter), { ...REQUEST, text, ...request }));
+  await replace(texts);
   return {
     path,
     replace,
     page,
-    snippets: (text: string) => page(text)?.items.map(({ title, snippet }) => bracketed([...title, ...snippet])),
-    suggest: (text: string) => readIndex(path, (index) => suggest(index, { ...REQUEST, text })),
+    snippets: async (text: string) => (await page(text))?.items.map(({ title, snippet }) => bracketed([...title, ...snippet])),
+    suggest: (text: string) => readIndex(path, (index) => suggest(new SqliteMatcher(index, REQUEST.filter), { ...REQUEST, text })),
   };
 }

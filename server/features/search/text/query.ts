@@ -1,12 +1,22 @@
 import { pairsOf, SHORTEST_INNER, termOf } from "./terms.ts";
 import { languageNameOf, partsOf, type Word, wordsOf } from "./words.ts";
 
-/** A condition of a query, as expressions of FTS5. */
+/** Consecutive terms; at least one. */
+export interface Phrase {
+  readonly terms: readonly string[];
+  /** Whether the last term also matches those that begin with it. */
+  readonly isPrefix: boolean;
+}
+
+/** Lists of alternatives. A document matches if it has a phrase of every list. */
+export type Expression = readonly (readonly Phrase[])[];
+
+/** A condition of a query. */
 interface Condition {
   /** Matches the word as it was typed. */
-  readonly exact: string;
+  readonly exact: Phrase;
   /** Also matches words that begin with it, and other spellings of a name in code. */
-  readonly loose: string;
+  readonly loose: readonly Phrase[];
   /** Text to look for inside other words; null if it is too short or in quotes. */
   readonly inner: string | null;
 }
@@ -16,7 +26,7 @@ export interface Query {
   /** All have to hold. Empty if the query has no words. */
   readonly conditions: readonly Condition[];
   /** Matches the words in the order of the query; null if there is only one. */
-  readonly phrase: string | null;
+  readonly phrase: Phrase | null;
   /** Folded words to mark in results. */
   readonly needles: readonly Needle[];
 }
@@ -32,7 +42,7 @@ const QUOTES = /["“”„«»]/;
 /** Minimum length of a word that matches the beginnings of others. A single letter would match most texts. */
 export const SHORTEST_PREFIX = 2;
 
-/** Parses what a user has typed. Every text is valid, and none reaches FTS5 as an operator. Pure. */
+/** Parses what a user has typed. Every text is valid. Pure. */
 export function parseQuery(text: string): Query {
   const conditions: Condition[] = [];
   const needles: Needle[] = [];
@@ -47,31 +57,35 @@ export function parseQuery(text: string): Query {
       needles.push(...needlesOf(word, isQuoted));
     }
   }
-  const distinct = [...new Map(conditions.map((condition) => [condition.loose, condition])).values()];
+  const distinct = [...new Map(conditions.map((condition) => [JSON.stringify(condition.loose), condition])).values()];
   return { conditions: distinct, phrase: distinct.length > 1 ? phraseOf([...wordsOf(text)]) : null, needles };
 }
 
 function conditionOf(word: Word, text: string): Condition {
   if (word.isUnspaced) return only(phraseOf([word]));
   const term = termOf(word.folded);
-  const exact = `"${languageNameOf(word, text) ?? term}"`;
+  const exact = exactly(languageNameOf(word, text) ?? term);
   if ([...term].length < SHORTEST_PREFIX) return only(exact);
   const parts = partsOf(word);
-  const loose = parts.length === 0 ? `${exact}*` : `${exact}* OR "${parts.map(termOf).join(" ")}"`;
+  const loose = [{ ...exact, isPrefix: true }, ...(parts.length === 0 ? [] : [exactly(...parts.map(termOf))])];
   return { exact, loose, inner: [...term].length < SHORTEST_INNER ? null : term };
 }
 
-function only(expression: string): Condition {
-  return { exact: expression, loose: expression, inner: null };
+/** Returns the phrase of whole terms. */
+export function exactly(...terms: string[]): Phrase {
+  return { terms, isPrefix: false };
 }
 
-/** Returns the expression for consecutive words. */
-function phraseOf(words: readonly Word[]): string {
+function only(phrase: Phrase): Condition {
+  return { exact: phrase, loose: [phrase], inner: null };
+}
+
+function phraseOf(words: readonly Word[]): Phrase {
   const terms = words.flatMap((word) => (word.isUnspaced ? pairsOf(word) : [termOf(word.folded)]));
   const last = words.at(-1);
-  if (last?.isUnspaced !== true) return `"${terms.join(" ")}"`;
+  if (last?.isUnspaced !== true) return exactly(...terms);
   // The text may continue after the last character, which is then the beginning of a pair.
-  return [...last.folded].length === 1 ? `"${terms.join(" ")}"*` : `"${terms.slice(0, -1).join(" ")}"`;
+  return [...last.folded].length === 1 ? { terms, isPrefix: true } : exactly(...terms.slice(0, -1));
 }
 
 function needlesOf(word: Word, isQuoted: boolean): Needle[] {

@@ -27,7 +27,7 @@ export class OutputChecker {
   readonly #all = new SerialQueue();
 
   constructor(root: Folders) {
-    this.#thread = new LazyThread(new URL("./output.worker.ts", import.meta.url), root, () => undefined, HEAP_MIB);
+    this.#thread = new LazyThread(new URL("./output.worker.ts", import.meta.url), root, () => undefined, { heapMib: HEAP_MIB });
   }
 
   /** @throws GatewayError INVALID_MESSAGE if the schema cannot be used */

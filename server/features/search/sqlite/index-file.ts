@@ -1,13 +1,11 @@
-import { existsSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import Database from "better-sqlite3";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { OpenDatabase } from "../../../core/storage/open-database.ts";
+import { openSnapshot } from "../../../core/storage/read-database.ts";
+import type { SqlValue } from "../../../core/storage/requests.ts";
+import { FORMAT, type RunSql } from "../index/engine.ts";
 import { secureDelete, termTable } from "./word-tables.ts";
-
-/** Raise it with every change of the schema, of the terms or of the documents. An index of another version is rebuilt. */
-const INDEX_VERSION = 3;
-/** The terms of a text also depend on the version of Unicode that Node has. */
-const FORMAT = INDEX_VERSION * 10_000 + Math.round(Number.parseFloat(process.versions["unicode"] ?? "0") * 10);
 
 const SCHEMA = `
   -- One row.
@@ -68,7 +66,7 @@ const DAMAGE = /^(no such table|invalid fts5 file format|vtable constructor fail
 
 /*
  * Every call opens the databases that it needs and closes them again. That takes about a millisecond, and in return no file of a tenant
- * stays open when it is removed or replaced.
+ * stays open when it is removed or replaced. Calls wait for nothing but microtasks, so those of a thread never overlap.
  */
 
 /**
@@ -76,14 +74,17 @@ const DAMAGE = /^(no such table|invalid fts5 file format|vtable constructor fail
  *
  * @throws StorageError `corrupt` if it has another format
  */
-export function changeIndex<T>(path: string, change: (index: OpenDatabase) => T): T {
+export async function changeIndex<T>(path: string, change: (index: OpenDatabase) => T | Promise<T>): Promise<T> {
   const database = new Database(path);
   try {
     database.pragma("journal_mode = WAL");
     database.exec("PRAGMA synchronous = NORMAL; PRAGMA secure_delete = ON; PRAGMA foreign_keys = ON; PRAGMA temp_store = MEMORY");
     const index = new OpenDatabase(path, database);
     if (!hasSchema(database)) index.transaction(() => database.exec(SCHEMA));
-    const result = index.transaction(() => change(index));
+    // Closing the database rolls back.
+    database.exec("BEGIN IMMEDIATE");
+    const result = await change(index);
+    database.exec("COMMIT");
     // Until the write-ahead log is emptied, both files hold deleted words.
     database.pragma("wal_checkpoint(TRUNCATE)");
     return result;
@@ -99,25 +100,29 @@ export function changeIndex<T>(path: string, change: (index: OpenDatabase) => T)
  *
  * @throws StorageError `corrupt` if it has another format
  */
-export function readIndex<T>(path: string, read: (index: OpenDatabase, database: Database.Database) => T): T | null {
+export async function readIndex<T>(
+  path: string,
+  read: (index: OpenDatabase, database: Database.Database) => Promise<T>,
+): Promise<T | null> {
+  let database: Database.Database | null = null;
   try {
-    return readDatabase(path, (index, database) => (hasSchema(database) ? read(index, database) : null));
+    database = openSnapshot(path);
+    return database !== null && hasSchema(database) ? await read(new OpenDatabase(path, database), database) : null;
   } catch (error) {
     throw withDamage(error);
+  } finally {
+    database?.close();
   }
 }
 
-/** Reads a snapshot of any database. Returns null if it is missing. */
-export function readDatabase<T>(path: string, read: (opened: OpenDatabase, database: Database.Database) => T): T | null {
-  if (!existsSync(path)) return null;
-  // A read-only connection would leave the files of the write-ahead log behind.
-  const database = new Database(path, { fileMustExist: true });
-  try {
-    database.exec("PRAGMA query_only = ON; PRAGMA temp_store = MEMORY; BEGIN");
-    return read(new OpenDatabase(path, database), database);
-  } finally {
-    database.close();
-  }
+/** Returns the function that runs statements in a database. */
+export function sqlOf(database: OpenDatabase): RunSql {
+  return <Row>(sql: string, ...params: SqlValue[]) => {
+    const statement = database.statement(sql);
+    if (statement.reader) return statement.all(params) as Row[];
+    statement.run(params);
+    return [];
+  };
 }
 
 /** Removes the files of an index. */

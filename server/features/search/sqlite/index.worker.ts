@@ -4,9 +4,9 @@ import { Layout } from "../../../core/storage/layout.ts";
 import type { ThreadOptions } from "../../../core/storage/requests.ts";
 import { post, serveCalls } from "../../../core/storage/thread.ts";
 import { giveWay } from "../../../core/util/thread-priority.ts";
-import type { IndexCalls } from "./calls.ts";
+import type { IndexCalls } from "../index/calls.ts";
 import { changeIndex, removeIndex } from "./index-file.ts";
-import { runStep } from "./index-step.ts";
+import { runStep } from "./run-step.ts";
 import { storeVectors } from "./vectors.ts";
 
 giveWay();

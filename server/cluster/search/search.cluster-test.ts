@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { ask, bracketed, PATIENT } from "../../features/search/testing/searched-gateway.ts";
 import { startModel } from "../../features/search/testing/test-model.ts";
 import { ADA, formWith } from "../../features/tenants/testing/test-tenants.ts";
-import { startThreeGateways } from "./testing/three-gateways.ts";
+import { startThreeGateways } from "../tenants/testing/three-gateways.ts";
 
 test("each gateway finds what was written at another, and embeds nothing again after a restart", async () => {
   const model = await startModel();

@@ -3,62 +3,26 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { changeRows, readRows } from "../../../test/fixtures/disk-state.ts";
+import { FOUND } from "../testing/found-texts.ts";
 import { indexTexts } from "../testing/indexed-texts.ts";
 import { DAY_MS } from "./document-writer.ts";
 import { TABLE_SIZE } from "./word-tables.ts";
 
-/** A query, and a text with the marks that the query gives it. */
-const FOUND: [query: string, marked: string][] = [
-  ["DEPLO", "The [deplo]yment failed"],
-  ["cafe zurich", "Ein [Café] in [Zürich]"],
-  ["café", "a [cafe\u0301] decomposed"],
-  ["strasse", "Die [Straße] ist leer"],
-  ["istanbul", "[İstanbul] Boğazı"],
-  ["fahrt", "Donaudampfschiff[fahrt]"],
-  ["stream", "fs.createRead[Stream](path)"],
-  ["ReadStr", "fs.create[ReadStr]eam(path)"],
-  ["fs.createReadStream(", "[fs].[createReadStream](path)"],
-  ["parseHttpHeader", "def [parse]_[http]_[header]():"],
-  ["parse_xml_node", "call [parseXMLNode] twice"],
-  ["id", "the user[Id] field"],
-  ["src/app/main.ts", "see [src]/[app]/[main].[ts]:12"],
-  ["c++", "written in [C]++ today"],
-  ["ПРИВЕТ", "[Привет], мир"],
-  ["οδος", "Η [Οδός] μας"],
-  ["搜索", "全文[搜索]引擎"],
-  ["擎", "全文搜索引[擎]"],
-  ["文", "全[文]搜索引擎"],
-  ["用React写", "我们[用React写]界面"],
-  ["データベース", "新しい[データベース]を作る"],
-  ["サーバー", "[ｻｰﾊﾞｰ]の設定"],
-  ["데이터", "[데이터]베이스를 만들다"],
-  ["ค้นหา", "ระบบ[ค้นหา]ข้อมูล"],
-  ["كتاب", "قرأت ال[كِتَاب] أمس"],
-  ["שלום", "ו[שָׁלוֹם] לכם"],
-  ["हिन्दी", "मुझे [हिन्दी] पसंद है"],
-  ["ａｂｃ", "plain [abc] letters"],
-  ["🚀", "Ship it [🚀] now"],
-  ["𠮷野", "[𠮷野]家で食べる"],
-  ['"red fox"', "the [red] [fox] runs"],
-  ['"blue wha', "a [wha]le is [blue]"],
-  ["NOT OR AND", "[not] this [or] that [and] more"],
-];
-
 test("words are found as people type them, in code and in every script", async () => {
   const { snippets } = await indexTexts([...new Set(FOUND.map(([, marked]) => marked.replace(/[[\]]/g, "")))]);
-  for (const [query, marked] of FOUND) expect.soft(snippets(query), query).toContain(marked);
+  for (const [query, marked] of FOUND) expect.soft(await snippets(query), query).toContain(marked);
 });
 
 test("a text is not found by other words, nor by quoted ones in another order", async () => {
   const { snippets } = await indexTexts(["the fox is red", "全文搜索引擎", "written in C today", "がっこう", "getUser setName"]);
   for (const query of ['"red fox"', '"fo"', "fox wolf", "f", "ox", "搜引", "c++", "かっこ", '"user set"', "=>", '""', "*", " "]) {
-    expect.soft(snippets(query), query).toEqual([]);
+    expect.soft(await snippets(query), query).toEqual([]);
   }
 });
 
 test("adjacent words and names come first, then whole words, beginnings and inner parts, each the newest first", async () => {
   const { snippets } = await indexTexts([{ title: "log files" }, "log file", "file, log", "file with a log", "filed logs", "profile blog"]);
-  expect(snippets("log file")?.map((text) => text.replace(/[[\]]/g, ""))).toEqual([
+  expect((await snippets("log file"))?.map((text) => text.replace(/[[\]]/g, ""))).toEqual([
     "log file",
     "log files",
     "file with a log",
@@ -71,13 +35,15 @@ test("adjacent words and names come first, then whole words, beginnings and inne
 test("a snippet shows the place with the most words of the query, in one line", async () => {
   const filler = "lorem ipsum ".repeat(50);
   const { snippets } = await indexTexts([`alpha ${filler}\n\talpha\u001b\nbeta ${filler}`]);
-  expect(snippets("beta alpha")).toEqual([expect.stringMatching(/^…(lorem|ipsum) [a-z ]{20,40}\[alpha\] \[beta\] [a-z ]{100,170}…$/)]);
+  expect(await snippets("beta alpha")).toEqual([
+    expect.stringMatching(/^…(lorem|ipsum) [a-z ]{20,40}\[alpha\] \[beta\] [a-z ]{100,170}…$/),
+  ]);
 });
 
 test("a text is searched up to its limit", async () => {
   const start = "x ".repeat(LIMITS.searchTextLength / 2 - 2);
   const { page } = await indexTexts([`${start}last`, `${start} past`]);
-  expect([page("last")?.total, page("past")?.total]).toEqual([1, 0]);
+  expect([(await page("last"))?.total, (await page("past"))?.total]).toEqual([1, 0]);
 });
 
 test("only the newest matches are counted, and a filter by time reaches the others", async () => {
@@ -86,24 +52,24 @@ test("only the newest matches are counted, and a filter by time reaches the othe
     time: day * DAY_MS,
   }));
   const { page } = await indexTexts(texts);
-  expect(page("later")).toMatchObject({ total: LIMITS.searchMatches, truncated: false });
-  expect(page("all")).toMatchObject({ total: LIMITS.searchMatches, truncated: true });
-  const between = (from: number, to: number) =>
-    page("all", { filter: { audiences: ["file:read"], from, to } })?.items.map((hit) => hit.subject);
-  expect(between(0, DAY_MS)).toEqual(["files/0"]);
-  expect(between(1, DAY_MS + 1)).toEqual(["files/1"]);
-  expect(between(5, 2)).toEqual([]);
+  expect(await page("later")).toMatchObject({ total: LIMITS.searchMatches, truncated: false });
+  expect(await page("all")).toMatchObject({ total: LIMITS.searchMatches, truncated: true });
+  const between = async (from: number, to: number) =>
+    (await page("all", { filter: { audiences: ["file:read"], from, to } }))?.items.map((hit) => hit.subject);
+  expect(await between(0, DAY_MS)).toEqual(["files/0"]);
+  expect(await between(1, DAY_MS + 1)).toEqual(["files/1"]);
+  expect(await between(5, 2)).toEqual([]);
 });
 
 test("documents are found and removed on both sides of the border between two tables of words", async () => {
   const { path, replace, snippets } = await indexTexts(["heron old"]);
   changeRows(path, "UPDATE sqlite_sequence SET seq = ?", TABLE_SIZE - 2);
-  replace(["heron old", "heron last", "heron first", "heron new"]);
-  expect(snippets("heron")).toEqual(["[heron] new", "[heron] first", "[heron] last", "[heron] old"]);
-  replace(["heron old"]);
-  expect(snippets("heron")).toEqual(["[heron] old"]);
-  replace(["heron old", "heron again"]);
-  expect(snippets("heron")).toEqual(["[heron] again", "[heron] old"]);
+  await replace(["heron old", "heron last", "heron first", "heron new"]);
+  expect(await snippets("heron")).toEqual(["[heron] new", "[heron] first", "[heron] last", "[heron] old"]);
+  await replace(["heron old"]);
+  expect(await snippets("heron")).toEqual(["[heron] old"]);
+  await replace(["heron old", "heron again"]);
+  expect(await snippets("heron")).toEqual(["[heron] again", "[heron] old"]);
 });
 
 test("suggestions complete the last word by those that go with the other words", async () => {
@@ -115,10 +81,10 @@ test("suggestions complete the last word by those that go with the other words",
     "使用数据库",
     { text: "deposit", audience: "x" },
   ]);
-  expect(suggest("dep")).toEqual(["deployment", "deploy", "depends"]);
-  expect(suggest("Prod dep")).toEqual(["Prod deployment", "Prod deploy"]);
-  expect(suggest("数据")?.[0]).toMatch(/^数据/);
-  expect([suggest("d"), suggest("dep "), suggest("?")]).toEqual([[], [], []]);
+  expect(await suggest("dep")).toEqual(["deployment", "deploy", "depends"]);
+  expect(await suggest("Prod dep")).toEqual(["Prod deployment", "Prod deploy"]);
+  expect((await suggest("数据"))?.[0]).toMatch(/^数据/);
+  expect([await suggest("d"), await suggest("dep "), await suggest("?")]).toEqual([[], [], []]);
 });
 
 test("any text is found by itself, and leaves nothing behind when it is removed", async () => {
@@ -129,16 +95,16 @@ test("any text is found by itself, and leaves nothing behind when it is removed"
     fc.constantFrom("\ud800", "\0", '"', "漢", "ก", "aB", "½", "ﷺ"),
   );
   const texts = fc.sample(fc.array(piece, { maxLength: 8 }), { seed: 21, numRuns: 60 }).map((pieces) => `secretword ${pieces.join("")}`);
-  replace(texts);
+  await replace(texts);
   for (const [position, text] of texts.entries()) {
-    const items = page(text, { limit: texts.length })?.items ?? [];
+    const items = (await page(text, { limit: texts.length }))?.items ?? [];
     const snippet = items.find(({ subject }) => subject === `files/${position}`)?.snippet;
     expect(snippet?.[0], JSON.stringify(text)).toMatchObject({ marked: true });
     expect(snippet?.every((each) => each.text.isWellFormed())).toBe(true);
-    suggest(text);
+    await suggest(text);
   }
   expect(readFileSync(path, "latin1")).toContain("secretword");
-  replace([]);
+  await replace([]);
   expect(readFileSync(path, "latin1")).not.toContain("secretword");
   expect(readRows(path, "SELECT * FROM vocabulary")).toEqual([]);
   for (const table of ["words0", "grams"]) {

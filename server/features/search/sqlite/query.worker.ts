@@ -5,10 +5,11 @@ import { toStorageError } from "../../../../packages/event-log/storage-error.ts"
 import { Layout } from "../../../core/storage/layout.ts";
 import type { ThreadOptions } from "../../../core/storage/requests.ts";
 import { post, serveCalls } from "../../../core/storage/thread.ts";
-import type { FindRequest, QueryCalls, QueryRequest } from "./calls.ts";
-import { find } from "./find.ts";
+import type { FindRequest, QueryCalls, QueryRequest } from "../index/calls.ts";
+import { find } from "../index/find.ts";
+import { suggest } from "../index/suggest.ts";
 import { readIndex } from "./index-file.ts";
-import { suggest } from "./suggest.ts";
+import { SqliteMatcher } from "./matcher.ts";
 
 const layout = new Layout((workerData as ThreadOptions).root);
 let hasVectorFunctions = true;
@@ -17,11 +18,14 @@ serveCalls<QueryCalls>({
   ping: () => null,
   find(request: FindRequest) {
     return readIndex(layout.searchIndex(request.tenantId), (index, database) =>
-      find(index, request.meaning === null || loadVectorFunctions(database) ? request : { ...request, meaning: null }),
+      find(
+        new SqliteMatcher(index, request.filter),
+        request.meaning === null || loadVectorFunctions(database) ? request : { ...request, meaning: null },
+      ),
     );
   },
   suggest(request: QueryRequest) {
-    return readIndex(layout.searchIndex(request.tenantId), (index) => suggest(index, request));
+    return readIndex(layout.searchIndex(request.tenantId), (index) => suggest(new SqliteMatcher(index, request.filter), request));
   },
 });
 

@@ -1,0 +1,18 @@
+import { workerData } from "node:worker_threads";
+import type { ThreadOptions } from "../../core/storage/requests.ts";
+import { serveCalls } from "../../core/storage/thread.ts";
+import type { FindRequest, QueryCalls, QueryRequest } from "../../features/search/index/calls.ts";
+import { find } from "../../features/search/index/find.ts";
+import { suggest } from "../../features/search/index/suggest.ts";
+import { Database } from "../database/database.ts";
+import { withMatcher } from "./matcher.ts";
+import type { ThreadSettings } from "./shared-indexes.ts";
+
+const { connection } = (workerData as ThreadOptions).settings as ThreadSettings;
+const database = new Database({ ...connection, connections: 2 });
+
+serveCalls<QueryCalls>({
+  ping: () => null,
+  find: (request: FindRequest) => withMatcher(database, request, (matcher) => find(matcher, request)),
+  suggest: (request: QueryRequest) => withMatcher(database, request, (matcher) => suggest(matcher, request)),
+});

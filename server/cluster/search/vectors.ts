@@ -1,0 +1,102 @@
+import type { EmbeddedText, IndexCalls, Meaning } from "../../features/search/index/calls.ts";
+import type { StoredDocument } from "../../features/search/index/document.ts";
+import {
+  BATCH,
+  CANDIDATES,
+  EMBEDDING_MS,
+  embeddedTextOf,
+  MAX_VECTORS,
+  nearestFirst,
+  quantize,
+} from "../../features/search/index/vectors.ts";
+import type { Query } from "../database/database.ts";
+import { fromStoredText } from "../registries/values.ts";
+import { INDEX_LOCK } from "./index-tables.ts";
+
+/** Condition on the progress. The vectors of a former model stay for a while, because gateways with both run during a rollout. */
+export const HAS_OUTDATED_VECTORS = "model_changed_at < now() - interval '1 hour'";
+
+const FIRST_KEPT = `(SELECT last_document - ${MAX_VECTORS} FROM tenant_search_progress)`;
+/** Stores no vector for a document that was removed meanwhile. */
+const STORE = `
+  INSERT INTO search_vectors (hash, model, document, signs, bytes)
+  SELECT hash, $1, id, ($3::varbit[])[array_position($2::bigint[], id)], ($4::bytea[])[array_position($2::bigint[], id)]
+  FROM tenant_search_documents WHERE id = ANY ($2) ON CONFLICT DO NOTHING`;
+/** Returns no row while another gateway waits for the model. That one continues until no text is left. */
+const POSITION = `
+  SELECT greatest(CASE WHEN model = $2 THEN embedded ELSE 0 END, last_document - ${MAX_VECTORS}) AS embedded,
+    model = $2 AND ${HAS_OUTDATED_VECTORS} AS "hasOutdated"
+  FROM tenant_search_progress
+  WHERE embedder = $1 OR embedded_at < now() - interval '${EMBEDDING_MS} ms' OR NOT EXISTS (SELECT FROM beats WHERE gateway = embedder)`;
+const WITHOUT_VECTOR = `
+  SELECT id, hash, type, title, text FROM tenant_search_documents AS documents
+  WHERE id > $2 AND hash IS NOT NULL AND (SELECT 1 FROM tenant_search_vectors WHERE hash = documents.hash AND model = $1) IS NULL
+  ORDER BY id LIMIT ${BATCH}`;
+const ADVANCE = `
+  UPDATE tenant_search_progress SET embedder = $1, embedded_at = now(), model = $2, embedded = coalesce($3::bigint - 1, last_document),
+    model_changed_at = CASE WHEN model NOT IN ('', $2) THEN now() WHEN NOT ${HAS_OUTDATED_VECTORS} THEN model_changed_at END`;
+const REMOVE_UNUSED = `
+  DELETE FROM tenant_search_vectors AS vectors
+  WHERE may_be_unused AND (SELECT 1 FROM tenant_search_documents WHERE hash = vectors.hash AND id > ${FIRST_KEPT} LIMIT 1) IS NULL`;
+/** The function of pgvector 0.7 and newer, if the role may call it. */
+const PGVECTOR = `
+  SELECT extnamespace::regnamespace || '.hamming_distance' AS name FROM pg_extension JOIN pg_proc ON pronamespace = extnamespace
+  WHERE extname = 'vector' AND proname = 'hamming_distance'
+    AND has_schema_privilege(extnamespace, 'USAGE') AND has_function_privilege(pg_proc.oid, 'EXECUTE')`;
+const DISTANCE = "bit_count(signs # $2::varbit)";
+/** Scans all signs of the tenant. An approximate index would find other texts than a single gateway does. */
+const NEAREST = `
+  SELECT id, (SELECT bytes FROM tenant_search_vectors WHERE hash = near.hash AND model = $1) AS bytes
+  FROM (
+    SELECT hash, ${DISTANCE} AS distance FROM tenant_search_vectors WHERE model = $1 AND length(signs) = length($2::varbit)
+    ORDER BY distance, document LIMIT ${CANDIDATES}
+  ) AS near, LATERAL (
+    SELECT id FROM tenant_search_documents WHERE hash = near.hash AND id > ${FIRST_KEPT} ORDER BY id LIMIT ${CANDIDATES}
+  ) AS documents
+  ORDER BY distance, id LIMIT ${CANDIDATES}`;
+
+/** Stores vectors in a transaction of a tenant. Returns the next texts that have none, and reserves them for a gateway. */
+export async function storeVectors(
+  query: Query,
+  gateway: string,
+  { model, vectors }: IndexCalls["embed"]["request"],
+): Promise<EmbeddedText[]> {
+  await query(`SELECT pg_advisory_xact_lock(${INDEX_LOCK})`);
+  if (vectors.length > 0) {
+    const stored = vectors.map(([, vector]) => (vector === null ? { signs: null, bytes: null } : toColumns(vector)));
+    await query(STORE, [model, vectors.map(([id]) => id), stored.map(({ signs }) => signs), stored.map(({ bytes }) => bytes)]);
+  }
+  const [position] = await query<{ embedded: number; hasOutdated: boolean | null }>(POSITION, [gateway, model]);
+  if (position === undefined) return [];
+  if (position.hasOutdated) await query("DELETE FROM tenant_search_vectors WHERE model <> $1", [model]);
+  const next = await query<Pick<StoredDocument, "id" | "type" | "title" | "text"> & { hash: string }>(WITHOUT_VECTOR, [
+    model,
+    position.embedded,
+  ]);
+  await query(ADVANCE, [next.length > 0 ? gateway : null, model, next[0]?.id ?? null]);
+  return next
+    .filter((document) => next.find(({ hash }) => hash === document.hash) === document)
+    .map(({ id, type, title, text }) => ({
+      id,
+      text: embeddedTextOf({ type, title: fromStoredText(title), text: fromStoredText(text) }) ?? "",
+    }));
+}
+
+/** Removes the vectors of removed texts. Call it after the last step, so that a text that is only indexed again keeps its vector. */
+export async function removeUnusedVectors(query: Query): Promise<void> {
+  await query(REMOVE_UNUSED);
+  await query("UPDATE tenant_search_vectors SET may_be_unused = false WHERE may_be_unused");
+}
+
+/** Returns the IDs of the documents with a similar meaning, the nearest first. */
+export async function findNearest(query: Query, { model, vector }: Meaning): Promise<number[]> {
+  const { signs, bytes } = toColumns(vector);
+  const [pgvector] = await query<{ name: string }>(PGVECTOR);
+  const sql = pgvector === undefined ? NEAREST : NEAREST.replace(DISTANCE, () => `${pgvector.name}(signs, $2::varbit)`);
+  return nearestFirst(bytes, await query(sql, [model, signs]));
+}
+
+function toColumns(vector: readonly number[]): { signs: string; bytes: Buffer } {
+  const { bits, bytes } = quantize(vector);
+  return { signs: `x${bits.toString("hex")}`, bytes };
+}

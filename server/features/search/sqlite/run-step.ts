@@ -1,0 +1,32 @@
+import { statfsSync } from "node:fs";
+import { OpenDatabase } from "../../../core/storage/open-database.ts";
+import { openSnapshot } from "../../../core/storage/read-database.ts";
+import type { StepRequest, StepResult } from "../index/calls.ts";
+import { NO_TENANT, type StepOptions, step } from "../index/index-step.ts";
+import { SqliteWriter } from "./document-writer.ts";
+import { changeIndex, sqlOf } from "./index-file.ts";
+
+export interface RunStepOptions extends Pick<StepOptions, "layout" | "onFault" | "durationMs"> {
+  /** Free space below which nothing is added, in bytes. */
+  readonly reservedBytes?: number;
+}
+
+/** Sessions need the last space of the disk more than the index does. */
+const RESERVED_BYTES = 128 * 1024 * 1024;
+
+/** Runs a step on the files of a tenant. Does nothing if the tenant was removed. */
+export async function runStep(request: StepRequest, options: RunStepOptions): Promise<StepResult> {
+  const { layout, reservedBytes = RESERVED_BYTES } = options;
+  const snapshot = openSnapshot(layout.registry(request.tenantId));
+  if (snapshot === null) return NO_TENANT;
+  try {
+    const registry = sqlOf(new OpenDatabase(snapshot.name, snapshot));
+    const { bavail, bsize } = statfsSync(layout.tenant(request.tenantId));
+    const hasRoom = bavail * bsize >= reservedBytes;
+    return await changeIndex(layout.searchIndex(request.tenantId), (index) =>
+      step(request, { ...options, index: sqlOf(index), registry, writer: new SqliteWriter(index), hasRoom }),
+    );
+  } finally {
+    snapshot.close();
+  }
+}

@@ -1,0 +1,37 @@
+import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { EmbeddedText, IndexCalls, Meaning } from "../index/calls.ts";
+import type { StoredDocument } from "../index/document.ts";
+import { BATCH, CANDIDATES, embeddedTextOf, MAX_VECTORS, nearestFirst, quantize } from "../index/vectors.ts";
+
+const FIRST_KEPT = `(SELECT coalesce(max(id), 0) - ${MAX_VECTORS} FROM documents)`;
+const WITHOUT_VECTOR = `
+  SELECT * FROM documents
+  WHERE id > max((SELECT embedded FROM progress), ${FIRST_KEPT}) AND type NOT IN ('entry', 'setting') ORDER BY id LIMIT ${BATCH}`;
+const NEAREST = `
+  WITH candidates AS MATERIALIZED (
+    SELECT id FROM signs WHERE length(bits) = length(@bits) ORDER BY vec_distance_hamming(vec_bit(bits), vec_bit(@bits)), id LIMIT ${CANDIDATES})
+  SELECT id, bytes FROM candidates JOIN vectors USING (id)`;
+
+/** Stores vectors, and returns the next texts that have none. Vectors of another model are removed. */
+export function storeVectors(index: OpenDatabase, { model, vectors }: IndexCalls["embed"]["request"]): EmbeddedText[] {
+  const isNewModel = index.statement("UPDATE progress SET model = ?, embedded = 0 WHERE model <> ?").run(model, model).changes > 0;
+  for (const table of ["signs", "vectors"])
+    index.statement(`DELETE FROM ${table} WHERE ${isNewModel ? "TRUE" : `id <= ${FIRST_KEPT}`}`).run();
+  // In an index that was rebuilt meanwhile, the IDs mean other documents.
+  for (const [id, vector] of isNewModel ? [] : vectors) {
+    index.statement("UPDATE progress SET embedded = ?").run(id);
+    if (vector === null) continue;
+    const { bits, bytes } = quantize(vector);
+    index.statement("INSERT OR REPLACE INTO signs SELECT id, ? FROM documents WHERE id = ?").run(bits, id);
+    index.statement("INSERT OR REPLACE INTO vectors SELECT id, ? FROM documents WHERE id = ?").run(bytes, id);
+  }
+  const next = index.statement(WITHOUT_VECTOR).all() as StoredDocument[];
+  return next.map((document) => ({ id: document.id, text: embeddedTextOf(document) ?? "" }));
+}
+
+/** Returns the IDs of the documents with a similar meaning, the nearest first. Requires the functions of `sqlite-vec`. */
+export function findNearest(index: OpenDatabase, { model, vector }: Meaning): number[] {
+  if (index.statement("SELECT model FROM progress").pluck().get() !== model) return [];
+  const { bits, bytes } = quantize(vector);
+  return nearestFirst(bytes, index.statement(NEAREST).all({ bits }) as { id: number; bytes: Buffer }[]);
+}
