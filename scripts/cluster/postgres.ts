@@ -16,6 +16,8 @@ export interface PostgresOptions {
   readonly port?: number;
   /** Whether commits wait for the disk; true by default. */
   readonly isDurable?: boolean;
+  /** Folder with its programs; by default `postgresPrograms`. */
+  readonly programs?: string;
 }
 
 const USER = "diminuendo";
@@ -46,6 +48,7 @@ export class Postgres {
   readonly #isTemporary: boolean;
   readonly #isDurable: boolean;
   readonly #as = { ...serverAccount(), cwd: "/" };
+  readonly #programs: string;
   #child: ChildProcess | undefined;
 
   private constructor(folder: string, port: number, options: PostgresOptions) {
@@ -53,6 +56,7 @@ export class Postgres {
     this.port = port;
     this.#isTemporary = options.folder === undefined;
     this.#isDurable = options.isDurable ?? true;
+    this.#programs = options.programs ?? postgresPrograms();
   }
 
   /** Starts a primary. */
@@ -88,7 +92,7 @@ export class Postgres {
 
   /** Starts a standby of this server. From then on, a commit waits until the standby has it. */
   async startStandby(options: PostgresOptions = {}): Promise<Postgres> {
-    const standby = await Postgres.#prepare({ isDurable: this.#isDurable, ...options });
+    const standby = await Postgres.#prepare({ isDurable: this.#isDurable, programs: this.#programs, ...options });
     if (standby.#isEmpty) await standby.#run("pg_basebackup", ["-d", this.url(), "-D", standby.folder, "-R", "-c", "fast", "--no-sync"]);
     await appendFile(join(standby.folder, "postgresql.auto.conf"), `primary_conninfo = '${this.url()}'\nsynchronous_standby_names = ''\n`);
     await standby.restart();
@@ -119,7 +123,7 @@ export class Postgres {
     const all = Object.entries({ ...settings, fsync: this.#isDurable });
     const args = ["-D", this.folder, ...all.flatMap(([name, value]) => ["-c", `${name}=${value}`])];
     // In its own process group, so that Ctrl-C reaches the gateways first.
-    const child = spawn(join(postgresPrograms(), "postgres"), args, { ...this.#as, stdio: ["ignore", "ignore", "pipe"], detached: true });
+    const child = spawn(join(this.#programs, "postgres"), args, { ...this.#as, stdio: ["ignore", "ignore", "pipe"], detached: true });
     this.#child = child;
     const end = () => child.kill("SIGQUIT");
     process.once("exit", end);
@@ -161,7 +165,7 @@ export class Postgres {
   }
 
   async #run(program: string, args: readonly string[]): Promise<void> {
-    await promisify(execFile)(join(postgresPrograms(), program), args, this.#as);
+    await promisify(execFile)(join(this.#programs, program), args, this.#as);
   }
 }
 

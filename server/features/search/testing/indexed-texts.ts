@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { load } from "sqlite-vec";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import type { FindRequest } from "../index/calls.ts";
 import { BLANK, type Document } from "../index/document.ts";
@@ -10,7 +11,8 @@ import { changeIndex, readIndex, sqlOf } from "../sqlite/index-file.ts";
 import { SqliteMatcher } from "../sqlite/matcher.ts";
 import { bracketed } from "./searched-gateway.ts";
 
-const REQUEST = { tenantId: "acme", filter: { audiences: ["file:read"] }, offset: 0, limit: 50, meaning: null };
+/** Defaults of a search. */
+export const REQUEST = { tenantId: "acme", filter: { audiences: ["file:read"] }, offset: 0, limit: 50, meaning: null };
 
 /** Returns the document of a file. Its position is also its time. */
 export function fileOf(text: string | Partial<Document>, position = 0): Document {
@@ -28,13 +30,17 @@ export async function indexTexts(texts: readonly (string | Partial<Document>)[])
       writer.finish();
     });
   const page = (text: string, request: Partial<FindRequest> = {}) =>
-    readIndex(path, (index) => find(new SqliteMatcher(index, request.filter ?? REQUEST.filter), { ...REQUEST, text, ...request }));
+    readIndex(path, (index, database) => {
+      if (request.meaning) load(database);
+      return find(new SqliteMatcher(index, request.filter ?? REQUEST.filter), { ...REQUEST, text, ...request });
+    });
   await replace(texts);
   return {
     path,
     replace,
     page,
     snippets: async (text: string) => (await page(text))?.items.map(({ title, snippet }) => bracketed([...title, ...snippet])),
-    suggest: (text: string) => readIndex(path, (index) => suggest(new SqliteMatcher(index, REQUEST.filter), { ...REQUEST, text })),
+    suggest: (text: string, request: FindRequest = { ...REQUEST, text }) =>
+      readIndex(path, (index) => suggest(new SqliteMatcher(index, request.filter), request)),
   };
 }
