@@ -86,8 +86,8 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: [
       "server/features/search/index/journal-indexer.ts: AS position FROM",
       "server/features/search/index/session-indexer.ts: FROM said",
-      "server/features/search/index/vectors.ts: FROM documents WHERE id >",
-      "server/features/search/index/vectors.ts: DELETE FROM",
+      "server/features/search/sqlite/vectors.ts: FROM documents WHERE id >",
+      "server/features/search/sqlite/vectors.ts: DELETE FROM",
     ],
   },
   {
@@ -114,7 +114,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Searches for a text, or by similarity, which no index can do.",
-    statements: ["server/features/search/index/vectors.ts: WITH candidates", "server/sessions/session-store.ts: contains_words"],
+    statements: ["server/features/search/sqlite/vectors.ts: WITH candidates", "server/sessions/session-store.ts: contains_words"],
   },
   {
     reason: "Modules name the tables at run time. A key rotation reads all secrets of a tenant.",
@@ -192,8 +192,8 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   {
     reason: "Inserts one row into a table or columns that are known only at run time.",
     statements: [
-      "server/features/search/index/document-writer.ts: VALUES ('flush')",
-      "server/features/search/index/word-tables.ts: VALUES ('merge'",
+      "server/features/search/sqlite/document-writer.ts: VALUES ('flush')",
+      "server/features/search/sqlite/word-tables.ts: VALUES ('merge'",
     ],
   },
 ];

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { folderStorage } from "../../packages/rooms/src/folder.ts";
 import type { AuditName } from "../../server/core/modules/module.ts";
 import { JournalReader } from "../../server/features/audit/journal-reader.ts";
-import { changeIndex } from "../../server/features/search/index/index-file.ts";
+import { changeIndex } from "../../server/features/search/sqlite/index-file.ts";
 import { AUDITED_FILE_NAME } from "../../server/files/uploads/file-rows.ts";
 import { IdentityProcess } from "../../server/test/fixtures/identity-process.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
@@ -17,7 +17,7 @@ import { ownershipProblems } from "./table-owners.ts";
 /** Returns a function that lists the databases which the statements of a file may be meant for, the likeliest first. */
 async function openSchemas(): Promise<(path: string) => Database.Database[]> {
   const [folder, identity] = await Promise.all([temporaryFolder(), IdentityProcess.start()]);
-  changeIndex(join(folder, "search.db"), () => undefined);
+  await changeIndex(join(folder, "search.db"), () => undefined);
   await folderStorage(folder).close?.();
   const [search, embedded, accounts] = [
     openSchema(join(folder, "search.db")),
@@ -27,7 +27,7 @@ async function openSchemas(): Promise<(path: string) => Database.Database[]> {
   const gateway = gatewaySchemas();
   return (path) => {
     if (path.startsWith("server/identity/provider/")) return [accounts];
-    if (path.startsWith("server/features/search/index/")) return [search, ...gateway];
+    if (/^server\/features\/search\/(index|sqlite)\//.test(path)) return [search, ...gateway];
     return path.startsWith("packages/rooms/") ? [embedded] : [...gateway, search];
   };
 }

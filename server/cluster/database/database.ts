@@ -27,7 +27,7 @@ export interface DatabaseOptions {
 }
 
 /** Maximum numbers of the connections of a gateway. */
-export const CONNECTIONS = { statements: 8, heartbeats: 3, notifications: 1 };
+export const CONNECTIONS = { statements: 8, heartbeats: 3, notifications: 1, indexing: 1, searches: 2 };
 
 /** Time after which an answer counts as lost, in ms. It doubles with each attempt, so that a slow statement succeeds eventually. */
 const ANSWER_MS = 5000;

@@ -5,7 +5,7 @@ import { post, serveCalls } from "../../core/storage/thread.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { giveWay } from "../../core/util/thread-priority.ts";
 import type { IndexCalls, StepRequest } from "../../features/search/index/calls.ts";
-import { Database } from "../database/database.ts";
+import { CONNECTIONS, Database } from "../database/database.ts";
 import { inTenant } from "./index-tables.ts";
 import { discardIndex, runStep } from "./run-step.ts";
 import type { ThreadSettings } from "./shared-indexes.ts";
@@ -16,7 +16,7 @@ giveWay();
 const { root, settings } = workerData as ThreadOptions;
 const { gateway, connection } = settings as ThreadSettings;
 const layout = new Layout(root);
-const database = new Database({ ...connection, connections: 1 });
+const database = new Database({ ...connection, connections: CONNECTIONS.indexing });
 const queue = new SerialQueue();
 /** Calls wait here, because the wait for the connection has a time limit. */
 const inTurn = <T>(call: () => Promise<T>) => queue.run("", call);

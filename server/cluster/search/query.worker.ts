@@ -4,12 +4,12 @@ import { serveCalls } from "../../core/storage/thread.ts";
 import type { FindRequest, QueryCalls, QueryRequest } from "../../features/search/index/calls.ts";
 import { find } from "../../features/search/index/find.ts";
 import { suggest } from "../../features/search/index/suggest.ts";
-import { Database } from "../database/database.ts";
+import { CONNECTIONS, Database } from "../database/database.ts";
 import { withMatcher } from "./matcher.ts";
 import type { ThreadSettings } from "./shared-indexes.ts";
 
 const { connection } = (workerData as ThreadOptions).settings as ThreadSettings;
-const database = new Database({ ...connection, connections: 2 });
+const database = new Database({ ...connection, connections: CONNECTIONS.searches });
 
 serveCalls<QueryCalls>({
   ping: () => null,

@@ -26,6 +26,8 @@ export function searchModule(context: ModuleContext, { parts, settings, sharedIn
   });
   return {
     operations: { search: new SearchOperations(search, storage) },
+    // A cluster finds interrupted work by `onAbandoned`.
+    ...(sharedIndexes !== null && { tenantsToStart: async () => [] }),
     startTenant: (tenantId) => search.resume(tenantId),
     closeTenant: (tenantId) => search.stop(tenantId),
     close: () => search.close(),

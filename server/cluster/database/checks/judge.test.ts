@@ -5,7 +5,7 @@ import { judgeDatabase } from "./judge.ts";
 const schema = { name: "public", exists: true, mayCreate: true, collisions: [], otherOwners: [] };
 const SOUND: DatabaseFacts = {
   ...{ version: 150_000, role: "app", database: "app", encoding: "UTF8", isStandby: false, isReadOnly: false, overridden: [] },
-  ...{ hasLz4: true, hasPlpgsql: true, hasStandardStrings: true, bypassesRowSecurity: false, connectionLimit: 12, gateways: 0 },
+  ...{ hasLz4: true, hasPlpgsql: true, hasStandardStrings: true, bypassesRowSecurity: false, connectionLimit: 15, gateways: 0 },
   ...{
     fsync: "on",
     synchronousCommit: "on",
