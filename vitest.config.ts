@@ -15,6 +15,7 @@ process.env["TMPDIR"] ??= memoryFolder() ?? tmpdir();
 
 /** `JITTER=1` provokes races. */
 const JITTER = process.env["JITTER"] === "1" ? [`--import=${new URL("scripts/test/jitter.js", import.meta.url)}`] : [];
+const START_POSTGRES = "server/cluster/testing/start-postgres.ts";
 const WORKERS = 2;
 const FOLDERS = "{server,concordance,spec,scripts,clients,conformance,packages,examples}";
 /** `conformance/documents` is a package with its own tools and configuration. */
@@ -82,14 +83,14 @@ const PROJECTS: Options[] = [
   // Each file starts servers and runs many checks at a time.
   suite("conformance", { maxWorkers: 1 }),
   // The tests wait for heartbeats, takeovers and timeouts for about half of their time.
-  suite("cluster", { maxWorkers: 4, globalSetup: "server/cluster/testing/start-postgres.ts" }),
+  suite("cluster", { maxWorkers: 4, globalSetup: START_POSTGRES }),
 ];
 
 export default defineConfig({
   test: {
     pool: "forks",
     execArgv: JITTER,
-    globalSetup: ["scripts/test/run-folder.ts"],
+    globalSetup: ["scripts/test/run-folder.ts", ...(process.env["ON_POSTGRES"] === "1" ? [START_POSTGRES] : [])],
     maxWorkers: WORKERS,
     // Tests wait for events, so these limits only end a test that hangs.
     testTimeout: 300_000,

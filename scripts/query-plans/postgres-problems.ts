@@ -3,7 +3,9 @@ import { SMALL_IN_POSTGRES } from "./exceptions.ts";
 import type { Problem, SourceStatement } from "./statements.ts";
 
 /** A node of `EXPLAIN (FORMAT JSON)`. */
-interface Plan {
+export interface Plan {
+  readonly "Parent Relationship"?: string;
+  readonly "Index Name"?: string;
   readonly "Node Type": string;
   readonly "Relation Name"?: string;
   readonly "Index Cond"?: string;
@@ -23,6 +25,7 @@ const SETTINGS = [
 
 /** Returns the scans of whole growing tables in all texts of a statement, or the error if none of its texts can be prepared. */
 export async function postgresProblems(statement: SourceStatement, client: pg.Client): Promise<Problem[]> {
+  await client.query(SETTINGS.map((setting) => `SET ${setting}`).join(";"));
   const scans: Problem[] = [];
   const errors: Problem[] = [];
   for (const text of statement.texts) {
@@ -35,9 +38,10 @@ export async function postgresProblems(statement: SourceStatement, client: pg.Cl
   return errors.length === statement.texts.length ? errors : scans;
 }
 
-async function planOf(client: pg.Client, sql: string): Promise<Plan> {
-  const count = Math.max(0, ...[...sql.matchAll(/\$(\d+)/g)].map(([, number]) => Number(number)));
-  await client.query(["DEALLOCATE ALL", ...SETTINGS.map((setting) => `SET ${setting}`), `PREPARE checked AS ${sql}`].join(";"));
+/** Prepares a statement as `checked`, and returns its plan. @param types that of the first parameter, in parentheses */
+export async function planOf(client: pg.Client, sql: string, types = ""): Promise<Plan> {
+  const count = Math.max(types === "" ? 0 : 1, ...[...sql.matchAll(/\$(\d+)/g)].map(([, number]) => Number(number)));
+  await client.query(`DEALLOCATE ALL; PREPARE checked ${types} AS ${sql}`);
   const nulls = count === 0 ? "" : `(${Array(count).fill("NULL").join(", ")})`;
   const { rows } = await client.query(`EXPLAIN (FORMAT JSON) EXECUTE checked ${nulls}`);
   return rows[0]["QUERY PLAN"][0].Plan as Plan;

@@ -79,7 +79,7 @@ function usesOf(statement: SourceStatement, schemas: readonly Database.Database[
   return [...uses.values()];
 }
 
-function accepts(database: Database.Database, sql: string): boolean {
+export function accepts(database: Database.Database, sql: string): boolean {
   try {
     database.prepare(withColumns(database, sql));
     return true;

@@ -4,6 +4,7 @@ import { type Committed, EventLog } from "../../../../packages/event-log/event-l
 import { payloads } from "../../../../packages/event-log/text-frame.ts";
 import { newRecord, type SessionRecord } from "../../../sessions/session-record.ts";
 import { insertSession } from "../../../sessions/session-store.ts";
+import { onPostgres } from "../../../test/fixtures/engine.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Storage } from "../storage.ts";
 import type { FaultListener } from "../thread-client.ts";
@@ -21,7 +22,9 @@ export interface TestStorage {
 export async function openTestStorage(root?: string, openDatabases = 20): Promise<TestStorage> {
   const folder = root ?? (await temporaryFolder());
   const faults: TestStorage["faults"] = [];
-  const { storage } = await Storage.open({ root: folder, openDatabases, onFault: (fault) => faults.push(fault) });
+  const onFault: FaultListener = (fault) => faults.push(fault);
+  const cluster = await (await onPostgres())?.openClusterOf(folder, onFault);
+  const { storage } = cluster ?? (await Storage.open({ root: folder, openDatabases, onFault }));
   const published: Committed[] = [];
   const log = new EventLog({
     target: storage,
@@ -31,7 +34,7 @@ export async function openTestStorage(root?: string, openDatabases = 20): Promis
   });
   let closing: Promise<void> | undefined;
   const close = () => {
-    closing ??= log.flush().then(() => storage.close());
+    closing ??= log.flush().then(() => cluster?.leave()).then(() => storage.close());
     return closing;
   };
   onTestFinished(close);
@@ -42,6 +45,7 @@ export async function openTestStorage(root?: string, openDatabases = 20): Promis
 export async function registerSession(storage: Storage, tenantId = "acme", id: string = randomUUID()): Promise<SessionRecord> {
   const record = newRecord(id, { agentType: "echo", name: "Test", projectId: null, metadata: {}, cwd: null, createdBy: "ada" }, 1);
   await storage.transact({ kind: "registry", tenantId }, [insertSession(record)]);
+  await (await onPostgres())?.openLog(storage, tenantId, record);
   return record;
 }
 

@@ -1,0 +1,107 @@
+import type Database from "better-sqlite3";
+import type pg from "pg";
+import { toPostgres } from "../../server/cluster/registries/dialect.ts";
+import { SINGLE_KEYS, SMALL } from "./exceptions.ts";
+import { type Plan, planOf } from "./postgres-problems.ts";
+import { withColumns } from "./sqlite-problems.ts";
+import { scansOf } from "./sqlite-scans.ts";
+import type { Problem, SourceStatement } from "./statements.ts";
+import { accepts } from "./table-owners.ts";
+
+/** An index of PostgreSQL, without the column of the tenant. */
+interface Index {
+  readonly name: string;
+  readonly table: string;
+  readonly columns: readonly string[];
+}
+
+/** The same tables in both engines. */
+export interface Engines {
+  readonly registry: Database.Database;
+  readonly platform: Database.Database;
+  readonly client: pg.Client;
+}
+
+const INDEXES = `
+  SELECT indexrelid::regclass AS name, replace(indrelid::regclass::text, 'registry_', '') AS table,
+    array_remove(ARRAY(SELECT btrim(pg_get_indexdef(indexrelid, at, true), '"') FROM generate_series(1, indnkeyatts) AS at), 'tenant_id') AS columns
+  FROM pg_index`;
+
+/** Gives each table rows, because the planner chooses at random between the indexes of an empty one. Some have defaults and nulls. */
+const FILL = `DO $$ DECLARE one record; BEGIN
+  SET diminuendo.tenant = 'acme';
+  FOR one IN SELECT table_name, string_agg(CASE
+      WHEN column_name = 'tenant_id' THEN '''acme'''
+      WHEN column_default LIKE 'next_of%' OR (column_default IS NULL AND is_nullable = 'NO') THEN 'n'
+      ELSE format('CASE WHEN n %% 10 = 0 THEN n::%s ELSE %s END', data_type, coalesce(column_default, format('nullif(n * (n %% 2), 0)::%s', data_type)))
+    END, ', ' ORDER BY ordinal_position) AS items
+    FROM information_schema.columns WHERE starts_with(table_name, 'registry_') GROUP BY 1 ORDER BY table_name::text::regclass
+  LOOP
+    EXECUTE format('ALTER TABLE %1$I DISABLE TRIGGER USER; INSERT INTO %1$I SELECT %2$s FROM generate_series(1, ${process.env.N??1000}) AS n ON CONFLICT DO NOTHING;
+      ANALYZE %1$I', one.table_name, one.items);
+  END LOOP;
+END $$`;
+
+/** The settings of the function that runs the statements. */
+const SETTINGS = `
+  SELECT set_config(split_part(setting, '=', 1), split_part(setting, '=', 2), false)
+  FROM pg_proc, unnest(proconfig) AS setting WHERE proname = 'run_statements'`;
+
+/** Returns a function that lists how PostgreSQL differs from SQLite for a statement; null if it is for neither a registry nor the platform. */
+export async function comparePlans({ registry, platform, client }: Engines): Promise<(statement: SourceStatement) => Promise<Problem[] | null>> {
+  await client.query(`${SETTINGS}; ${FILL}`);
+  const indexes = new Map((await client.query<Index>(INDEXES)).rows.map((index) => [index.name, index]));
+
+  async function faultsOf(database: Database.Database, sql: string): Promise<string[]> {
+    const { text, kind } = toPostgres(sql, database === registry);
+    const plan = await planOf(client, text, "(bigint)");
+    const { rows } = await client.query("SELECT unnest(parameter_types)::text AS type FROM pg_prepared_statements");
+    const faults = rows.some(({ type }) => type === "integer") ? ["has a parameter of 32 bits"] : [];
+    const inSqlite = database.prepare(sql);
+    if (inSqlite.reader !== (kind !== "write")) faults.push(`is taken for a ${kind}`);
+    if (inSqlite.reader) {
+      const { fields } = await client.query(`EXECUTE checked (${rows.map(() => "NULL")})`);
+      // The name of an expression is up to the engine.
+      const named = inSqlite.columns().filter(({ name }) => /^[a-z]\w*$/i.test(name));
+      for (const { name } of named) if (!fields.some((field) => field.name === name)) faults.push(`lacks the column ${name}`);
+    }
+    // The test for SQLite requires reasons for these.
+    const known = scansOf(database, sql).filter(({ index, keys }) => !SMALL.has(index) && !keys.some((key) => SINGLE_KEYS.has(key)));
+    const isKnown = ({ table, keys }: Scan) => SMALL.has(table) || known.some((scan) => scan.table === table && (keys > 0 || scan.keys.length === 0));
+    return [...faults, ...scansIn(plan, indexes).flatMap((scan) => (isKnown(scan) ? [] : `scans ${scan.table} by ${scan.name}`))];
+  }
+
+  return async (statement) => {
+    let problems: Problem[] | null = null;
+    for (const text of statement.texts) {
+      const database = [registry, platform].find((schema) => accepts(schema, text));
+      if (database === undefined) continue;
+      const faults = await faultsOf(database, withColumns(database, text)).catch((error: Error) => [`fails (${error.message})`]);
+      problems ??= [];
+      problems.push(...faults.map((fault) => ({ statement, text, fault })));
+    }
+    return problems;
+  };
+}
+
+/** A read of more rows as the data grows. `keys` is the number of columns that narrow it. */
+interface Scan extends Pick<Index, "name" | "table"> {
+  readonly keys: number;
+}
+
+/** @param isLimited whether the node above stops after some rows */
+function scansIn(plan: Plan, indexes: ReadonlyMap<string, Index>, isLimited = false): Scan[] {
+  const type = plan["Node Type"];
+  const passesLimit = type === "Limit" || (isLimited && /^(Result|Subquery Scan|Incremental Sort|Nested Loop)$/.test(type));
+  const below = (plan.Plans ?? []).flatMap((child) => scansIn(child, indexes, passesLimit && /Outer|Subquery/.test(child["Parent Relationship"] ?? "")));
+  if (type === "Seq Scan") return [{ table: plan["Relation Name"]?.replace("registry_", "") ?? "", name: "no index", keys: 0 }, ...below];
+  const index = indexes.get(plan["Index Name"] ?? "");
+  if (index === undefined || SMALL.has(index.name)) return below;
+  const has = (column: string | undefined, operator: string) => new RegExp(`\\("?${column}"? ${operator}`).test(plan["Index Cond"] ?? "");
+  const open = index.columns.findIndex((column) => !has(column, "="));
+  const keys = open < 0 ? index.columns : index.columns.slice(0, open);
+  const ends = ["<", ">"].filter((operator) => has(index.columns[open], operator)).length;
+  const isFiltered = plan.Filter?.includes(" AND ") ?? false;
+  const isBounded = open < 0 || ends === 2 || keys.some((key) => SINGLE_KEYS.has(key)) || (isLimited && !isFiltered);
+  return isBounded ? below : [{ ...index, keys: keys.length + ends }, ...below];
+}
