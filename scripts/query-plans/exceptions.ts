@@ -13,9 +13,9 @@ export const SMALL: ReadonlySet<string> = new Set([
   // At most `tenantAgents` rows.
   "agents",
   // Read by owner, who has at most `mcpServers` rows, and as a whole by an export.
-  "sqlite_autoindex_mcp_servers_2",
+  ...["sqlite_autoindex_mcp_servers_2", "registry_mcp_servers_tenant_id_owner_name_key"],
   // Read by member, who has at most `personalCredentials` rows.
-  "sqlite_autoindex_personal_credentials_2",
+  ...["sqlite_autoindex_personal_credentials_2", "registry_personal_credentials_tenant_id_user_id_name_key"],
   // A few rows for each person.
   ...["invitations", "members", "memberships", "operator_invitations", "operators"],
   // At most `directoryUsers` and `directoryGroups` rows for each provider, with the pairs of both, and one for each person.
@@ -227,5 +227,17 @@ export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
       "server/cluster/logs/log-table.ts: DELETE FROM log USING writer WHERE log_id = ANY ($12",
       "server/cluster/logs/log-table.ts: SELECT unnest($12",
     ],
+  },
+];
+
+/** Statements of registries and of the platform that PostgreSQL rejects, or for which it reads more than SQLite. */
+export const SHARED_EXCEPTIONS: readonly Exception[] = [
+  {
+    reason: "Deletes each row that it reads.",
+    statements: ["server/transports/rest/idempotency.ts: WHERE created_at < ?"],
+  },
+  {
+    reason: "Sorts the sessions of one folder. A path is too long for an index that has an order.",
+    statements: ["server/sessions/session-store.ts: cwd = ?"],
   },
 ];

@@ -10,6 +10,7 @@ export interface Plan {
   readonly "Relation Name"?: string;
   readonly "Index Cond"?: string;
   readonly "Recheck Cond"?: string;
+  readonly Output?: readonly string[];
   readonly Filter?: string;
   readonly Plans?: readonly Plan[];
 }
@@ -43,7 +44,7 @@ export async function planOf(client: pg.Client, sql: string, types = ""): Promis
   const count = Math.max(types === "" ? 0 : 1, ...[...sql.matchAll(/\$(\d+)/g)].map(([, number]) => Number(number)));
   await client.query(`DEALLOCATE ALL; PREPARE checked ${types} AS ${sql}`);
   const nulls = count === 0 ? "" : `(${Array(count).fill("NULL").join(", ")})`;
-  const { rows } = await client.query(`EXPLAIN (FORMAT JSON) EXECUTE checked ${nulls}`);
+  const { rows } = await client.query(`EXPLAIN (VERBOSE, FORMAT JSON) EXECUTE checked ${nulls}`);
   return rows[0]["QUERY PLAN"][0].Plan as Plan;
 }
 

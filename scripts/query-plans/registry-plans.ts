@@ -8,6 +8,9 @@ import { scansOf } from "./sqlite-scans.ts";
 import type { Problem, SourceStatement } from "./statements.ts";
 import { accepts } from "./table-owners.ts";
 
+/** Statements that read the schema of a file. */
+const OF_SQLITE = /\b(sqlite_schema|pragma_)/;
+
 /** An index of PostgreSQL, without the column of the tenant. */
 interface Index {
   readonly name: string;
@@ -32,14 +35,16 @@ const FILL = `DO $$ DECLARE one record; BEGIN
   SET diminuendo.tenant = 'acme';
   FOR one IN SELECT table_name, string_agg(CASE
       WHEN column_name = 'tenant_id' THEN '''acme'''
+      WHEN column_name IN ('automation_id', 'created_by', 'integration', 'kind', 'type', 'user_id', 'webhook_id') THEN 'n % 20 + 1'
       WHEN column_default LIKE 'next_of%' OR (column_default IS NULL AND is_nullable = 'NO') THEN 'n'
       ELSE format('CASE WHEN n %% 10 = 0 THEN n::%s ELSE %s END', data_type, coalesce(column_default, format('nullif(n * (n %% 2), 0)::%s', data_type)))
     END, ', ' ORDER BY ordinal_position) AS items
     FROM information_schema.columns WHERE starts_with(table_name, 'registry_') GROUP BY 1 ORDER BY table_name::text::regclass
   LOOP
     EXECUTE format('ALTER TABLE %1$I DISABLE TRIGGER USER; INSERT INTO %1$I SELECT %2$s FROM generate_series(1, ${process.env.N??1000}) AS n ON CONFLICT DO NOTHING;
-      ANALYZE %1$I', one.table_name, one.items);
+      ${process.env.N==="0"?"":"ANALYZE %1$I"}', one.table_name, one.items);
   END LOOP;
+  SET diminuendo.tenant = 'without rows';
 END $$`;
 
 /** The settings of the function that runs the statements. */
@@ -54,7 +59,8 @@ export async function comparePlans({ registry, platform, client }: Engines): Pro
 
   async function faultsOf(database: Database.Database, sql: string): Promise<string[]> {
     const { text, kind } = toPostgres(sql, database === registry);
-    const plan = await planOf(client, text, "(bigint)");
+    // Limits shrink with the tables.
+    const plan = await planOf(client, text.replace(/LIMIT \d{2,}/g, "LIMIT 2"), "(bigint)");
     const { rows } = await client.query("SELECT unnest(parameter_types)::text AS type FROM pg_prepared_statements");
     const faults = rows.some(({ type }) => type === "integer") ? ["has a parameter of 32 bits"] : [];
     const inSqlite = database.prepare(sql);
@@ -65,6 +71,8 @@ export async function comparePlans({ registry, platform, client }: Engines): Pro
       const named = inSqlite.columns().filter(({ name }) => /^[a-z]\w*$/i.test(name));
       for (const { name } of named) if (!fields.some((field) => field.name === name)) faults.push(`lacks the column ${name}`);
     }
+    const steps = database.prepare<unknown[], { detail: string }>(`EXPLAIN QUERY PLAN ${sql}`).all(rows.slice(1).map(() => null));
+    if (sortsPage(plan) && !steps.some(({ detail }) => detail.includes("FOR ORDER BY"))) faults.push("sorts all rows for a page");
     // The test for SQLite requires reasons for these.
     const known = scansOf(database, sql).filter(({ index, keys }) => !SMALL.has(index) && !keys.some((key) => SINGLE_KEYS.has(key)));
     const isKnown = ({ table, keys }: Scan) => SMALL.has(table) || known.some((scan) => scan.table === table && (keys > 0 || scan.keys.length === 0));
@@ -75,13 +83,17 @@ export async function comparePlans({ registry, platform, client }: Engines): Pro
     let problems: Problem[] | null = null;
     for (const text of statement.texts) {
       const database = [registry, platform].find((schema) => accepts(schema, text));
-      if (database === undefined) continue;
+      if (database === undefined || OF_SQLITE.test(text)) continue;
       const faults = await faultsOf(database, withColumns(database, text)).catch((error: Error) => [`fails (${error.message})`]);
       problems ??= [];
       problems.push(...faults.map((fault) => ({ statement, text, fault })));
     }
     return problems;
   };
+}
+
+function sortsPage({ "Node Type": type, Plans: below = [] }: Plan): boolean {
+  return below.some((child) => (type === "Limit" && child["Node Type"] === "Sort") || sortsPage(child));
 }
 
 /** A read of more rows as the data grows. `keys` is the number of columns that narrow it. */
@@ -97,11 +109,12 @@ function scansIn(plan: Plan, indexes: ReadonlyMap<string, Index>, isLimited = fa
   if (type === "Seq Scan") return [{ table: plan["Relation Name"]?.replace("registry_", "") ?? "", name: "no index", keys: 0 }, ...below];
   const index = indexes.get(plan["Index Name"] ?? "");
   if (index === undefined || SMALL.has(index.name)) return below;
-  const has = (column: string | undefined, operator: string) => new RegExp(`\\("?${column}"? ${operator}`).test(plan["Index Cond"] ?? "");
+  const has = (column: string | undefined, operator: string) => new RegExp(`[(.]"?${column}"? ${operator}`).test(plan["Index Cond"] ?? "");
   const open = index.columns.findIndex((column) => !has(column, "="));
   const keys = open < 0 ? index.columns : index.columns.slice(0, open);
   const ends = ["<", ">"].filter((operator) => has(index.columns[open], operator)).length;
   const isFiltered = plan.Filter?.includes(" AND ") ?? false;
-  const isBounded = open < 0 || ends === 2 || keys.some((key) => SINGLE_KEYS.has(key)) || (isLimited && !isFiltered);
+  const isExists = plan["Parent Relationship"] === "InitPlan" && !plan.Output?.length;
+  const isBounded = open < 0 || ends === 2 || keys.some((key) => SINGLE_KEYS.has(key)) || ((isLimited || isExists) && !isFiltered);
   return isBounded ? below : [{ ...index, keys: keys.length + ends }, ...below];
 }

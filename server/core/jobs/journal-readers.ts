@@ -63,7 +63,7 @@ const BATCH = 200;
 /** Delays before a reader that failed is called again. */
 const BACKOFF = { firstMs: 1000, maxMs: 60_000 };
 
-const POSITION = "coalesce((SELECT sequence FROM journal_readers WHERE name = ?), 0)";
+const POSITION = "(SELECT coalesce(max(sequence), 0) FROM journal_readers WHERE name = ?)";
 /** `read_until` is the position of the reader. In a join with it, SQLite would read the journal from its start. */
 const UNREAD = `SELECT *, ${POSITION} AS read_until FROM journal WHERE sequence > ${POSITION} ORDER BY sequence LIMIT ${BATCH}`;
 /** Finds a row if a reader has not reached the last entry. */

@@ -122,7 +122,7 @@ export class ConfigurationRecorder implements ChangeRecorder {
   /** Returns the states after the latest recorded changes. The store itself does not keep earlier ones. */
   async #statesOf(tenantId: string, subjects: readonly string[]): Promise<Map<string, KnownState>> {
     const sql = `SELECT subject, CAST(data ->> 'version' AS BIGINT) AS version, change ->> 'after' AS after FROM journal WHERE sequence IN (
-      SELECT (SELECT max(sequence) FROM journal WHERE subject = wanted.value) FROM json_each(?) AS wanted)`;
+      SELECT DISTINCT (SELECT max(sequence) FROM journal WHERE subject = wanted.value) FROM json_each(?) AS wanted)`;
     const registry = { kind: "registry", tenantId } as const;
     const rows = await this.#options.storage.query<{ subject: string; version: number; after: string | null }>(registry, sql, [
       JSON.stringify(subjects),

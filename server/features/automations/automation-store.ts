@@ -42,8 +42,8 @@ const COLUMNS: Columns<StoredAutomation> = {
 };
 
 // @reads jobs: one query finds them among all automations.
-const STALLED = `SELECT * FROM automations WHERE state = 'active' AND next_at IS NOT NULL AND NOT EXISTS (
-  SELECT 1 FROM jobs WHERE type = '${FIRE_JOB}' AND dedupe_key = automations.id || '/' || next_at AND ended_at IS NULL)`;
+const STALLED = `SELECT * FROM automations WHERE state = 'active' AND next_at IS NOT NULL AND (
+  SELECT 1 FROM jobs WHERE type = '${FIRE_JOB}' AND dedupe_key = automations.id || '/' || next_at AND ended_at IS NULL) IS NULL`;
 
 /** Reads the automations of a tenant. */
 export class AutomationStore {

@@ -321,8 +321,8 @@ export class RunStore {
 
   /** Returns the latest run of each automation, by the ID of the automation. */
   async latest(tenantId: string, automationIds: readonly string[]): Promise<Map<string, StoredRun>> {
-    const sql = `SELECT automation_runs.* FROM json_each(?) JOIN automation_runs
-      ON number = (SELECT max(number) FROM automation_runs WHERE automation_id = json_each.value)`;
+    const sql = `SELECT * FROM automation_runs WHERE number IN (
+      SELECT DISTINCT (SELECT max(number) FROM automation_runs WHERE automation_id = value) FROM json_each(?))`;
     const runs = await this.#query(tenantId, sql, [JSON.stringify(automationIds)]);
     return new Map(runs.map((run) => [run.automationId, run]));
   }

@@ -80,11 +80,11 @@ export class WebhookStore {
 
   /** Returns all webhooks that receive entries. */
   enabled(tenantId: string): Promise<StoredWebhook[]> {
-    return this.#query(tenantId, "SELECT * FROM webhooks WHERE is_enabled = 1", []);
+    return this.#query(tenantId, "SELECT * FROM webhooks WHERE is_enabled = 1 ORDER BY number", []);
   }
 
   ofUser(tenantId: string, userId: string): Promise<StoredWebhook[]> {
-    return this.#query(tenantId, "SELECT * FROM webhooks WHERE created_by = ?", [userId]);
+    return this.#query(tenantId, "SELECT * FROM webhooks WHERE created_by = ? ORDER BY number", [userId]);
   }
 
   /** Returns the secrets that sign: the current one, and the previous one until it expires. */

@@ -19,16 +19,20 @@ export const COMMIT_TABLES = `
   ) WITH (fillfactor = 30);
 `;
 
+/** Characters of statements at which a backend discards its plans. Filters of requests can be combined to any number of statements. */
+const MAX_PREPARED_LENGTH = 300_000;
+
 /**
  * `run_statements` runs `StatementCall`s in a scope, together or not at all. Returns JSON: for each statement its rows or the number of
  * changed rows, or else a `TransferredError`. An error of the server, as opposed to one of the statements, fails the whole transaction.
  *
  * A backend prepares a statement when it first misses it, so this works behind a pooler, too. Plans are kept while tables grow, so they
- * must use indexes even for tables that are still small.
+ * must use indexes even for tables that are still small: as in SQLite, each is a nest of loops over indexes.
  */
 const RUN_STATEMENTS = `
   CREATE FUNCTION run_statements(scope text, calls jsonb, texts text) RETURNS text LANGUAGE plpgsql
-  SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET jit = off AS $$
+  SET plan_cache_mode = force_generic_plan SET jit = off
+  SET enable_seqscan = off SET enable_bitmapscan = off SET enable_hashjoin = off SET enable_mergejoin = off SET enable_material = off AS $$
   DECLARE
     is_missing boolean := false;
     missing text;
@@ -45,6 +49,9 @@ const RUN_STATEMENTS = `
       results := '{}';
       BEGIN
         IF is_missing THEN
+          IF (SELECT sum(length(statement)) FROM pg_prepared_statements WHERE from_sql) > ${MAX_PREPARED_LENGTH} THEN
+            FOR missing IN SELECT name FROM pg_prepared_statements WHERE from_sql LOOP EXECUTE format('DEALLOCATE %I', missing); END LOOP;
+          END IF;
           FOR missing IN SELECT value ->> 'name' FROM jsonb_array_elements(calls) EXCEPT SELECT name FROM pg_prepared_statements LOOP
             EXECUTE format('PREPARE %I (bigint) AS %s', missing, texts::jsonb ->> missing);
           END LOOP;

@@ -15,7 +15,8 @@ export const REGISTRY_TABLES = inByteOrder(`
   );
   CREATE INDEX sessions_by_update ON registry_sessions (tenant_id, updated_at, id);
   CREATE INDEX sessions_to_recover ON registry_sessions (tenant_id, id) WHERE status NOT IN ('inactive', 'error') OR queued_turns > 0;
-  CREATE INDEX sessions_by_cwd ON registry_sessions (tenant_id, cwd, updated_at, id) WHERE cwd IS NOT NULL;
+  -- A path can exceed the 2,700 bytes that fit into a B-tree.
+  CREATE INDEX sessions_by_cwd ON registry_sessions USING spgist (cwd) WHERE cwd IS NOT NULL;
   CREATE INDEX sessions_copying ON registry_sessions (tenant_id, id) WHERE is_copying = 1;
   CREATE INDEX sessions_cloning ON registry_sessions (tenant_id) WHERE repository LIKE '%"cloning"%' OR source LIKE '%"cloning"%';
   CREATE INDEX sessions_unarchived ON registry_sessions (tenant_id, updated_at, id) WHERE archived = 0;
@@ -36,8 +37,6 @@ export const REGISTRY_TABLES = inByteOrder(`
     PRIMARY KEY (tenant_id, id)
   );
   CREATE INDEX credit_ledger_by_turn ON registry_credit_ledger (tenant_id, turn_id, id) WHERE turn_id IS NOT NULL;
-  CREATE INDEX credit_ledger_held ON registry_credit_ledger (tenant_id, session_id, turn_id, amount, id)
-    WHERE kind IN ('reservation', 'release');
   CREATE INDEX credit_ledger_by_session ON registry_credit_ledger (tenant_id, session_id, id);
   CREATE INDEX credit_ledger_by_user ON registry_credit_ledger (tenant_id, user_id, id);
   CREATE INDEX credit_ledger_grants ON registry_credit_ledger (tenant_id, id) WHERE kind = 'grant';
@@ -65,7 +64,6 @@ export const REGISTRY_TABLES = inByteOrder(`
   CREATE INDEX files_by_hash ON registry_files (tenant_id, hash, number);
   CREATE INDEX files_deleted ON registry_files (tenant_id, deleted_at, number) WHERE deleted_at IS NOT NULL;
   CREATE INDEX files_unused ON registry_files (tenant_id, created_at, number) WHERE used_at IS NULL AND deleted_at IS NULL;
-  CREATE INDEX files_counted ON registry_files (tenant_id, deleted_at, expires_at, size, is_counted, number) WHERE is_counted = 1;
   CREATE INDEX files_temporary ON registry_files (tenant_id, deleted_at, expires_at, size, number)
     WHERE is_counted = 1 AND coalesce(deleted_at, expires_at) IS NOT NULL;
   ${scopedToTenant("files", "number")}
@@ -338,8 +336,11 @@ export const REGISTRY_TABLES = inByteOrder(`
   CREATE TABLE registry_repositories (
     number bigint, id text NOT NULL, name text NOT NULL, kind text NOT NULL, location text NOT NULL, credential text, setup_command text,
     copy_files text, created_by text NOT NULL, created_at bigint NOT NULL, version bigint NOT NULL, ${TENANT},
-    PRIMARY KEY (tenant_id, number), UNIQUE (tenant_id, location), UNIQUE (tenant_id, id)
+    PRIMARY KEY (tenant_id, number), UNIQUE (tenant_id, id)
   );
+  -- A location can be too long for a B-tree, too. The cast needs doubled backslashes.
+  CREATE UNIQUE INDEX repositories_by_location ON registry_repositories
+    (tenant_id, sha256(replace(location, chr(92), repeat(chr(92), 2))::bytea));
   ${scopedToTenant("repositories", "number")}
 
   CREATE TABLE registry_agents (

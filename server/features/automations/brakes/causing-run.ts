@@ -31,10 +31,11 @@ const ECHO_MS = 2 * 86_400_000;
 const OF_ENTRY = `
   SELECT automation_id AS "automationId", ancestors FROM automation_runs WHERE number = (SELECT max(number) FROM (
     SELECT number FROM automation_runs WHERE id IN (?, ?, ?,
-      (SELECT run_id FROM inbox_items WHERE id = coalesce(?, (SELECT input ->> 'itemId' FROM jobs WHERE id = ?))),
+      (SELECT run_id FROM inbox_items WHERE id = (SELECT coalesce(?, (SELECT input ->> 'itemId' FROM jobs WHERE id = ?)))),
       (SELECT input ->> 'runId' FROM jobs WHERE id = ?))
     UNION ALL SELECT max(number) FROM automation_runs WHERE session_id = ?
-    UNION ALL SELECT number FROM automation_steps JOIN automation_runs ON automation_runs.id = run_id WHERE automation_steps.session_id = ?) AS runs)`;
+    UNION ALL SELECT number FROM automation_steps JOIN automation_runs ON automation_runs.id = run_id
+    WHERE automation_steps.session_id = ?) AS runs)`;
 
 // @reads inbox_items: they have the texts that were sent about runs.
 const NOTIFICATIONS = `

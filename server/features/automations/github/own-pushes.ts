@@ -6,11 +6,11 @@ const ECHO_MS = 10 * 60_000;
 
 type Pusher = Readonly<Record<"automationId" | "ancestors", string>>;
 
-// @reads session_pushes: they are the work of the runs that had these sessions at the time.
+// @reads session_pushes: they are the work of the runs that had these sessions at the time. The table has only the beginning of a long ref.
 const PUSHER = `
   WITH pushes AS (
-    SELECT session_id, pushed_at FROM session_pushes WHERE commit_id = ? AND ref = coalesce(?, ref)
-    UNION ALL SELECT session_id, pushed_at FROM session_pushes WHERE pushed_at > ? AND ref = ?)
+    SELECT session_id, pushed_at FROM session_pushes WHERE commit_id = ? AND ref = coalesce(substr(?, 1, 600), ref)
+    UNION ALL SELECT session_id, pushed_at FROM session_pushes WHERE pushed_at > ? AND ref = substr(?, 1, 600))
   SELECT automation_id AS "automationId", ancestors FROM automation_runs WHERE number = (SELECT max(number) FROM (
     SELECT number FROM pushes CROSS JOIN automation_runs
     WHERE automation_runs.session_id = pushes.session_id AND pushed_at BETWEEN started_at AND coalesce(ended_at, pushed_at)

@@ -57,7 +57,7 @@ export class ConversationStore {
   /** Lists the conversations whose sessions some entries of the journal are about. */
   changed(after: number, until: number): Promise<Conversation[]> {
     // The concatenation keeps SQLite from reading all conversations of the integration.
-    const subjects = "SELECT substr(subject, length('sessions/') + 1) FROM journal WHERE sequence > ? AND sequence <= ?";
+    const subjects = "SELECT DISTINCT substr(subject, length('sessions/') + 1) FROM journal WHERE sequence > ? AND sequence <= ?";
     return this.#query<Conversation>(`${SELECT} WHERE integration || '' = ? AND session_id IN (${subjects})`, [
       this.#integration,
       after,

@@ -4,9 +4,10 @@ import type { RefUpdate } from "./ref-updates.ts";
 /** Time for which a push is kept, in ms. GitHub can deliver its webhook again for 3 days. */
 const KEPT_MS = 4 * 86_400_000;
 
+/** A ref is recognized by its first 600 characters, because more may not fit into an index of PostgreSQL. */
 const ADD = `
   INSERT INTO session_pushes (commit_id, ref, session_id, pushed_at)
-  SELECT value ->> 'commit', value ->> 'ref', ?, ? FROM json_each(?) GROUP BY 1, 2
+  SELECT value ->> 'commit', substr(value ->> 'ref', 1, 600), ?, ? FROM json_each(?) GROUP BY 1, 2
   ON CONFLICT (commit_id, ref) DO UPDATE SET session_id = excluded.session_id, pushed_at = excluded.pushed_at`;
 
 /** Returns the statements that record a push of a session, so that automations recognize the webhooks about it. */
