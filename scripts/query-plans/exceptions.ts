@@ -233,6 +233,14 @@ export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
 /** Statements of registries and of the platform that PostgreSQL rejects, or for which it reads more than SQLite. */
 export const SHARED_EXCEPTIONS: readonly Exception[] = [
   {
+    reason: "Sorts the files that a sweep removes.",
+    statements: ["server/files/uploads/uploads.ts: WHERE used_at IS NULL"],
+  },
+  {
+    reason: "Scans only while the table has the few rows of its first statistics.",
+    statements: ["server/features/integrations/conversations/conversation-store.ts: AND session_id IN"],
+  },
+  {
     reason: "Deletes each row that it reads.",
     statements: ["server/transports/rest/idempotency.ts: WHERE created_at < ?"],
   },
@@ -240,4 +248,12 @@ export const SHARED_EXCEPTIONS: readonly Exception[] = [
     reason: "Sorts the sessions of one folder. A path is too long for an index that has an order.",
     statements: ["server/sessions/session-store.ts: cwd = ?"],
   },
+];
+
+/** The intended differences between the tables of both engines. */
+export const SCHEMA_DIFFERENCES: readonly string[] = [
+  // No statement needs them, and they would mislead the planner.
+  ...["credit_ledger index credit_ledger_held: only in SQLite", "files index files_counted: only in SQLite"],
+  // The unique index is on a hash.
+  ...["repositories index repositories_by_location: only in PostgreSQL", "repositories unique location: only in SQLite"],
 ];

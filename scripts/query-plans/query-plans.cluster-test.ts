@@ -1,20 +1,34 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { MIGRATIONS } from "../../server/cluster/database/schema.ts";
-import { startTestCluster } from "../../server/cluster/testing/test-cluster.ts";
-import { POSTGRES_EXCEPTIONS } from "./exceptions.ts";
+import { clusterOf } from "../../server/cluster/testing/on-postgres.ts";
+import { MIGRATIONS } from "../../server/core/storage/database-files.ts";
+import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { auditNames, auditTexts, rotationTexts } from "./composed-statements.ts";
+import { POSTGRES_EXCEPTIONS, SCHEMA_DIFFERENCES, SHARED_EXCEPTIONS } from "./exceptions.ts";
+import { comparePlans } from "./registry-plans.ts";
+import { schemaDifferences } from "./schema-facts.ts";
 import { postgresProblems } from "./postgres-problems.ts";
-import { gatewaySchemas } from "./schemas.ts";
+import { gatewaySchemas, openSchema } from "./schemas.ts";
 import { sqliteProblems } from "./sqlite-problems.ts";
 import { findStatements, isForPostgres, type Problem, readSources, report } from "./statements.ts";
 
-test("no statement for PostgreSQL reads a whole table that grows, except those that are listed with a reason", async () => {
-  const client = new pg.Client((await startTestCluster()).databaseUrl);
+const CODE = readSources();
+const STATEMENTS = findStatements(CODE);
+/** Their own databases have tables with the names of those in a registry. */
+const WITH_OWN_DATABASE = /^server\/(identity\/provider|features\/search\/index)\/|^packages\//;
+
+/** Opens empty tables in both engines. Row security applies to the client. */
+async function openEngines() {
+  const client = new pg.Client((await clusterOf(await temporaryFolder())).databaseUrl);
   await client.connect();
   onTestFinished(() => client.end());
-  await client.query(["CREATE TABLE cluster (version integer NOT NULL)", ...MIGRATIONS].join(";\n"));
+  return { client, registry: openSchema(":memory:", MIGRATIONS.registry), platform: openSchema(":memory:", MIGRATIONS.platform) };
+}
+
+test("no statement for PostgreSQL reads a whole table that grows, except those that are listed with a reason", async () => {
+  const { client } = await openEngines();
   const copies = gatewaySchemas();
-  const statements = findStatements(readSources()).filter(isForPostgres);
+  const statements = STATEMENTS.filter(isForPostgres);
   const problems: Problem[] = [];
   for (const statement of statements) {
     const isForCopy = sqliteProblems(statement, copies).every(({ fault }) => fault.startsWith("scans"));
@@ -22,4 +36,34 @@ test("no statement for PostgreSQL reads a whole table that grows, except those t
   }
   expect(statements.length).toBeGreaterThan(100);
   expect(report(problems, POSTGRES_EXCEPTIONS)).toEqual([]);
+});
+
+test("each statement of a registry or the platform fits PostgreSQL, and reads no more there than in SQLite", async () => {
+  const compare = await comparePlans(await openEngines());
+  const [names, rotation] = [auditNames(CODE), await rotationTexts(CODE)];
+  const composed = [...(await auditTexts(names)), ...(await auditTexts(names, { search: "ada", type: "a,b" })), ...rotation];
+  const results: Problem[][] = [];
+  for (const statement of [...STATEMENTS, { path: "composed", line: 0, texts: composed }]) {
+    const problems = WITH_OWN_DATABASE.test(statement.path) ? null : await compare(statement);
+    if (problems !== null) results.push(problems);
+  }
+  expect(rotation.length).toBeGreaterThanOrEqual(12);
+  expect(results.length).toBeGreaterThan(350);
+  expect.soft(report(results.flat(), SHARED_EXCEPTIONS)).toEqual([]);
+
+  for (const [text, fault] of Object.entries({
+    "SELECT id FROM jobs WHERE id IS ?": "fails (syntax error",
+    "SELECT id AS jobId FROM jobs WHERE id = ?": "lacks the column jobId",
+    "SELECT id FROM jobs WHERE number = ? + 1": "has a parameter of 32 bits",
+    "SELECT id FROM jobs WHERE id = coalesce(?, '')": "scans jobs",
+  })) {
+    expect(await compare({ path: "", line: 0, texts: [text] })).toMatchObject([{ fault: expect.stringContaining(fault) }]);
+  }
+});
+
+test("both engines have the same tables, columns, defaults, keys, indexes and triggers", async () => {
+  const { registry, platform, client } = await openEngines();
+  expect(await schemaDifferences([registry, platform], client)).toEqual(SCHEMA_DIFFERENCES.toSorted());
+  registry.exec("ALTER TABLE objects ADD COLUMN owner TEXT");
+  expect(await schemaDifferences([registry], client)).toContain("objects column 3 owner TEXT: only in SQLite");
 });

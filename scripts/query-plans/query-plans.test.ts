@@ -3,11 +3,10 @@ import type Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { folderStorage } from "../../packages/rooms/src/folder.ts";
 import type { AuditName } from "../../server/core/modules/module.ts";
-import { JournalReader } from "../../server/features/audit/journal-reader.ts";
 import { changeIndex } from "../../server/features/search/sqlite/index-file.ts";
-import { AUDITED_FILE_NAME } from "../../server/files/uploads/file-rows.ts";
 import { IdentityProcess } from "../../server/test/fixtures/identity-process.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { auditNames, auditTexts } from "./composed-statements.ts";
 import { SQLITE_EXCEPTIONS } from "./exceptions.ts";
 import { gatewaySchemas, openSchema } from "./schemas.ts";
 import { sqliteProblems } from "./sqlite-problems.ts";
@@ -43,29 +42,16 @@ test("without a reason, no statement for SQLite reads more rows as the data grow
   expect([...report(forSqlite, SQLITE_EXCEPTIONS), ...ownershipProblems(statements, code, schemasOf)]).toEqual([]);
 });
 
-/** Returns the faults of the audit's statements with some tables of names. Modules name them at run time, which `findStatements` misses. */
+/** Returns the faults of the audit's statements with some tables of names. */
 async function auditFaults(names: readonly AuditName[], filter: { search?: string } = {}): Promise<string[]> {
-  const texts: string[] = [];
-  const query = async <Row>(_: unknown, sql: string): Promise<Row[]> => {
-    texts.push(sql);
-    return [{ oldest: 1, newest: 1 } as Row];
-  };
-  const reader = new JournalReader({ query }, () => names);
-  for (const order of ["oldest", "newest"] as const)
-    await reader.read("acme", { ...filter, scope: { kind: "audit", userId: "ada" }, order, start: undefined, limit: 1 });
+  const texts = await auditTexts(names, filter);
   const registry = gatewaySchemas().slice(0, 1);
   const problems = texts.flatMap((text) => sqliteProblems({ path: "", line: 0, texts: [text] }, registry));
   return [...new Set(problems.map(({ fault }) => fault.replace(/ by .+/, "")))];
 }
 
 test("the audit reads each name by an index, and only a search scans the names", async () => {
-  const lists = [...readSources().values()].flatMap((source) => source.match(/\bauditNames: [^\]]+/g) ?? []);
-  const names = lists.flatMap((list) => {
-    const items = list.match(/\{[^}]+\}/g) ?? [list];
-    return items.map(
-      (item): AuditName => JSON.parse(item.replace(/(\w+): /g, '"$1": ').replace("AUDITED_FILE_NAME", JSON.stringify(AUDITED_FILE_NAME))),
-    );
-  });
+  const names = auditNames(readSources());
   expect(names.map(({ table }) => table)).toEqual(expect.arrayContaining(["sessions", "members"]));
   expect(await auditFaults(names)).toEqual([]);
   expect(names.map(({ table }) => `scans ${table}`)).toEqual(expect.arrayContaining(await auditFaults(names, { search: "ada" })));

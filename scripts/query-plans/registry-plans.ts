@@ -19,7 +19,7 @@ interface Index {
 }
 
 /** The same tables in both engines. */
-export interface Engines {
+interface Engines {
   readonly registry: Database.Database;
   readonly platform: Database.Database;
   readonly client: pg.Client;
@@ -30,36 +30,23 @@ const INDEXES = `
     array_remove(ARRAY(SELECT btrim(pg_get_indexdef(indexrelid, at, true), '"') FROM generate_series(1, indnkeyatts) AS at), 'tenant_id') AS columns
   FROM pg_index`;
 
-/** Gives each table rows, because the planner chooses at random between the indexes of an empty one. Some have defaults and nulls. */
-const FILL = `DO $$ DECLARE one record; BEGIN
-  SET diminuendo.tenant = 'acme';
-  FOR one IN SELECT table_name, string_agg(CASE
-      WHEN column_name = 'tenant_id' THEN '''acme'''
-      WHEN column_name IN ('automation_id', 'created_by', 'integration', 'kind', 'type', 'user_id', 'webhook_id') THEN 'n % 20 + 1'
-      WHEN column_default LIKE 'next_of%' OR (column_default IS NULL AND is_nullable = 'NO') THEN 'n'
-      ELSE format('CASE WHEN n %% 10 = 0 THEN n::%s ELSE %s END', data_type, coalesce(column_default, format('nullif(n * (n %% 2), 0)::%s', data_type)))
-    END, ', ' ORDER BY ordinal_position) AS items
-    FROM information_schema.columns WHERE starts_with(table_name, 'registry_') GROUP BY 1 ORDER BY table_name::text::regclass
-  LOOP
-    EXECUTE format('ALTER TABLE %1$I DISABLE TRIGGER USER; INSERT INTO %1$I SELECT %2$s FROM generate_series(1, ${process.env.N??1000}) AS n ON CONFLICT DO NOTHING;
-      ${process.env.N==="0"?"":"ANALYZE %1$I"}', one.table_name, one.items);
-  END LOOP;
-  SET diminuendo.tenant = 'without rows';
-END $$`;
-
 /** The settings of the function that runs the statements. */
 const SETTINGS = `
   SELECT set_config(split_part(setting, '=', 1), split_part(setting, '=', 2), false)
   FROM pg_proc, unnest(proconfig) AS setting WHERE proname = 'run_statements'`;
 
 /** Returns a function that lists how PostgreSQL differs from SQLite for a statement; null if it is for neither a registry nor the platform. */
-export async function comparePlans({ registry, platform, client }: Engines): Promise<(statement: SourceStatement) => Promise<Problem[] | null>> {
-  await client.query(`${SETTINGS}; ${FILL}`);
+export async function comparePlans({
+  registry,
+  platform,
+  client,
+}: Engines): Promise<(statement: SourceStatement) => Promise<Problem[] | null>> {
+  await client.query(SETTINGS);
   const indexes = new Map((await client.query<Index>(INDEXES)).rows.map((index) => [index.name, index]));
 
   async function faultsOf(database: Database.Database, sql: string): Promise<string[]> {
     const { text, kind } = toPostgres(sql, database === registry);
-    // Limits shrink with the tables.
+    // The statistics are those of a few sample rows, so limits have to be small, too.
     const plan = await planOf(client, text.replace(/LIMIT \d{2,}/g, "LIMIT 2"), "(bigint)");
     const { rows } = await client.query("SELECT unnest(parameter_types)::text AS type FROM pg_prepared_statements");
     const faults = rows.some(({ type }) => type === "integer") ? ["has a parameter of 32 bits"] : [];
@@ -72,16 +59,18 @@ export async function comparePlans({ registry, platform, client }: Engines): Pro
       for (const { name } of named) if (!fields.some((field) => field.name === name)) faults.push(`lacks the column ${name}`);
     }
     const steps = database.prepare<unknown[], { detail: string }>(`EXPLAIN QUERY PLAN ${sql}`).all(rows.slice(1).map(() => null));
-    if (sortsPage(plan) && !steps.some(({ detail }) => detail.includes("FOR ORDER BY"))) faults.push("sorts all rows for a page");
+    if (sortsPage(plan) && !/ id = \?|GROUP BY/.test(sql) && !steps.some(({ detail }) => detail.includes("FOR ORDER BY")))
+      faults.push("sorts all rows for a page");
     // The test for SQLite requires reasons for these.
     const known = scansOf(database, sql).filter(({ index, keys }) => !SMALL.has(index) && !keys.some((key) => SINGLE_KEYS.has(key)));
-    const isKnown = ({ table, keys }: Scan) => SMALL.has(table) || known.some((scan) => scan.table === table && (keys > 0 || scan.keys.length === 0));
+    const isKnown = ({ table, keys }: Scan) =>
+      SMALL.has(table) || known.some((scan) => scan.table === table && (keys > 0 || scan.keys.length === 0));
     return [...faults, ...scansIn(plan, indexes).flatMap((scan) => (isKnown(scan) ? [] : `scans ${scan.table} by ${scan.name}`))];
   }
 
   return async (statement) => {
     let problems: Problem[] | null = null;
-    for (const text of statement.texts) {
+    for (const text of variedTexts(statement.texts)) {
       const database = [registry, platform].find((schema) => accepts(schema, text));
       if (database === undefined || OF_SQLITE.test(text)) continue;
       const faults = await faultsOf(database, withColumns(database, text)).catch((error: Error) => [`fails (${error.message})`]);
@@ -90,6 +79,17 @@ export async function comparePlans({ registry, platform, client }: Engines): Pro
     }
     return problems;
   };
+}
+
+/** Leaves out the texts that only combine the parts of earlier ones. Some statements have hundreds. */
+function variedTexts(texts: readonly string[]): string[] {
+  const seen = new Set<string>();
+  return texts.filter((text) => {
+    const before = seen.size;
+    const words = text.split(" ");
+    for (const at of words.keys()) seen.add(words.slice(at, at + 5).join(" "));
+    return texts.length < 25 || seen.size > before;
+  });
 }
 
 function sortsPage({ "Node Type": type, Plans: below = [] }: Plan): boolean {
@@ -105,7 +105,9 @@ interface Scan extends Pick<Index, "name" | "table"> {
 function scansIn(plan: Plan, indexes: ReadonlyMap<string, Index>, isLimited = false): Scan[] {
   const type = plan["Node Type"];
   const passesLimit = type === "Limit" || (isLimited && /^(Result|Subquery Scan|Incremental Sort|Nested Loop)$/.test(type));
-  const below = (plan.Plans ?? []).flatMap((child) => scansIn(child, indexes, passesLimit && /Outer|Subquery/.test(child["Parent Relationship"] ?? "")));
+  const below = (plan.Plans ?? []).flatMap((child) =>
+    scansIn(child, indexes, passesLimit && /Outer|Subquery/.test(child["Parent Relationship"] ?? "")),
+  );
   if (type === "Seq Scan") return [{ table: plan["Relation Name"]?.replace("registry_", "") ?? "", name: "no index", keys: 0 }, ...below];
   const index = indexes.get(plan["Index Name"] ?? "");
   if (index === undefined || SMALL.has(index.name)) return below;

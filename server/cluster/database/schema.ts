@@ -5,6 +5,7 @@ import { CHANGES_AS_NEWS, COMMIT_FUNCTIONS, COMMIT_TABLES } from "./tables/commi
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
+import { FIRST_STATISTICS } from "./tables/first-statistics.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
@@ -20,7 +21,7 @@ export const MIGRATIONS: readonly string[] = [
   [CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES].join("\n"),
   [LINEAGE_COLUMN, COUNTER_TABLES].join("\n"),
   // Two steps, because gateways that keep copies of the registries must reject the database.
-  [SQLITE_FUNCTIONS, COMMIT_TABLES, REGISTRY_TABLES, PLATFORM_TABLES, SEARCH_TABLES].join("\n"),
+  [SQLITE_FUNCTIONS, COMMIT_TABLES, REGISTRY_TABLES, FIRST_STATISTICS, PLATFORM_TABLES, SEARCH_TABLES].join("\n"),
   [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
 ];
 

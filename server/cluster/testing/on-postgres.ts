@@ -30,7 +30,8 @@ async function create(name: string): Promise<boolean> {
   const server = new pg.Client(inject("postgresUrl"));
   await server.connect();
   try {
-    const exists = async (database: string) => (await server.query("SELECT FROM pg_database WHERE datname = $1", [database])).rowCount === 1;
+    const exists = async (database: string) =>
+      (await server.query("SELECT FROM pg_database WHERE datname = $1", [database])).rowCount === 1;
     await server.query("SELECT pg_advisory_lock(hashtext($1))", [TEMPLATE]);
     if (await exists(name)) return false;
     if (!(await exists(TEMPLATE))) {

@@ -90,10 +90,11 @@ const REVIVE = `
       THEN NULL ELSE CAST(? AS BIGINT) END
   WHERE number = (SELECT number FROM jobs WHERE revive_at <= ? ORDER BY revive_at, number LIMIT 1)`;
 
+/** `IS TRUE` keeps PostgreSQL from reading all due jobs once for each type. */
 const take = (operator: "IN" | "NOT IN") => `
   UPDATE jobs SET state = 'running', owner = ?, attempt = attempt + 1, run_at = NULL, started_at = ?, progress = 0, message = NULL
   WHERE number IN (
-    SELECT number FROM jobs WHERE priority IN (0, 1, 2) AND run_at <= ? AND type ${operator} (SELECT value FROM json_each(?))
+    SELECT number FROM jobs WHERE priority IN (0, 1, 2) AND run_at <= ? AND (type ${operator} (SELECT value FROM json_each(?))) IS TRUE
     ORDER BY priority, run_at, number LIMIT ?)
   RETURNING id, type, input, attempt, revivals, lane, user_id, planned_at, priority, number`;
 const TAKE_OF_TYPES = take("IN");
@@ -110,7 +111,7 @@ const PEEK = `
     (${NEXT}) AS at`;
 
 /** Process that has taken a job: the column `owner` without the number of the query. */
-const RUNNER = "substr(owner, 1, instr(owner, '.') - 1)";
+const RUNNER = "substr(owner, 1, instr(owner || '.', '.') - 1)";
 
 /** Reads which of some jobs a process is running. */
 export const RUNNING = `SELECT id FROM jobs WHERE id IN (SELECT value FROM json_each(?)) AND ${RUNNER} = ?`;

@@ -154,7 +154,7 @@ function conditionsOf(
   const parts: [condition: string, ...SqlValue[]][] = [];
   const [isVisible, ...user] = entryVisibleTo(scope.userId);
   if (scope.kind === "audit") parts.push(["change IS NOT NULL"]);
-  if (scope.kind === "sessions") parts.push([`subject >= 'sessions/' AND subject < 'sessions0' AND ${isVisible}`, ...user]);
+  if (scope.kind === "sessions") parts.push([`substr(subject, 1, 9) = 'sessions/' AND ${isVisible}`, ...user]);
   else parts.push([`(type IN (SELECT value FROM json_each(?)) OR ${isVisible})`, JSON.stringify(WITHOUT_CONTENT), ...user]);
   if (types.length > 0)
     parts.push([`(${types.map(() => "substr(type, 1, length(?)) = ?").join(" OR ")})`, ...types.flatMap((name) => [name, name])]);

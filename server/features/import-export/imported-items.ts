@@ -34,6 +34,9 @@ export class ImportedItems {
   /** Returns the statement that forgets the items of this import, and of all that cannot run again. */
   forget(): Statement {
     // @reads jobs: an import can run again for as long as its job is stored.
-    return { sql: "DELETE FROM imported_items WHERE import_id = ? OR (SELECT 1 FROM jobs WHERE id = import_id) IS NULL", params: [this.#run.job.id] };
+    return {
+      sql: "DELETE FROM imported_items WHERE import_id = ? OR (SELECT 1 FROM jobs WHERE id = import_id) IS NULL",
+      params: [this.#run.job.id],
+    };
   }
 }

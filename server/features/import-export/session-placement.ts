@@ -45,7 +45,7 @@ function registration(record: SessionRecord, importId: string, origin: Origin): 
 export async function removeUnregistered({ storage, sessionStore }: TransferServices, tenantId: string): Promise<void> {
   const registry = { kind: "registry", tenantId } as const;
   // @reads sessions: a deletion must not include a session that was registered since the query.
-  const unregistered = "imported_items WHERE kind = 'sessions' AND NOT EXISTS (SELECT 1 FROM sessions WHERE id = key)";
+  const unregistered = "imported_items WHERE kind = 'sessions' AND (SELECT 1 FROM sessions WHERE id = key) IS NULL";
   if (!storage.hasRegistry(tenantId)) return;
   const rows = await storage.query<{ key: string }>(registry, `SELECT key FROM ${unregistered}`, []);
   for (const { key: sessionId } of rows) await (await sessionStore()).discard(tenantId, sessionId);

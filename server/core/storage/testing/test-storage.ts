@@ -34,7 +34,10 @@ export async function openTestStorage(root?: string, openDatabases = 20): Promis
   });
   let closing: Promise<void> | undefined;
   const close = () => {
-    closing ??= log.flush().then(() => cluster?.leave()).then(() => storage.close());
+    closing ??= log
+      .flush()
+      .then(() => cluster?.leave())
+      .then(() => storage.close());
     return closing;
   };
   onTestFinished(close);
