@@ -254,6 +254,8 @@ export const SHARED_EXCEPTIONS: readonly Exception[] = [
 export const SCHEMA_DIFFERENCES: readonly string[] = [
   // No statement needs them, and they would mislead the planner.
   ...["credit_ledger index credit_ledger_held: only in SQLite", "files index files_counted: only in SQLite"],
+  // Finds the jobs of a gateway that is gone.
+  "jobs index jobs_taken: only in PostgreSQL",
   // The unique index is on a hash.
   ...["repositories index repositories_by_location: only in PostgreSQL", "repositories unique location: only in SQLite"],
 ];

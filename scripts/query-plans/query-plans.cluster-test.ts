@@ -14,8 +14,8 @@ import { findStatements, isForPostgres, type Problem, readSources, report } from
 
 const CODE = readSources();
 const STATEMENTS = findStatements(CODE);
-/** Their own databases have tables with the names of those in a registry. */
-const WITH_OWN_DATABASE = /^server\/(identity\/provider|features\/search\/index)\/|^packages\//;
+/** These have databases of their own, or run only on a single gateway. */
+const WITH_OWN_DATABASE = /^server\/(identity\/provider|features\/search\/(index|sqlite))\/|^packages\//;
 
 /** Opens empty tables in both engines. Row security applies to the client. */
 async function openEngines() {

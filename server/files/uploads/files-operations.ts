@@ -106,8 +106,7 @@ export class FilesOperations implements rest.FilesOperations<Call> {
   }
 }
 
-const IS_MANAGED =
-  `(is_counted = 1 AND is_private >= 0
+const IS_MANAGED = `(is_counted = 1 AND is_private >= 0
   AND (SELECT 1 FROM file_uses JOIN sessions ON sessions.id = session_id WHERE file_id = files.id LIMIT 1) IS NULL)`;
 
 /** Returns the condition for files that a caller can list. Managers can list and delete all that take quota, also those they cannot read, except drafts and those of private sessions. */

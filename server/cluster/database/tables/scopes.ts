@@ -33,8 +33,13 @@ export function scopedToTenant(name: string, numbered?: string): string {
     ALTER TABLE ${table} ALTER ${numbered} SET DEFAULT next_of_${name}();`;
   return `${rowSecurity(table, "tenant_id")}
     ALTER TABLE ${table} ALTER tenant_id SET (n_distinct = 1);
-    CREATE VIEW ${name} WITH (security_invoker) AS SELECT * FROM ${table} WHERE tenant_id = (SELECT ${SCOPE});
+    ${tenantView(name)}
     ${numbered === undefined ? "" : numbering}`;
+}
+
+/** Creates the view of `scopedToTenant`, or gives it the new columns of its table. @public for later migrations */
+export function tenantView(name: string): string {
+  return `CREATE OR REPLACE VIEW ${name} WITH (security_invoker) AS SELECT * FROM registry_${name} WHERE tenant_id = (SELECT ${SCOPE});`;
 }
 
 /** Hides the rows of a table from the transactions of tenants. */
