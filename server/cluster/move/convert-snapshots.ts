@@ -4,10 +4,10 @@ import { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Query } from "../database/database.ts";
 import type { Conversion } from "../database/schema.ts";
-import { loadTables } from "./load-tables.ts";
 import { excludeOlderGateways } from "../snapshots/older-gateways.ts";
 import { RebuiltFiles } from "../snapshots/rebuilt-files.ts";
 import { hasTable, readChanges } from "../snapshots/stored-snapshots.ts";
+import { loadTables } from "./load-tables.ts";
 
 type Progress = (fields: { step: string; done: number; total: number; rows?: number }) => void;
 
