@@ -4,6 +4,7 @@ import { ADA, apiOf, formWith } from "../../features/tenants/testing/test-tenant
 import { ALL_SCOPES, PLATFORM_SCOPE } from "../database/tables/scopes.ts";
 import { StatementCalls } from "../registries/statement-calls.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
+import { PATIENT } from "../work/testing/two-gateways.ts";
 
 const OPTIONS = { withTokens: true };
 const AUTOMATION = { name: "Review", prompt: "Go", agentType: "echo" };
@@ -20,7 +21,7 @@ test("a start sends no statement for a tenant without work, and continues the wo
   for (const token of ["idle~ada", "live~ada", "unread~ada"]) await apiOf(first.url, token)("POST", "sessions", { agentType: "echo" });
   const unread = `SELECT FROM registry_journal entry
     WHERE sequence > (SELECT coalesce(min(sequence), 0) FROM registry_journal_readers WHERE tenant_id = 'idle') AND tenant_id = 'idle'`;
-  await expect.poll(() => cluster.query(unread), { timeout: 20_000 }).toEqual([]);
+  await expect.poll(() => cluster.query(unread), PATIENT).toEqual([]);
   await first.close();
   await cluster.query(`
     INSERT INTO registries (tenant_id) SELECT 'empty-' || generate_series(1, 1000);
@@ -34,8 +35,8 @@ test("a start sends no statement for a tenant without work, and continues the wo
   onTestFinished(() => calls.mockRestore());
   const second = await cluster.start(OPTIONS);
   await second.app.opened;
-  await expect.poll(() => cluster.query("SELECT tenant_id FROM registry_jobs")).toEqual([{ tenant_id: "stalled" }]);
-  await expect.poll(() => second.cluster.claims.keys.map((key) => second.cluster.claims.tenantOf(key))).toContain("live");
+  await expect.poll(() => cluster.query("SELECT tenant_id FROM registry_jobs"), PATIENT).toEqual([{ tenant_id: "stalled" }]);
+  await expect.poll(() => second.cluster.claims.keys.map((key) => second.cluster.claims.tenantOf(key)), PATIENT).toContain("live");
   const scopes = calls.mock.calls.map(([scope]) => scope);
   const tenantIds = new Set(scopes).difference(new Set(["", ALL_SCOPES, PLATFORM_SCOPE]));
   expect([...tenantIds].sort()).toEqual(["due", "live", "orphaned", "stalled", "unread"]);

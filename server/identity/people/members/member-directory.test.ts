@@ -176,3 +176,14 @@ test("everyone in the tenant sees the email of a newer token", async () => {
   };
   await expect.poll(emails).toEqual(["ada@example.com", "new@example.com"]);
 });
+
+test("work without a request gets a member only after the changes of other gateways are applied", async () => {
+  const synced = Promise.withResolvers<void>();
+  const { directory } = await openDirectory({ gateways: { sync: () => synced.promise } });
+  const member = await directory.membership(claims("ada"));
+  const current = directory.current(TENANT, "ada");
+  const twoReads = directory.read(TENANT, "ada").then(() => directory.read(TENANT, "nobody"));
+  expect(await Promise.race([current, twoReads])).toBeUndefined();
+  synced.resolve();
+  expect(await current).toBe(member);
+});
