@@ -8,6 +8,7 @@ import { seededRandom } from "../../server/test/fixtures/seeded-random.ts";
 const COMMON = "the of and to a in is that for it with this file error test function request deploy server value".split(" ");
 const SYLLABLES = "ba con de ex fi ga hu in jo ka le ment no or pre qui re st tion un ve wa xy yo za".split(" ");
 const CHINESE = "数据 搜索 文件 服务器 错误 测试 请求 用户 配置 部署".split(" ");
+const USAGE = { inputTokens: 0, outputTokens: 0 };
 const WORDS = 100_000;
 const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
 const BEGINNING = Date.UTC(2025, 0);
@@ -59,7 +60,9 @@ export function writeConversations(layout: Layout, tenantId: string, sessions: n
       for (let seq = 1; seq <= messages; seq++) {
         const isPrompt = seq % 2 === 1;
         if (isPrompt) turnId = randomUUID();
-        const event = isPrompt ? { type: "turn_started", text: textOf(), userId } : { type: "turn_complete", finalText: textOf() };
+        const event = isPrompt
+          ? { type: "turn_started", text: textOf(), userId }
+          : { type: "turn_complete", finalText: textOf(), usage: USAGE };
         log
           .statement("INSERT INTO events VALUES (?, ?, ?)")
           .run(seq, event.type, JSON.stringify({ ...event, sessionId, seq, ts: time + seq, turnId }));

@@ -12,6 +12,7 @@ export type PostingPlace = "words" | "names" | "grams";
 
 /** Number of IDs in a block. A change rewrites the lists of one block, and a search for a rare word looks into every block. */
 const BLOCK_SIZE = 2048;
+const ALL_OFFSETS = (1n << BigInt(BLOCK_SIZE)) - 1n;
 /** Factor by which a search reads more blocks each time, and their maximum number. */
 const GROWTH = 4;
 const MAX_BLOCKS = 128;
@@ -28,7 +29,7 @@ const REMOVE = `
 const REMOVE_EMPTY = "DELETE FROM tenant_search_postings WHERE place = $1 AND block = $2 AND term = ANY ($3) AND offsets = '{}'";
 const READ = `
   SELECT (
-    SELECT json_agg(offsets) FROM tenant_search_postings AS stored
+    SELECT string_agg(offsets::text, '') FROM tenant_search_postings AS stored
     WHERE place = $1 AND stored.block = wanted.block AND term BETWEEN first AND last) AS lists
   FROM unnest($2::integer[], $3::text[], $4::text[]) AS wanted (block, first, last)`;
 
@@ -71,8 +72,8 @@ interface TermRange {
 export class PostingReader {
   readonly #query: Query;
   readonly #place: PostingPlace;
-  /** Offsets by the key of a `TermRange`. */
-  readonly #known = new Map<string, ReadonlySet<number>>();
+  /** Offsets by the key of a `TermRange`, as one bit for each. */
+  readonly #known = new Map<string, bigint>();
 
   constructor(query: Query, place: PostingPlace) {
     this.#query = query;
@@ -81,35 +82,28 @@ export class PostingReader {
 
   /** Returns the IDs in some blocks that have the terms of an expression, in ascending order. Ignores the order of a phrase's terms. */
   async match(expression: Expression, blocks: readonly number[]): Promise<number[]> {
-    const left = new Map<number, ReadonlySet<number> | null>(blocks.map((block) => [block, null]));
+    const left = new Map(blocks.toSorted((one, other) => one - other).map((block) => [block, ALL_OFFSETS]));
     for (const phrases of expression) {
       await this.#load([...left.keys()].flatMap((block) => phrases.flatMap((phrase) => rangesOf(phrase, block))));
       for (const [block, before] of left) {
-        const found = phrases.map((phrase) => this.#offsetsOf(phrase, block, before)).reduce((one, other) => one.union(other));
-        if (found.size === 0) left.delete(block);
+        const found = before & phrases.reduce((bits, phrase) => bits | this.#offsetsOf(phrase, block), 0n);
+        if (found === 0n) left.delete(block);
         else left.set(block, found);
       }
     }
-    return [...left]
-      .flatMap(([block, offsets]) => [...(offsets ?? [])].map((offset) => block * BLOCK_SIZE + offset))
-      .sort((one, other) => one - other);
+    return [...left].flatMap(([block, bits]) => idsOf(block, bits));
   }
 
-  #offsetsOf(phrase: Phrase, block: number, among: ReadonlySet<number> | null): ReadonlySet<number> {
-    const sets = rangesOf(phrase, block).map(({ key }) => this.#known.get(key) as ReadonlySet<number>);
-    return (among === null ? sets : [among, ...sets]).reduce((one, other) => one.intersection(other));
+  #offsetsOf(phrase: Phrase, block: number): bigint {
+    return rangesOf(phrase, block).reduce((bits, { key }) => bits & (this.#known.get(key) as bigint), ALL_OFFSETS);
   }
 
   async #load(ranges: readonly TermRange[]): Promise<void> {
     const missing = [...new Map(ranges.map((range) => [range.key, range])).values()].filter(({ key }) => !this.#known.has(key));
     if (missing.length === 0) return;
     const columns = (["block", "first", "last"] as const).map((name) => missing.map((range) => range[name]));
-    const rows = await this.#query<{ lists: number[][] | null }>(READ, [this.#place, ...columns]);
-    for (const [at, { key }] of missing.entries()) {
-      const offsets = new Set<number>();
-      for (const list of rows[at]?.lists ?? []) for (const offset of list) offsets.add(offset);
-      this.#known.set(key, offsets);
-    }
+    const rows = await this.#query<{ lists: string | null }>(READ, [this.#place, ...columns]);
+    for (const [at, { key }] of missing.entries()) this.#known.set(key, bitsOf(rows[at]?.lists ?? null));
   }
 }
 
@@ -140,6 +134,23 @@ function rangesOf({ terms, isPrefix }: Phrase, block: number): TermRange[] {
     const last = isPrefix && at === terms.length - 1 ? first + LAST_CHARACTER : first;
     return { key: `${block} ${last}`, block, first, last };
   });
+}
+
+/** Converts arrays of offsets, such as `{1,5}{2}`, to bits. */
+function bitsOf(lists: string | null): bigint {
+  if (lists === null) return 0n;
+  const bytes = Buffer.alloc(BLOCK_SIZE / 8);
+  for (const offset of JSON.parse(`[${lists.slice(1, -1).replaceAll("}{", ",")}]`) as number[]) {
+    bytes[offset >> 3] = (bytes[offset >> 3] as number) | (1 << (offset & 7));
+  }
+  return BigInt(`0x${bytes.reverse().toString("hex")}`);
+}
+
+function idsOf(block: number, bits: bigint): number[] {
+  const digits = bits.toString(2);
+  const ids: number[] = [];
+  for (let at = digits.indexOf("1"); at >= 0; at = digits.indexOf("1", at + 1)) ids.push(block * BLOCK_SIZE + digits.length - 1 - at);
+  return ids.reverse();
 }
 
 function toJson(offsets: ReadonlyMap<string, readonly number[]>): string {

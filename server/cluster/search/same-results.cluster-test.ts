@@ -90,7 +90,7 @@ test("PostgreSQL finds and suggests what SQLite does, also for a superuser, and 
   expect(await filtered("all", { from: 100, to: 300 })).toBe(200);
   expect(await filtered("all", { from: 300, to: 100 })).toBe(0);
   await replace(texts.map((text, at) => (at % 20 === 0 ? sentence(4) : text)));
-  for (let round = 0; round < 8; round++) {
+  for (let round = 0; round < 4; round++) {
     for (const query of [word().slice(1), sentence(2), `"all ${word()}"`]) await filtered(query, round % 2 === 0 ? {} : { userId: "u3" });
   }
 

@@ -10,6 +10,7 @@ import { startModel } from "../../features/search/testing/test-model.ts";
 import { ADA, apiOf, formWith } from "../../features/tenants/testing/test-tenants.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { importFolder } from "../move/import-folder.ts";
+import { startPooler } from "../testing/pooler.ts";
 import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
 import { INDEX_LOCK, inTenant } from "./index-tables.ts";
 import { runStep } from "./run-step.ts";
@@ -18,8 +19,9 @@ import { abandonedIndexes } from "./shared-indexes.ts";
 test("each gateway finds what was written at another; a text is embedded once, and its vector is deleted with it", async () => {
   const [model, cluster, dataDir] = await Promise.all([startModel(), startTestCluster(), temporaryFolder()]);
   const options = { withTokens: true, config: { embedding: { url: model.url, model: "small", apiKey: "key" } } };
+  const pooled = { DATABASE_URL: await startPooler(cluster.databaseUrl) };
   await mkdir(join(dataDir, "search"));
-  const [a, b] = await Promise.all([cluster.start(options), cluster.start({ ...options, dataDir })]);
+  const [a, b] = await Promise.all([cluster.start(options), cluster.start({ ...options, dataDir, env: pooled })]);
   expect(existsSync(join(dataDir, "search"))).toBe(false);
   const found = async ({ url }: { url: string }, q: string, meaning = "false") =>
     (await ask(url, "/search", { q, meaning })).items.flatMap(({ role, snippet }) => (role === "agent" ? [] : bracketed(snippet))).sort();
@@ -37,6 +39,8 @@ test("each gateway finds what was written at another; a text is embedded once, a
 
   await a.close();
   await cluster.query("UPDATE search_progress SET format = 0");
+  expect(await found(b, "automobile", "true")).toEqual(["My car is broken"]);
+  expect((await ada("PATCH", `sessions/${sessionId}`, { visibility: "private" })).status).toBe(200);
   expect(await found(b, "automobile", "true")).toEqual(["My car is broken"]);
   await ada("DELETE", `sessions/${sessionId}`);
   expect(await found(b, "broken")).toEqual(["A [broken] window"]);

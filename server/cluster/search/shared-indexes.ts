@@ -1,7 +1,7 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { LazyThread } from "../../core/storage/lazy-thread.ts";
 import { FORMAT } from "../../features/search/index/engine.ts";
-import { type Indexes, type IndexState, LARGE } from "../../features/search/index/indexes.ts";
+import { type Indexes, LARGE } from "../../features/search/index/indexes.ts";
 import type { Cluster } from "../cluster.ts";
 import type { DatabaseOptions } from "../database/database.ts";
 import { ALL_SCOPES } from "../database/tables/scopes.ts";
@@ -15,12 +15,20 @@ export interface ThreadSettings {
   readonly connection: Pick<DatabaseOptions, "url" | "name">;
 }
 
+interface StateRow {
+  readonly newest: number;
+  /** Null if the tenant has no index. */
+  readonly format: number | null;
+  readonly isSettled: 0 | 1;
+  readonly isLarge: 0 | 1;
+}
+
 /** Time after which work that is due counts as abandoned, in ms. */
 const ABANDONED_MS = 60_000;
 
 const STATE = `
-  SELECT newest, format IS NOT NULL AS "exists", coalesce(is_settled AND sequence = newest AND format >= ?, false) AS "isCurrent",
-    format IS NULL AND (newest >= ${LARGE.entries} OR EXISTS (SELECT FROM sessions OFFSET ${LARGE.sessions - 1})) AS "isLarge"
+  SELECT newest, format, coalesce(is_settled AND sequence = newest, false) AS "isSettled",
+    format IS NULL AND (newest >= ${LARGE.entries} OR EXISTS (SELECT FROM sessions OFFSET ${LARGE.sessions} - 1)) AS "isLarge"
   FROM (SELECT coalesce((SELECT sequence FROM journal ORDER BY sequence DESC LIMIT 1), 0) AS newest) AS tenant
   LEFT JOIN tenant_search_progress ON true`;
 const ABANDONED = `
@@ -28,7 +36,7 @@ const ABANDONED = `
     LATERAL (SELECT sequence, time FROM registry_journal WHERE tenant_id = registries.tenant_id ORDER BY sequence DESC LIMIT 1) AS newest
   WHERE NOT is_purged AND newest.time < $1 AND CASE WHEN format IS NULL
     THEN newest.sequence >= ${LARGE.entries}
-      OR EXISTS (SELECT FROM registry_sessions WHERE tenant_id = registries.tenant_id OFFSET ${LARGE.sessions - 1})
+      OR EXISTS (SELECT FROM registry_sessions WHERE tenant_id = registries.tenant_id OFFSET ${LARGE.sessions} - 1)
     ELSE NOT is_settled OR progress.sequence <> newest.sequence OR format < $2
       OR ($3::text IS NOT NULL AND (model <> $3 OR embedded < last_document OR ${HAS_OUTDATED_VECTORS})) END`;
 
@@ -43,8 +51,9 @@ export function sharedIndexes(cluster: Cluster, { storage, config, onFault, now 
     writer: new LazyThread(new URL("./index.worker.ts", import.meta.url), folders, onFault, { settings }),
     reader: new LazyThread(new URL("./query.worker.ts", import.meta.url), folders, onFault, { settings }),
     async state(tenantId) {
-      const [row] = await storage.query<Record<keyof IndexState, number>>({ kind: "registry", tenantId }, STATE, [FORMAT]);
-      return { newest: row?.newest ?? 0, exists: row?.exists === 1, isLarge: row?.isLarge === 1, isCurrent: row?.isCurrent === 1 };
+      const [row] = await storage.query<StateRow>({ kind: "registry", tenantId }, STATE, []);
+      const { newest, format, isSettled, isLarge } = row as StateRow;
+      return { newest, exists: format !== null, isLarge: isLarge === 1, isCurrent: isSettled === 1 && (format ?? 0) >= FORMAT };
     },
     onAbandoned(update) {
       cluster.every(ABANDONED_MS, "looking for outdated search indexes failed", async () => {

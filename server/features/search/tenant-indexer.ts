@@ -180,7 +180,7 @@ export class TenantIndexer {
       if (this.#isStopped) break;
       await storage.applyWal({ sessionId }).catch((error: unknown) => {
         // The session is intact, and must not be left out of the index.
-        if (error instanceof StorageError && error.failure === "away") throw error;
+        if (error instanceof StorageError && ["away", "full"].includes(error.failure)) throw error;
         log.warn({ tenantId: this.#tenantId, sessionId, error }, "applying the write-ahead log failed");
       });
     }

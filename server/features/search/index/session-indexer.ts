@@ -83,6 +83,8 @@ export class SessionIndexer {
     if (reading === null) return "done";
     // In a cluster the database is a copy, which may be missing, or older than the one that was indexed last.
     if (!isApplied && reading.lastSeq < Math.max(known?.seq ?? 0, layout.hasCopies ? row.lastSeq : 0)) return "behind";
+    // A copy that cannot be completed must not remove what other gateways have indexed.
+    if (layout.hasCopies && reading.lastSeq < (known?.seq ?? 0)) return "done";
     if (reading.keptSeq !== known?.seq) await index(SAVE, source, reading.keptSeq, stamp);
     if (await documents.removeSome(source, reading.keptSeq + 1)) return "more";
     if (!hasRoom) return "waiting";
