@@ -72,7 +72,7 @@ export class Evaluator {
       case "ConditionalExpression":
         return [...of(node.consequent), ...of(node.alternate)];
       case "BinaryExpression":
-        return /^[+*]$/.test(node.operator)
+        return /^[-+*]$/.test(node.operator)
           ? combinations([of(node.left), of(node.right)]).map((pair) => compute(node.operator, pair))
           : UNKNOWN;
       case "ArrayExpression":
@@ -111,7 +111,7 @@ export class Evaluator {
     }
     return combinations([this.values(callee.object, scope), this.values(args[0], scope)]).flatMap(([object, argument]): Value[] => {
       if (method === "repeat") return [sqlOf(object).repeat(Number(argument ?? 1))];
-      if (method === "join") return combinations(elementsOf(object).map(force)).map((row) => row.map(sqlOf).join(sqlOf(argument)));
+      if (method === "join") return combinations(elementsOf(object).map(force)).map((row) => row.map(sqlOf).join(args.length === 0 ? "," : sqlOf(argument)));
       if (method === "filter") return [object];
       const results = elementsOf(object).map((element) => () => this.#results(argument, [element]));
       return method === "map" ? [results] : combinations(results.map(force)).map((row) => row.flatMap(elementsOf));
@@ -210,6 +210,6 @@ export class Evaluator {
 }
 
 function compute(operator: string, [left, right]: readonly Value[]): Value {
-  if (typeof left === "number" && typeof right === "number") return operator === "+" ? left + right : left * right;
+  if (typeof left === "number" && typeof right === "number") return { "+": left + right, "-": left - right, "*": left * right }[operator];
   return typeof left === "string" || typeof right === "string" ? sqlOf(left) + sqlOf(right) : undefined;
 }

@@ -190,6 +190,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     ],
   },
   {
+    reason: "Reads one page by its keys. The tables or columns are known only at run time.",
+    statements: ["server/features/search/sqlite/matcher.ts: SELECT documents.?", "server/features/search/sqlite/matcher.ts: SELECT rowid FROM ?"],
+  },
+  {
     reason: "Inserts one row into a table or columns that are known only at run time.",
     statements: [
       "server/features/search/sqlite/document-writer.ts: VALUES ('flush')",
@@ -199,13 +203,13 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
 ];
 
 /** Tables of PostgreSQL that may be scanned. */
-export const SMALL_IN_POSTGRES: ReadonlySet<string> = new Set(["beats", "cluster", "config_state", "gateways"]);
+export const SMALL_IN_POSTGRES: ReadonlySet<string> = new Set(["beats", "cluster", "commits", "config_state", "gateways", "registries"]);
 
 export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
   {
     reason: "Runs when a gateway starts or takes over, in a sweep, or for a command of an operator.",
     statements: [
-      "server/cluster/changes/snapshots.ts: FROM snapshots ORDER BY",
+      "server/app/commands/doctor/check-cluster.ts: FROM log",
       "server/cluster/claims/adoption.ts",
       "server/cluster/configuration/move-configuration.ts",
       "server/cluster/identity/move-accounts.ts",
@@ -221,11 +225,24 @@ export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/identity/provider/store/postgres-"],
   },
   {
+    reason: "Their tables exist only while a cluster is migrated.",
+    statements: ["server/cluster/snapshots/stored-snapshots.ts"],
+  },
+  {
+    reason: "Reads by a key. The tables or columns are known only at run time.",
+    statements: [
+      "server/cluster/registries/registries.ts: DELETE FROM ?",
+      "server/cluster/registries/tenants-where.ts",
+      "server/cluster/search/matcher.ts: WHERE id = ANY",
+    ],
+  },
+  {
     reason: "A part of other statements, with which it is checked.",
     statements: [
-      "server/cluster/changes/change-log.ts: INSERT INTO changes (gateway, serial, body) SELECT",
-      "server/cluster/logs/log-table.ts: DELETE FROM log USING writer WHERE log_id = ANY ($12",
-      "server/cluster/logs/log-table.ts: SELECT unnest($12",
+      "server/cluster/registries/dialect.ts",
+      "server/cluster/registries/statement-calls.ts",
+      "server/cluster/logs/log-table.ts: DELETE FROM log USING writer WHERE log_id = ANY ($10",
+      "server/cluster/logs/log-table.ts: SELECT unnest($10",
     ],
   },
 ];

@@ -1,4 +1,5 @@
 import type pg from "pg";
+import { toPostgres } from "../../server/cluster/registries/dialect.ts";
 import { SMALL_IN_POSTGRES } from "./exceptions.ts";
 import type { Problem, SourceStatement } from "./statements.ts";
 
@@ -31,7 +32,9 @@ export async function postgresProblems(statement: SourceStatement, client: pg.Cl
   const errors: Problem[] = [];
   for (const text of statement.texts) {
     try {
-      for (const table of scannedTables(await planOf(client, text))) scans.push({ statement, text, fault: `scans ${table}` });
+      // A statement with question marks runs like those of a registry.
+      const plan = await (/^[^$]*\?[^$]*$/.test(text.replace(/'[^']*'/g, "")) ? planOf(client, toPostgres(text, true).text, "(bigint)") : planOf(client, text));
+      for (const table of scannedTables(plan)) scans.push({ statement, text, fault: `scans ${table}` });
     } catch (error) {
       errors.push({ statement, text, fault: `cannot be planned (${(error as Error).message})` });
     }

@@ -15,13 +15,12 @@ async function journalOf(ages: readonly number[], setting?: unknown, readers: Re
   const values = JSON.stringify(ages.map((age) => NOW - age * DAY));
   await storage.transact(registry, [
     {
-      sql: `INSERT INTO journal (id, type, subject, time, actor, data) SELECT '', '', '', value, '', '{}' FROM json_each(?)`,
+      sql: `INSERT INTO journal (id, type, subject, time, actor, data) SELECT '', '', '', CAST(value AS BIGINT), '', '{}' FROM json_each(?)`,
       params: [values],
     },
-    {
-      sql: "INSERT INTO journal_readers (name, sequence) SELECT key, value FROM json_each(?) WHERE value > 0",
-      params: [JSON.stringify(readers)],
-    },
+    ...Object.entries(readers)
+      .filter(([, sequence]) => sequence > 0)
+      .map((params) => ({ sql: "INSERT INTO journal_readers (name, sequence) VALUES (?, ?)", params })),
   ]);
   const faults: unknown[] = [];
   const configuration = { read: async () => ({ entry: setting === undefined ? null : { value: setting }, isStale: false }) };
