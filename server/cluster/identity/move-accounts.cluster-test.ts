@@ -1,6 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
+import { SCHEMA_PARAMETER } from "../../core/util/postgres/database-url.ts";
 import { identityFolder } from "../../identity/builtin/identity-folder.ts";
 import { audienceFile } from "../../identity/people/auth/audience-file.ts";
 import { createRecovery } from "../../identity/provider/account-recovery.ts";
@@ -9,13 +10,17 @@ import { deviceOf, PASSWORD } from "../../test/fixtures/identity-gateway.ts";
 import { IdentityProcess } from "../../test/fixtures/identity-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { movePart } from "../testing/move-part.ts";
-import { startTestCluster } from "../testing/test-cluster.ts";
+import { startPooler } from "../testing/pooler.ts";
+import { OWNER, startTestCluster } from "../testing/test-cluster.ts";
 import { ACCOUNTS_PART } from "./move-accounts.ts";
 
 const EMAIL = "ada@example.com";
 
 test("passwords, second factors, sessions and keys work after a move into a cluster, and after the move back", async () => {
   const [cluster, before, after] = await Promise.all([startTestCluster(), temporaryFolder(), temporaryFolder()]);
+  // In the schema of the other tables, which the move must leave alone.
+  await cluster.query(`CREATE SCHEMA app AUTHORIZATION ${OWNER}`);
+  cluster.databaseUrl = `${await startPooler(cluster.databaseUrl)}?${SCHEMA_PARAMETER}=app`;
   const identity = await IdentityProcess.start({}, [], identityFolder(before));
   const ada = identity.person();
   await ada.join("invitation", EMAIL);
@@ -41,6 +46,7 @@ test("passwords, second factors, sessions and keys work after a move into a clus
     await movePart(ACCOUNTS_PART.import, before, cluster);
     identity.place = { folder: identityFolder(cluster.filesDir), databaseUrl: cluster.databaseUrl };
   });
+  expect(await cluster.query("SELECT FROM app.cluster")).toHaveLength(1);
   await check("verify-totp", totp.generate({ timestamp: Date.now() + 30_000 }));
   await expect(movePart(ACCOUNTS_PART.import, before, cluster)).rejects.toThrow("The cluster has accounts already.");
   const accounts = new PostgresAccounts(cluster.databaseUrl);
