@@ -5,8 +5,8 @@ import { Database } from "../../../cluster/database/database.ts";
 import { explainFailure } from "../../../cluster/database/explain-failure.ts";
 import { CLUSTER_FILE } from "../../../cluster/files-folder.ts";
 import type { ClusterConfig } from "../../../core/config/cluster.ts";
-import { checkDisk } from "./check-disk.ts";
 import type { Finding } from "../../../core/util/finding.ts";
+import { checkDisk } from "./check-disk.ts";
 
 const HAS_TABLES = "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'gateways'";
 const USED = "SELECT id FROM cluster WHERE EXISTS (SELECT FROM gateways) OR EXISTS (SELECT FROM log)";

@@ -7,9 +7,9 @@ import type { SandboxPolicy } from "../../../agents/sandbox/policy/sandbox-polic
 import { testSandboxSupport } from "../../../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import { Layout } from "../../../core/storage/layout.ts";
+import type { Finding } from "../../../core/util/finding.ts";
 import { configuredAgents } from "../../configured-files.ts";
 import { checkSandboxSettings, sandboxPolicyOf } from "../../sandbox-setup.ts";
-import type { Finding } from "../../../core/util/finding.ts";
 
 const check = "sandbox";
 

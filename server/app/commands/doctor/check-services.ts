@@ -1,7 +1,7 @@
 import { ConcordanceClient } from "#concordance-client";
 import type { Config } from "../../../core/config/environment.ts";
-import { IssuerKeys } from "../../../identity/people/auth/issuer-keys.ts";
 import type { Finding } from "../../../core/util/finding.ts";
+import { IssuerKeys } from "../../../identity/people/auth/issuer-keys.ts";
 
 /** Time limit of the configuration store, in ms. */
 const STORE_MS = 3000;

@@ -1,5 +1,6 @@
 import { styleText } from "node:util";
 import { type Config, ConfigError, readConfig } from "../../../core/config/environment.ts";
+import type { Finding } from "../../../core/util/finding.ts";
 import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";
@@ -7,7 +8,6 @@ import { checkRepositoryRoots } from "./check-repository-roots.ts";
 import { checkRooms } from "./check-rooms.ts";
 import { checkSandbox } from "./check-sandbox.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
-import type { Finding } from "../../../core/util/finding.ts";
 
 const MARKS = { ok: ["green", "✓"], warning: ["yellow", "!"], failed: ["red", "✗"] } as const;
 

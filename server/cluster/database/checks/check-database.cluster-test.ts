@@ -2,9 +2,9 @@ import { expect, inject, onTestFinished, test } from "vitest";
 import { queryOnce } from "../../../../scripts/cluster/postgres.ts";
 import { checkCluster } from "../../../app/commands/doctor/check-cluster.ts";
 import { type ClusterConfig, readCluster } from "../../../core/config/cluster.ts";
-import { CORE_TABLES } from "../tables/core.ts";
 import { startPooler } from "../../testing/pooler.ts";
 import { OWNER, startTestCluster, type TestCluster } from "../../testing/test-cluster.ts";
+import { CORE_TABLES } from "../tables/core.ts";
 
 type Env = Record<string, string>;
 

@@ -1,6 +1,6 @@
 import type { AccountChange } from "../protocol.ts";
 
-/** The table that is created first. It marks the schema of the accounts, and tells their tables from those of other programs. */
+/** The table that is created first. It distinguishes the schema and tables of accounts from those of other programs. */
 export const MARKER_TABLE = "sign_in_event";
 export const MARKER_DEFINITION = `
   CREATE TABLE IF NOT EXISTS ${MARKER_TABLE} (
