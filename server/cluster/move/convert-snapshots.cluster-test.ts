@@ -80,6 +80,7 @@ test("gateways that start together migrate once, and a purge removes its tenant 
     { id: "early" },
     { id: "late" },
   ]);
+  expect(await cluster.query("SELECT reltuples FROM pg_class WHERE relname = 'registry_credit_ledger'")).toEqual([{ reltuples: 1203 }]);
   const kept = async (id: string) =>
     (await cluster.query("SELECT FROM snapshots WHERE tenant_id = $1 UNION ALL SELECT FROM snapshot_changes WHERE body ~ $1", [id])).length;
   expect([await kept("acme"), await kept("globex")]).toEqual([6, 1]);

@@ -22,6 +22,8 @@ export interface LoadOptions {
 
 /** Number of characters from which rows are sent to PostgreSQL. */
 const PAGE_LENGTH = 1024 * 1024;
+/** Number of rows from which a table is analyzed, as by autovacuum. Fewer lead to worse plans than `FIRST_STATISTICS`. */
+const ANALYZED_ROWS = 50;
 /** SQLSTATEs of a value that PostgreSQL rejects. */
 const REJECTED_VALUE = /^(22|23|54)/;
 
@@ -57,6 +59,7 @@ export async function loadTables(query: Query, { layout, tenantIds, purged = [],
   await query(around.map(({ before }) => before).join(";"));
   const pool = new DatabasePool({ layout, capacity: 1, readonly: false });
   const loaded: { scope: string; table: TablePair; totals: string | null }[] = [];
+  const sizes = new Map<string, number>();
   let rows = 0;
   try {
     for (const [tenants, scope] of [...tenantIds, ...(existsSync(layout.platform) ? [PLATFORM_SCOPE] : [])].entries()) {
@@ -66,6 +69,7 @@ export async function loadTables(query: Query, { layout, tenantIds, purged = [],
         if (scope === PLATFORM_SCOPE && !table.isShared) await query(`DELETE FROM ${table.target}`);
         for (const page of pagesOf(file, table)) {
           await insertPage(query, scope, table, page);
+          sizes.set(table.target, (sizes.get(table.target) ?? 0) + page.length);
           rows += page.length;
           onProgress?.({ tenants, rows });
         }
@@ -75,9 +79,7 @@ export async function loadTables(query: Query, { layout, tenantIds, purged = [],
   } finally {
     pool.close();
   }
-  // Plans for a table that was analyzed while it was empty would be kept as it grows.
-  for (const target of new Set(loaded.flatMap(({ table, totals }) => (totals === null ? [] : table.target))))
-    await query(`ANALYZE ${target}`);
+  for (const [target, size] of sizes) if (size >= ANALYZED_ROWS) await query(`ANALYZE ${target}`);
   await query(around.map(({ after }) => after).join(";"));
   await query(REGISTER, [tenantIds, purged]);
   for (const { scope, table, totals } of loaded) await pairs.verify(scope, table, totals);

@@ -41,6 +41,8 @@ test("the manual's commands query credits, back up a cluster, and restore one te
   await client.runTurn(id, "Before the backup");
   expect([await credits(0), await credits(1)]).toEqual(["2.5|24.5\n", "acme|2.5|24.5\nglobex|0|3\n"]);
 
+  // Like pgvector, only a superuser can create it.
+  await cluster.query("CREATE EXTENSION pageinspect");
   const backUp = await printed("backup.md", "Back up a cluster");
   await expect(shell('pg_dump --file plain.sql "$DATABASE_URL"')).rejects.toThrow("query would be affected by row-level security policy");
   await expect(shell(backUp.replace("PGOPTIONS", "LOST"))).rejects.toMatchObject({ code: 1, stderr: "" });
