@@ -32,6 +32,8 @@ const END_STEP = "UPDATE tenant_search_progress SET writer = $1, written_at = cl
 /** Indexing such a session would copy its log to this gateway. */
 const OWNED_ELSEWHERE = `
   SELECT '${SESSIONS}' || split_part(key, '/', 2) AS source FROM claims WHERE tenant_id = $1 AND owner <> $2 AND starts_with(key, 'session/')`;
+/** Sources that a rebuild or a long session has left. Their texts may be missing only for now. */
+const BEGUN = "SELECT FROM tenant_search_pending WHERE position > 0 LIMIT 1";
 const RESET =
   "UPDATE tenant_search_progress SET format = $1, sequence = 0, entry_id = NULL, is_settled = false, writer = NULL, last_word = 0";
 
@@ -61,7 +63,7 @@ export function runStep(request: StepRequest, { database, gateway, ...options }:
       skipped: new Set(skipped.map(({ source }) => source)),
       hasRoom: true,
     });
-    if (!result.hasMore) await removeUnusedVectors(query);
+    if (result.isSettled || (!result.hasMore && (await query(BEGUN)).length === 0)) await removeUnusedVectors(query);
     await query(END_STEP, [result.hasMore ? gateway : null, result.isSettled]);
     return result;
   });
