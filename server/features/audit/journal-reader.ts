@@ -129,7 +129,7 @@ export class JournalReader {
       if (isForward ? position >= newest : position <= oldest) return { rows, reached: position, isComplete: true };
       const [low, high] = isForward ? [position + 1, position + EXAMINED] : [position - EXAMINED, position - 1];
       const columns = scope.kind === "audit" ? `*, ${nameColumns(subjects)}` : "*";
-      // @reads sessions: entries are filtered in the query that pages through them.
+      // @reads sessions, deleted_private_sessions: entries are filtered in the query that pages through them.
       const sql = `SELECT ${columns} FROM journal WHERE sequence BETWEEN ? AND ? AND ${conditions.join(" AND ")}
         ORDER BY sequence ${isForward ? "ASC" : "DESC"} LIMIT ?`;
       rows.push(...(await this.#query<JournalRow>(tenantId, sql, [low, high, ...params, limit - rows.length])));

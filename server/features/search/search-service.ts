@@ -4,7 +4,7 @@ import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { LazyThread } from "../../core/storage/lazy-thread.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { hiddenSessionIds } from "../../sessions/session-store.ts";
+import { hiddenSubjects } from "./current-hits.ts";
 import { EmbeddingModel } from "./embedding-model.ts";
 import type { FindRequest, QueryCalls, QueryRequest, ResultPage } from "./index/calls.ts";
 import type { Indexes } from "./index/indexes.ts";
@@ -99,14 +99,14 @@ export class SearchService {
     mayRebuild = true,
   ): Promise<Answer<Result>> {
     const { gate, storage } = this.#options;
-    const { tenantId, userId, filter } = request;
+    const { tenantId, filter } = request;
     gate.check(tenantId);
     const indexer = this.#indexerOf(tenantId);
     // Both threads start at the same time.
     const [complete] = await Promise.all([indexer.catchUp(), this.#queries.isRunning ? null : this.#queries.call("ping", {})]);
     gate.check(tenantId);
     // An index that is behind may not know yet that a session has become private.
-    const hidden = complete ? [] : (await hiddenSessionIds(storage, tenantId, userId)).map((id) => `sessions/${id}`);
+    const hidden = complete ? [] : await hiddenSubjects(storage, request);
     try {
       const result = await query({ ...filter, hidden });
       if (result !== null || !complete || !mayRebuild) return { result, complete: complete && result !== null };
