@@ -11,7 +11,7 @@ export interface IndexState {
   readonly isLarge: boolean;
   /** The last entry of the journal. */
   readonly newest: number;
-  /** Whether the index has all entries. Null if only a step can tell, because a file may have been replaced. */
+  /** Whether the index has all entries. Null if only a step can show it, because a file may have been replaced. */
   readonly isCurrent: boolean | null;
 }
 
