@@ -111,7 +111,8 @@ export class Evaluator {
     }
     return combinations([this.values(callee.object, scope), this.values(args[0], scope)]).flatMap(([object, argument]): Value[] => {
       if (method === "repeat") return [sqlOf(object).repeat(Number(argument ?? 1))];
-      if (method === "join") return combinations(elementsOf(object).map(force)).map((row) => row.map(sqlOf).join(args.length === 0 ? "," : sqlOf(argument)));
+      if (method === "join")
+        return combinations(elementsOf(object).map(force)).map((row) => row.map(sqlOf).join(args.length === 0 ? "," : sqlOf(argument)));
       if (method === "filter") return [object];
       const results = elementsOf(object).map((element) => () => this.#results(argument, [element]));
       return method === "map" ? [results] : combinations(results.map(force)).map((row) => row.flatMap(elementsOf));

@@ -191,7 +191,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Reads one page by its keys. The tables or columns are known only at run time.",
-    statements: ["server/features/search/sqlite/matcher.ts: SELECT documents.?", "server/features/search/sqlite/matcher.ts: SELECT rowid FROM ?"],
+    statements: [
+      "server/features/search/sqlite/matcher.ts: SELECT documents.?",
+      "server/features/search/sqlite/matcher.ts: SELECT rowid FROM ?",
+    ],
   },
   {
     reason: "Inserts one row into a table or columns that are known only at run time.",

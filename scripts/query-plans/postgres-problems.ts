@@ -33,7 +33,9 @@ export async function postgresProblems(statement: SourceStatement, client: pg.Cl
   for (const text of statement.texts) {
     try {
       // A statement with question marks runs like those of a registry.
-      const plan = await (/^[^$]*\?[^$]*$/.test(text.replace(/'[^']*'/g, "")) ? planOf(client, toPostgres(text, true).text, "(bigint)") : planOf(client, text));
+      const plan = await (/^[^$]*\?[^$]*$/.test(text.replace(/'[^']*'/g, ""))
+        ? planOf(client, toPostgres(text, true).text, "(bigint)")
+        : planOf(client, text));
       for (const table of scannedTables(plan)) scans.push({ statement, text, fault: `scans ${table}` });
     } catch (error) {
       errors.push({ statement, text, fault: `cannot be planned (${(error as Error).message})` });

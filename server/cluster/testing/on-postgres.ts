@@ -5,16 +5,16 @@ import { queryOnce } from "../../../scripts/cluster/postgres.ts";
 import type { ClusterConfig } from "../../core/config/cluster.ts";
 import { readConfig } from "../../core/config/environment.ts";
 import { createLogger } from "../../core/observability/logger.ts";
+import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import type { FaultListener } from "../../core/storage/thread-client.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { Cluster } from "../cluster.ts";
 import { Database } from "../database/database.ts";
 import { migrate } from "../database/schema.ts";
-import { openCluster } from "../open-cluster.ts";
 import { SessionTally } from "../logs/session-tally.ts";
+import { openCluster } from "../open-cluster.ts";
 import { SharedStorage } from "../shared-storage.ts";
-import type { Storage } from "../../core/storage/storage.ts";
-import type { SessionRecord } from "../../sessions/session-record.ts";
-import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
 
 /* Runs tests that were written for a single gateway on PostgreSQL. Each data folder stands for a cluster. */
 
