@@ -28,13 +28,13 @@ async function openReaders(readers: readonly ReaderDefinition[], root?: string) 
     record: (...names: string[]) => test.storage.transact(ACME, names.map(entry)),
     /** Names of the entries that had an effect, in their order. */
     effects: async () =>
-      (await test.storage.query<{ id: string }>(ACME, "SELECT id FROM journal_sources ORDER BY rowid", [])).map(({ id }) => id),
+      (await test.storage.query<{ id: string }>(ACME, "SELECT id FROM journal_sources ORDER BY position", [])).map(({ id }) => id),
   };
 }
 
 const entry = (name: string) => eventEntry(BY_GATEWAY, { type: "session.deleted", subject: name, data: {} });
 const effectOf = ({ subject }: StoredEntry): Statement => ({
-  sql: "INSERT INTO journal_sources (id, position) VALUES (?, 1)",
+  sql: "INSERT INTO journal_sources (id, position) SELECT ?, count(*) + 1 FROM journal_sources",
   params: [subject],
 });
 const names = (from: number, to: number) => Array.from({ length: to - from }, (_, index) => `entry ${from + index}`);
