@@ -21,7 +21,7 @@ export function inByteOrder(sql: string): string {
  * Secures the table `registry_NAME`, and creates the view `NAME` with the rows of one tenant. Statements use the view, so tenants also stay
  * apart for a role that bypasses row security, such as a superuser.
  *
- * All tenants share the plan of a statement. The planner is therefore told that one tenant may have all rows.
+ * All tenants share the plan of a statement. The planner therefore assumes that one tenant may have all rows.
  *
  * @param numbered the `INTEGER PRIMARY KEY` of SQLite. Numbers are taken under the lock of the tenant, so they rise in commit order
  */
