@@ -11,7 +11,7 @@ test("jobs are removed 30 days after their end, and open ones never", async () =
   await storage.transact(ACME, [
     {
       sql: `INSERT INTO jobs (id, type, state, priority, planned_at, input, created_at, ended_at)
-        SELECT key, 'test', 'done', 1, 0, '{}', 0, value FROM json_each(?)`,
+        SELECT key, 'test', 'done', 1, 0, '{}', 0, CAST(value AS BIGINT) FROM json_each(?)`,
       params: [ends],
     },
     ...addJob({ type: "open", input: {}, runAt: now + 60_000 }),
