@@ -7,7 +7,7 @@ import { removeAtOnce, type SessionStore } from "../../features/import-export/se
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { NumberedSection } from "../logs/log-table.ts";
-import { eventsAfter } from "../logs/session-sections.ts";
+import { eventsAfter, turnSections } from "../logs/session-sections.ts";
 import type { SharedLogs } from "../logs/shared-logs.ts";
 
 /** Size of the sections that one statement stores, in bytes. Reading them blocks the event loop for about a millisecond. */
@@ -61,7 +61,10 @@ export class SharedSessionStore implements SessionStore {
 
 /** Opens the database for each section, because the caller waits between them. */
 function* sectionsOf(tenantId: string, { id, lastSeq }: SessionRecord, staging: Layout): Generator<NumberedSection> {
-  for (let [afterSeq, number] = [0, 1]; afterSeq < lastSeq; number++) {
+  // An imported session has no queued turns.
+  const turns = lastSeq === 0 ? [] : readDatabase(staging.sessionDatabase(id), turnSections).before;
+  yield* turns.map((section, at) => ({ ...section, tenantId, logId: id, number: at + 1 }));
+  for (let [afterSeq, number] = [0, turns.length + 1]; afterSeq < lastSeq; number++) {
     const run = readDatabase(staging.sessionDatabase(id), (database) => eventsAfter(database, afterSeq, lastSeq));
     if (run === null) throw new Error(`The imported session ${id} lacks its events after ${afterSeq}.`);
     yield { ...run.section, tenantId, logId: id, number };
