@@ -9,7 +9,7 @@ import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts"
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
 import { ChangeLog } from "./changes/change-log.ts";
-import { Committer } from "./changes/committer.ts";
+import { Committer } from "./registries/committer.ts";
 import type { Entry } from "./changes/entries.ts";
 import type { Database } from "./database/database.ts";
 import { ALL_SCOPES, PLATFORM_SCOPE } from "./database/tables/scopes.ts";

@@ -1,5 +1,5 @@
 import type { Section, SectionKind } from "../../../packages/event-log/wal-format.ts";
-import type { CommitArguments, Write } from "../changes/committer.ts";
+import type { CommitArguments, Write } from "../registries/committer.ts";
 import type { Prepared, Query } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 

@@ -5,7 +5,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
-import type { CommitPart, Committer } from "../changes/committer.ts";
+import type { CommitPart, Committer } from "../registries/committer.ts";
 import type { Database } from "../database/database.ts";
 import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";

@@ -1,5 +1,5 @@
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
-import type { CommitPart, Committer } from "../changes/committer.ts";
+import type { CommitPart, Committer } from "./committer.ts";
 import type { Entry } from "../changes/entries.ts";
 import type { Database, Query } from "../database/database.ts";
 import { PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
