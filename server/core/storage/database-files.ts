@@ -35,11 +35,11 @@ export function openInMemory(path: string): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
-/** Runs SQLite's `quick_check` on a file that is closed, or on the content of one. Returns the first problem; null if there is none. */
-export function findDamage(source: string | Uint8Array): string | null {
+/** Runs SQLite's `quick_check` on a file that is closed. Returns the first problem; null if there is none. */
+export function findDamage(path: string): string | null {
   let database: Database.Database | undefined;
   try {
-    database = typeof source === "string" ? new Database(source, { fileMustExist: true }) : fromContent(source);
+    database = new Database(path, { fileMustExist: true });
     const result = String(database.pragma("quick_check(1)", { simple: true }));
     // The first line may be a heading with the name of the schema.
     return result === "ok" ? null : (result.split("\n").at(-1) ?? result);
@@ -50,12 +50,6 @@ export function findDamage(source: string | Uint8Array): string | null {
   } finally {
     database?.close();
   }
-}
-
-function fromContent(content: Uint8Array): Database.Database {
-  const bytes = Buffer.from(content);
-  for (const offset of FORMAT_VERSIONS) bytes[offset] = WITHOUT_WAL;
-  return new Database(bytes);
 }
 
 /**

@@ -137,11 +137,6 @@ export class OpenDatabase {
     if (!this.#truncateLog()) throw new StorageError("failed", "Another program is reading the database.");
   }
 
-  /** Returns the content of the database, including its write-ahead log. */
-  serialize(): Buffer {
-    return this.#database.serialize();
-  }
-
   close(): void {
     this.#database.close();
   }

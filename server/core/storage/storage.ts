@@ -15,6 +15,8 @@ import { type EntryListener, type StorageOptions, type StorageParts, startStorag
 import type { FaultListener, ThreadClient } from "./thread-client.ts";
 import type { WalPosition, WriteAheadLog } from "./write-ahead-log.ts";
 
+/** Size up to which a batch from PostgreSQL is written on the event loop. The page cache takes it faster than another thread wakes. */
+const BLOCKING_BYTES = 64 * 1024;
 /** Number of committed bytes after which the writer thread is notified at once. */
 const NOTICE_BYTES = 1024 * 1024;
 /** Number of committed bytes that the writer thread has not been notified of. Beyond it, commits wait. */
@@ -88,7 +90,7 @@ export class Storage {
   /** Like `commit`, for a batch that is encoded. Calls may overlap. */
   protected async commitEncoded(batch: Buffer): Promise<void> {
     if (this.#unannounced > UNANNOUNCED_BYTES) await this.#notify();
-    await this.#inTurn(() => this.#wal.appendEncoded(batch));
+    await this.#inTurn(() => this.#wal.appendEncoded(batch, batch.length <= BLOCKING_BYTES));
     this.#unannounced += batch.length;
     this.#notifySoon();
   }

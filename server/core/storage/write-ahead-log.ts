@@ -1,3 +1,4 @@
+import { writeSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { join } from "node:path";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
@@ -54,12 +55,12 @@ export class WriteAheadLog {
     return payloads;
   }
 
-  /** Like `append`, for a batch that is encoded. */
-  async appendEncoded(bytes: Buffer): Promise<void> {
+  /** Like `append`, for a batch that is encoded. @param mayBlock whether to write it without the thread pool */
+  async appendEncoded(bytes: Buffer, mayBlock = false): Promise<void> {
     try {
       if (this.#hasIncompleteBatch) await this.#truncate();
       if (this.#offset >= SEGMENT_BYTES) await this.#rotate();
-      await this.#write(bytes);
+      await this.#write(bytes, mayBlock);
     } catch (error) {
       throw toStorageError(error);
     }
@@ -75,11 +76,11 @@ export class WriteAheadLog {
     await this.#file.close();
   }
 
-  async #write(bytes: Buffer): Promise<void> {
+  async #write(bytes: Buffer, mayBlock: boolean): Promise<void> {
     try {
       for (let written = 0; written < bytes.length; ) {
-        const { bytesWritten } = await this.#file.write(bytes, written, bytes.length - written, this.#offset + written);
-        written += bytesWritten;
+        const rest = [bytes, written, bytes.length - written, this.#offset + written] as const;
+        written += mayBlock ? writeSync(this.#file.fd, ...rest) : (await this.#file.write(...rest)).bytesWritten;
       }
     } catch (error) {
       this.#hasIncompleteBatch = true;
