@@ -9,7 +9,6 @@ import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts"
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
 import { ChangeLog } from "./changes/change-log.ts";
-import { Committer } from "./registries/committer.ts";
 import type { Entry } from "./changes/entries.ts";
 import type { Database } from "./database/database.ts";
 import { ALL_SCOPES, PLATFORM_SCOPE } from "./database/tables/scopes.ts";
@@ -17,6 +16,7 @@ import { LocalDisk } from "./disk/local-disk.ts";
 import type { Fence } from "./fence.ts";
 import type { LocalCopy } from "./local-copy.ts";
 import { SharedLogs } from "./logs/shared-logs.ts";
+import { Committer } from "./registries/committer.ts";
 import { Registries } from "./registries/registries.ts";
 import { selectTenantsWhere } from "./registries/tenants-where.ts";
 

@@ -1,7 +1,7 @@
 import type { Section, SectionKind } from "../../../packages/event-log/wal-format.ts";
-import type { CommitArguments, Write } from "../registries/committer.ts";
 import type { Prepared, Query } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
+import type { CommitArguments, Write } from "../registries/committer.ts";
 
 /** A section with its place in its log. */
 export interface NumberedSection extends Section {

@@ -1,12 +1,12 @@
 import type { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import type { ChangeLog } from "../changes/change-log.ts";
+import type { Entry, StoredChange } from "../changes/entries.ts";
 import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
 import { resultsOf, StatementCalls, type StatementResult, type StoredOutcome } from "./statement-calls.ts";
-import type { ChangeLog } from "../changes/change-log.ts";
-import type { Entry, StoredChange } from "../changes/entries.ts";
 
 /** A part of a commit, which fails without affecting the others: a transaction, an entry for all gateways, or both. */
 export interface CommitPart {

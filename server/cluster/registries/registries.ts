@@ -1,8 +1,8 @@
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
-import type { CommitPart, Committer } from "./committer.ts";
 import type { Entry } from "../changes/entries.ts";
 import type { Database, Query } from "../database/database.ts";
 import { PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
+import type { CommitPart, Committer } from "./committer.ts";
 import { RegistryReader } from "./registry-reader.ts";
 import type { StatementResult } from "./statement-calls.ts";
 
