@@ -62,7 +62,7 @@ export class SharedSessionStore implements SessionStore {
 /** Opens the database for each section, because the caller waits between them. */
 function* sectionsOf(tenantId: string, { id, lastSeq }: SessionRecord, staging: Layout): Generator<NumberedSection> {
   // An imported session has no queued turns.
-  const turns = lastSeq === 0 ? [] : readDatabase(staging.sessionDatabase(id), turnSections).before;
+  const turns = lastSeq === 0 ? [] : (readDatabase(staging.sessionDatabase(id), turnSections)?.before ?? []);
   yield* turns.map((section, at) => ({ ...section, tenantId, logId: id, number: at + 1 }));
   for (let [afterSeq, number] = [0, turns.length + 1]; afterSeq < lastSeq; number++) {
     const run = readDatabase(staging.sessionDatabase(id), (database) => eventsAfter(database, afterSeq, lastSeq));
