@@ -42,8 +42,8 @@ test("one gateway is connected to Slack, works with sessions of the other, and i
   expect(opened()).toBe(2);
 
   await ask(other, "PUT", "/integrations/slack", { agentType: "echo", url: slack.url });
-  await slack.changes.until(() => opened() === 4);
   await answered(slack, await slack.say("UADA", "C1", "<@UBOT> changed"), "changed");
+  expect(opened()).toBe(4);
   await holder.close();
   await answered(slack, await slack.say("UADA", "C1", "<@UBOT> moved"), "moved");
   expect((await sessionsOf(other)).map(({ agentType }) => agentType).sort()).toEqual(["coding-agent", "echo", "echo"]);

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Gateways, OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
@@ -31,6 +32,9 @@ const KIND = "integration";
 /** Topic of the news that a connection needs another gateway. */
 const RELEASED = "integration.released";
 const RECEIVE = "integration.receive";
+const UPDATE = "integration.update";
+/** Maximum time that a change waits for the gateway that has the connection, in ms. */
+const APPLY_MS = 2000;
 /** Delay before a connection is looked at again after a failure, in ms. */
 const RETRY_MS = 2000;
 /** Number of gateways that a request is passed on to, one after the other. */
@@ -58,6 +62,7 @@ export class ConnectionHolders {
       if (holder !== null) throw new OwnedElsewhereError(claimKey(key), holder);
       return options.find(key.name).receive?.(key.tenantId, { headers, body: Buffer.from(body, "base64") });
     });
+    gateways.serve<ConnectionKey>(UPDATE, (key) => this.update(key));
     gateways.onDrain(() => this.#handOver());
   }
 
@@ -70,6 +75,15 @@ export class ConnectionHolders {
       this.#options.log.warn({ tenantId: key.tenantId, error }, "opening a connection to another service failed");
       void delay(RETRY_MS, undefined, { ref: false }).then(() => this.update(key));
     }
+  }
+
+  /** Waits briefly until a stored change is in effect, on whichever gateway has the connection. Never rejects. */
+  async applied(key: ConnectionKey): Promise<void> {
+    const applying = this.#holderOf(key)
+      .then((holder) => holder && this.#options.gateways.call(holder, UPDATE, key))
+      // The notification of the change also leads to `update`, which logs a failure and retries.
+      .catch(() => undefined);
+    await waitAtMost(applying, APPLY_MS);
   }
 
   /**

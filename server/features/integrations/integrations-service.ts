@@ -93,6 +93,7 @@ export class IntegrationsService {
       this.#failures.delete(`${tenantId}/${name}`);
       if (this.#holders === null) void integration.changed?.(tenantId, connection);
     });
+    if (integration.receive !== undefined) await this.#holders?.applied({ tenantId, name });
   }
 
   /** Disconnects a service. @throws GatewayError NOT_FOUND, VERSION_CONFLICT */
