@@ -22,7 +22,7 @@ export interface UsedId {
  * entries in the journal.
  */
 // @reads sessions, deleted_private_sessions: checks many IDs in one query.
-const USED = `
+export const USED = `
   SELECT value AS id, (SELECT count(*) FROM sessions WHERE id = value) AS present FROM json_each(?)
   WHERE coalesce(
     (SELECT 1 FROM sessions WHERE id = value),
@@ -37,16 +37,20 @@ export async function usedSessionIds(
   storage: Pick<Storage, "query" | "tenantsWhere">,
   { tenantId, of, ids }: IdQuestion,
 ): Promise<UsedId[]> {
+  const pages: string[] = [];
+  for (let at = 0; at < ids.length; at += IDS_AT_ONCE) pages.push(JSON.stringify(ids.slice(at, at + IDS_AT_ONCE)));
+  const others = new Set<string>();
+  if (of === "others") for (const page of pages) for (const other of await storage.tenantsWhere(USED, [page])) others.add(other);
+  others.delete(tenantId);
   const used: UsedId[] = [];
-  for (let at = 0; at < ids.length; at += IDS_AT_ONCE) {
-    const params = [JSON.stringify(ids.slice(at, at + IDS_AT_ONCE))];
-    const tenantIds = of === "own" ? [tenantId] : (await storage.tenantsWhere(USED, params)).filter((other) => other !== tenantId);
-    try {
-      for (const each of tenantIds) used.push(...(await storage.query<UsedId>({ kind: "registry", tenantId: each }, USED, params)));
-    } catch (error) {
-      if (of === "own" || toStorageError(error).failure === "away") throw error;
-      return ids.map((id) => ({ id, present: 0 }));
+  try {
+    // Tenant by tenant, because only a limited number of registry files stay open.
+    for (const each of of === "own" ? [tenantId] : others) {
+      for (const page of pages) used.push(...(await storage.query<UsedId>({ kind: "registry", tenantId: each }, USED, [page])));
     }
+  } catch (error) {
+    if (of === "own" || toStorageError(error).failure === "away") throw error;
+    return ids.map((id) => ({ id, present: 0 }));
   }
   return used;
 }

@@ -172,6 +172,7 @@ export class ArchiveImport {
   async close(): Promise<void> {
     await this.#source?.return(undefined);
     this.#zip?.close();
+    this.#context.ids.close();
   }
 
   async #openZip(): Promise<void> {

@@ -1,5 +1,7 @@
 import { existsSync } from "node:fs";
+import Database from "better-sqlite3";
 import { derivedId } from "../derived-id.ts";
+import { USED, type UsedId } from "../used-session-ids.ts";
 import type { ThreadContext } from "./thread-context.ts";
 
 /** UUIDs of the versions that the logs of rooms have. Anybody can compute those of another tenant, and all logs share one space of IDs. */
@@ -25,11 +27,17 @@ export interface SessionIdsOptions extends Pick<ThreadContext, "layout" | "usedI
 export class SessionIds {
   readonly #options: SessionIdsOptions;
   readonly #added: Set<string>;
+  /** Reads the tenant's file, because a question to the main thread for each session slows an import by a quarter. Null in a cluster. */
+  readonly #usedInFile: Database.Statement<[string], UsedId> | null;
   #foreign: ReadonlySet<string> = new Set();
 
   constructor(options: SessionIdsOptions) {
     this.#options = options;
     this.#added = new Set(options.added);
+    const { layout, tenantId } = options;
+    this.#usedInFile = layout.hasCopies
+      ? null
+      : new Database(layout.registry(tenantId), { readonly: true }).prepare<[string], UsedId>(USED);
   }
 
   /** Looks up in all other tenants the IDs that sessions could keep. A session has no folder before its first event. */
@@ -55,11 +63,15 @@ export class SessionIds {
     this.#added.add(id);
   }
 
+  close(): void {
+    this.#usedInFile?.database.close();
+  }
+
   async #firstOf(original: string | null, names: readonly string[]): Promise<ChosenId> {
     const { usedIds, tenantId, layout } = this.#options;
     for (let attempt = original === null ? 1 : 0; ; attempt++) {
       const id = attempt === 0 && original !== null ? original : derivedId(...names, attempt);
-      const [used] = await usedIds({ tenantId, of: "own", ids: [id] });
+      const [used] = this.#usedInFile?.all(JSON.stringify([id])) ?? (await usedIds({ tenantId, of: "own", ids: [id] }));
       if (used?.present === 1 || this.#added.has(id)) return { id, exists: true };
       if (attempt === 0 && OF_ROOMS.test(id)) continue;
       if (used === undefined && !this.#foreign.has(id) && !existsSync(layout.session(id))) return { id, exists: false };
