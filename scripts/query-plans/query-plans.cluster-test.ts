@@ -1,11 +1,14 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
+import { toPostgres } from "../../server/cluster/registries/dialect.ts";
+import { selectTenantsWhere } from "../../server/cluster/registries/tenants-where.ts";
 import { clusterOf } from "../../server/cluster/testing/on-postgres.ts";
 import { MIGRATIONS } from "../../server/core/storage/database-files.ts";
+import { tenantsUsingRepository } from "../../server/sessions/session-store.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { auditNames, auditTexts, rotationTexts } from "./composed-statements.ts";
 import { POSTGRES_EXCEPTIONS, SCHEMA_DIFFERENCES, SHARED_EXCEPTIONS } from "./exceptions.ts";
-import { postgresProblems } from "./postgres-problems.ts";
+import { planOf, postgresProblems } from "./postgres-problems.ts";
 import { comparePlans } from "./registry-plans.ts";
 import { schemaDifferences } from "./schema-facts.ts";
 import { gatewaySchemas, openSchema } from "./schemas.ts";
@@ -39,7 +42,8 @@ test("no statement for PostgreSQL reads a whole table that grows, except those t
 });
 
 test("each statement of a registry or the platform fits PostgreSQL, and reads no more there than in SQLite", async () => {
-  const compare = await comparePlans(await openEngines());
+  const engines = await openEngines();
+  const compare = await comparePlans(engines);
   const [names, rotation] = [auditNames(CODE), await rotationTexts(CODE)];
   const composed = [...(await auditTexts(names)), ...(await auditTexts(names, { search: "ada", type: "a,b" })), ...rotation];
   const results: Problem[][] = [];
@@ -59,6 +63,11 @@ test("each statement of a registry or the platform fits PostgreSQL, and reads no
   })) {
     expect(await compare({ path: "", line: 0, texts: [text] })).toMatchObject([{ fault: expect.stringContaining(fault) }]);
   }
+
+  // Only PostgreSQL runs this one, for all tenants, at each start and takeover.
+  const [cloning = ""] = await tenantsUsingRepository({ tenantsWhere: async (sql) => [selectTenantsWhere(sql)] });
+  const plan = JSON.stringify(await planOf(engines.client, toPostgres(cloning, true).text, "(bigint)"));
+  expect(plan.match(/(?<="Index Name":")\w*sessions\w*/g)).toEqual(["sessions_cloning", "sessions_to_recover"]);
 });
 
 test("both engines have the same tables, columns, defaults, keys, indexes and triggers", async () => {

@@ -21,8 +21,8 @@ export function toPostgres(sql: string, isOfTenant: boolean): Translation {
     .replace(/\s+/g, " ")
     .trim()
     .replace(/ INDEXED BY \w+/g, "")
-    // Both ignore the case of ASCII only, because columns have the collation "C".
-    .replaceAll(" LIKE ", " ILIKE ")
+    // Both ignore the case of ASCII only, because columns have the collation "C". A constant pattern stays, so that it matches an index.
+    .replaceAll(" LIKE ?", " ILIKE ?")
     .replaceAll("lower(?)", 'lower(? COLLATE "C")')
     .replace(PLACEHOLDER, (_, test?: string) => `$${++number}${test === undefined ? "" : `::text${test}`}`)
     .replace(/\bchanges\(\)/g, () => "$1")
