@@ -54,6 +54,10 @@ test("an archive is imported into PostgreSQL and the shared folder, also after a
 
   const client = await b.connect(ADA);
   await client.join(sessionId, { afterSeq: 0 });
+  const readTurns = ({ cluster }: typeof a) =>
+    cluster.storage.query({ kind: "session", sessionId }, "SELECT state FROM turns ORDER BY position", []);
+  const owners = all.filter((gateway) => gateway.cluster.claims.has(`session/${sessionId}`));
+  expect(await Promise.all(owners.map(readTurns))).toEqual([[{ state: "ended" }, { state: "ended" }]]);
   expect(await client.runTurn(sessionId, "more")).toMatchObject({ type: "turn_complete" });
   const events = client.eventsOf(sessionId);
   expect(events.map(({ seq }) => seq)).toEqual(events.map((_, at) => at + 1));
