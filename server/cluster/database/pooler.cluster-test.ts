@@ -52,6 +52,16 @@ test.each([false, true])("statements have the gateway's settings, and leave none
   await expect(database.once(named, [1], 20)).rejects.toThrow("timeout");
 });
 
+test("the search path that pg_dump leaves in a pooler does not apply", async () => {
+  const url = await startPooler((await startTestCluster()).databaseUrl, { default_pool_size: 1 });
+  await queryOnce(url, "SELECT set_config('search_path', '', false)");
+  const database = new Database({ url, name: "test", connections: 1 });
+  onTestFinished(() => database.close());
+  expect(await database.once(SETTINGS)).toMatchObject([{ schema: "public" }]);
+  expect(await database.once(`${SETTINGS} WHERE $1`, [true])).toMatchObject([{ schema: "public" }]);
+  expect(await queryOnce(url, SETTINGS)).toMatchObject([{ schema: null }]);
+});
+
 test("notifications arrive at a direct address, and only those of the same schema", async () => {
   const { databaseUrl } = await startStrictCluster();
   const url = await startPooler(databaseUrl);

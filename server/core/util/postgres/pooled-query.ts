@@ -1,7 +1,7 @@
 import pg from "pg";
 
-/** Settings of PostgreSQL as names and values. */
-export type Settings = readonly (readonly [string, string])[];
+/** Settings of PostgreSQL as names and values. Null stands for the default of the role. */
+export type Settings = readonly (readonly [string, string | null])[];
 
 /** The statements that begin each transaction behind a pooler, for both protocols of PostgreSQL. */
 export interface Prelude {
@@ -27,14 +27,15 @@ const READ_COMMITTED = "SET transaction_isolation = 'read committed'";
 export function preludeOf(settings: Settings): Prelude {
   const quoted = (name: string, value: string) => (name === "search_path" ? value : pg.escapeLiteral(value));
   return {
-    simple: [READ_COMMITTED, ...settings.map(([name, value]) => `SET LOCAL ${name} = ${quoted(name, value)}`)],
+    simple: [READ_COMMITTED, ...settings.map(([name, value]) => `SET LOCAL ${name} = ${value === null ? "DEFAULT" : quoted(name, value)}`)],
     extended: [READ_COMMITTED, setConfig(settings, "transaction")],
   };
 }
 
 /** Returns a statement that applies settings. */
 export function setConfig(settings: Settings, scope: "session" | "transaction"): string {
-  return `SELECT ${settings.map(([name, value]) => `set_config('${name}', ${pg.escapeLiteral(value)}, ${scope === "transaction"})`).join()}`;
+  const literal = (value: string | null) => (value === null ? "NULL" : pg.escapeLiteral(value));
+  return `SELECT ${settings.map(([name, value]) => `set_config('${name}', ${literal(value)}, ${scope === "transaction"})`).join()}`;
 }
 
 /** An unnamed statement that follows a prelude in the same transaction and round trip. It leaves no state in the server's connection. */

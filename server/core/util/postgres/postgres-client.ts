@@ -53,12 +53,14 @@ export class PostgresClient {
     const driver = await openConnection(options);
     const run = (text: string) => driver.query({ text, query_timeout: options.connectionTimeoutMillis } as pg.QueryConfig);
     try {
-      const { rows } = await run(`SELECT pg_backend_pid() AS pid, ${SUPPORTED} AS supported, ${options.schemaSql ?? "NULL"} AS schema`);
-      const found = rows[0] as { pid: number; supported: string[]; schema: string | null };
+      const facts = `SELECT pg_backend_pid() AS pid, ${SUPPORTED} AS supported, ${options.schemaSql ?? "NULL"} AS schema`;
+      // Other clients of a pooler, such as pg_dump and pg_restore, leave their search path in its connections.
+      const results = [await run(`SET LOCAL search_path = DEFAULT; ${facts}`)].flat();
+      const found = results.at(-1)?.rows[0] as { pid: number; supported: string[]; schema: string | null };
       const schema = found.schema ?? schemaOf(options.connectionString);
       const settings = SETTINGS.filter(([name]) => found.supported.includes(name));
       settings.push(["idle_in_transaction_session_timeout", String(options.idleTransactionMs)]);
-      if (schema !== null) settings.push(["search_path", pg.escapeIdentifier(schema)]);
+      settings.push(["search_path", schema === null ? null : pg.escapeIdentifier(schema)]);
       // A pooler makes up the process ID that it announces, because it has to route requests to cancel.
       if (found.pid !== Reflect.get(driver, "processID")) return new PostgresClient(driver, schema, preludeOf(settings));
       await run(setConfig([...settings, ["default_transaction_isolation", "read committed"]], "session"));
