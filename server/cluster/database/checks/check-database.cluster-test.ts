@@ -35,6 +35,7 @@ test.each<[string, string, Env?]>([
   ["may not create tables in the schema public", `${NOT_OWNER} GRANT ALL ON DATABASE ? TO ${OWNER}`],
   ['The schema "team-1" does not exist', NOT_OWNER, { DATABASE_SCHEMA: "team-1" }],
   ["cannot use PL/pgSQL", "DROP EXTENSION plpgsql"],
+  ["may not read pg_database, pg_stat_activity.", "REVOKE SELECT ON pg_database, pg_stat_activity FROM PUBLIC"],
   ["read-only", `ALTER ROLE ${OWNER} IN DATABASE ? SET default_transaction_read_only = on`],
   ["Backslashes", "ALTER DATABASE ? SET standard_conforming_strings = off"],
 ])("doctor and a start report %j, with statements that help", async (problem, sql, env = {}) => {

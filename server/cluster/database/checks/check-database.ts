@@ -20,6 +20,14 @@ const IDENTITY = "SELECT concat(extract(epoch FROM pg_postmaster_start_time()), 
 /** SQLSTATEs with which the second of two gateways fails to create the schema. */
 const DUPLICATE = /^(42P06|23505)$/;
 
+/** Returns a row if the role may not read all catalogs that the checks and a takeover need. Hardened servers revoke these. */
+const HIDDEN_CATALOGS = `
+  SELECT quote_ident(current_user) AS role, string_agg(name, ', ') AS names
+  FROM unnest(
+    '{pg_database,pg_roles,pg_settings,pg_stat_activity,pg_stat_replication,pg_language,pg_namespace,pg_class,pg_proc,pg_tables}'::text[]
+  ) AS name
+  WHERE NOT has_table_privilege(name, 'SELECT') HAVING count(*) > 0`;
+
 const STATEMENT_MODE: Finding = {
   check: "database",
   status: "failed",
@@ -36,6 +44,12 @@ const RENAMED: Finding = {
 /** Runs the checks that a start and `doctor` share. Changes nothing. @throws Error if PostgreSQL does not answer */
 export async function checkDatabase(database: Database, { databaseUrl, listenUrl, hasAccounts }: DatabaseUse): Promise<Finding[]> {
   try {
+    const [hidden] = await database.once<{ role: string; names: string }>(HIDDEN_CATALOGS);
+    if (hidden !== undefined) {
+      const { role, names } = hidden;
+      const remedy = `Run: GRANT SELECT ON ${names} TO ${role};`;
+      return [{ check: "database", status: "failed", message: `The role ${role} may not read ${names}.`, remedy }];
+    }
     const mode = "ISOLATION LEVEL REPEATABLE READ READ ONLY";
     const facts = await database.transaction((query) => readFacts(query, databaseUrl, hasAccounts), { mode });
     return [
