@@ -26,7 +26,10 @@ export async function checkFilesFolder(query: Query, folder: string): Promise<vo
   const marked = (await readFile(path, "utf8").catch(nullIfMissing))?.trim();
   if (marked === id) return;
   if (marked !== undefined) {
-    throw new StorageError("failed", "FILES_DIR belongs to another database. Check DATABASE_URL, or name another folder.");
+    throw new StorageError(
+      "failed",
+      "FILES_DIR belongs to another database. Check DATABASE_URL and DATABASE_SCHEMA, or name another folder.",
+    );
   }
   if (wasUsed) throw new StorageError("failed", "FILES_DIR is not the folder that the other gateways use. Check that it is mounted.");
   await mkdir(folder, { recursive: true });

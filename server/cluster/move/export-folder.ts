@@ -10,6 +10,7 @@ import { applySections, countQueuedTurns, createSession } from "../../core/stora
 import type { Query } from "../database/database.ts";
 import { isUsed } from "../files-folder.ts";
 import { readLog } from "../logs/log-table.ts";
+import { withDatabase } from "../operators/with-database.ts";
 import { convertSnapshots } from "./convert-snapshots.ts";
 import { copyFiles } from "./copy-files.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
@@ -26,6 +27,8 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   const layout = new Layout(options.dataDir);
   await mkdir(layout.root, { recursive: true });
   if ((await readdir(layout.root)).length > 0) throw new StorageError("failed", `${layout.root} is not empty. Name a new folder.`);
+  // Fails in a wrong database or schema, before the migration would create tables there.
+  await withDatabase(options, (query) => query("SELECT FROM cluster"));
   const pool = new DatabasePool({ layout, capacity: OPEN_DATABASES, readonly: false });
   try {
     const log = createLogger("info", { write: (line) => options.report(line.trimEnd()) });

@@ -10,7 +10,7 @@ import { countsOf, TransferClient } from "../../features/import-export/testing/t
 import { ADA, apiOf, GIL } from "../../features/tenants/testing/test-tenants.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
-import { startTestCluster } from "../testing/test-cluster.ts";
+import { OWNER, startTestCluster } from "../testing/test-cluster.ts";
 
 const CLI = fileURLToPath(new URL("../../../clients/cli/diminuendo.js", import.meta.url));
 
@@ -20,13 +20,15 @@ async function printed(page: string, heading: string, index = 0): Promise<string
   return [...text.slice(text.indexOf(`# ${heading}\n`)).matchAll(/```\w+\n(.*?)```/gs)][index]?.[1] ?? expect.fail(heading);
 }
 
+async function runShell(script: string, cwd: string, variables: NodeJS.ProcessEnv): Promise<string> {
+  const env = { ...variables, PATH: `${postgresPrograms()}:${process.env["PATH"]}` };
+  const command = `diminuendo() { "${process.execPath}" "${CLI}" "$@"; }\n${script}`;
+  return (await promisify(execFile)("sh", ["-c", command], { cwd, env })).stdout;
+}
+
 test("the manual's commands query credits, back up a cluster, and restore one tenant or all, as the owner of the tables", async () => {
   const [cluster, scratch, cwd] = [await startTestCluster(), await startTestCluster(), await temporaryFolder()];
-  const shell = async (script: string, SQL = "") => {
-    const env = { ...cluster.env, SCRATCH_URL: scratch.databaseUrl, SQL, PATH: `${postgresPrograms()}:${process.env["PATH"]}` };
-    const command = `diminuendo() { "${process.execPath}" "${CLI}" "$@"; }\n${script}`;
-    return (await promisify(execFile)("sh", ["-c", command], { cwd, env })).stdout;
-  };
+  const shell = (script: string, SQL = "") => runShell(script, cwd, { ...cluster.env, SCRATCH_URL: scratch.databaseUrl, SQL });
   const credits = async (index: number) =>
     shell('echo "$SQL" | psql -XqAt "$DATABASE_URL"', await printed("cluster.md", "Query credits with psql", index));
   const catalogue = new AgentCatalogue();
@@ -61,4 +63,23 @@ test("the manual's commands query credits, back up a cluster, and restore one te
   await later.join(id);
   await later.runTurn(id, "After the restore");
   expect(await credits(0)).toBe("5|22\n");
+});
+
+test("a role that only owns DATABASE_SCHEMA backs up, restores and exports its cluster", async () => {
+  const [cluster, cwd] = [await startTestCluster(), await temporaryFolder()];
+  await cluster.query(`
+    ALTER DATABASE ${new URL(cluster.databaseUrl).pathname.slice(1)} OWNER TO current_user;
+    CREATE SCHEMA "team-1" AUTHORIZATION ${OWNER}; CREATE TABLE public.orders ()`);
+  const env = { DATABASE_SCHEMA: "team-1" };
+  const shell = (script: string) => runShell(script, cwd, { ...cluster.env, ...env, ADMIN_URL: cluster.adminUrl });
+  const gateway = await cluster.start({ env });
+  const client = await gateway.connect();
+  await client.createSession();
+  await shell(await printed("backup.md", "Back up a cluster"));
+  await client.createSession();
+  await gateway.close();
+
+  await shell((await printed("backup.md", "Restore a cluster", 1)).replace("AUTHORIZATION diminuendo", `AUTHORIZATION ${OWNER}`));
+  await expect(shell("DATABASE_SCHEMA=other; diminuendo cluster export --data-dir data")).rejects.toThrow("No gateway has used");
+  expect(await shell("diminuendo cluster export --data-dir data")).toContain("Exported 1 session of 1 tenant.");
 });

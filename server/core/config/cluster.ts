@@ -66,6 +66,11 @@ export function readCluster(
   return { ...urls, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };
 }
 
+/** Like `readCluster`, for a command. That opens no port to the network, and leaves the check of its key to a gateway. */
+export function readClusterOfCommand(env: Variables, problems: string[]): ClusterConfig | null {
+  return readCluster({ ...env, PEER_HOST: "", PEER_PORT: "", PEER_URL: "" }, { devMode: true, host: "127.0.0.1" }, problems);
+}
+
 /** Reads the URLs of the database, and adds the variables that apply to each connection. */
 function readUrls(env: Variables, problems: string[]): Pick<ClusterConfig, "databaseUrl" | "listenUrl"> {
   const read = (name: VariableName) => plain(env, name, problems);

@@ -1,18 +1,17 @@
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { exportFolder } from "../../../cluster/move/export-folder.ts";
 import { importFolder } from "../../../cluster/move/import-folder.ts";
-import { readCluster } from "../../../core/config/cluster.ts";
+import { readClusterOfCommand } from "../../../core/config/cluster.ts";
 import { withoutLineEnds } from "../../../core/config/environment.ts";
 import { EXIT_CONFIG, EXIT_FAILURE } from "../../bootstrap.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const isImport = process.argv[2] === "import";
-const { DATA_DIR, DATABASE_URL, DATABASE_PASSWORD_FILE, FILES_DIR } = withoutLineEnds(process.env);
-const dataDir = DATA_DIR || "./data";
+const env = withoutLineEnds(process.env);
+const dataDir = env["DATA_DIR"] || "./data";
 const report = (line: string) => void process.stderr.write(`${line}\n`);
 const problems: string[] = [];
-// A move talks to no other gateway, so it needs none of the other variables.
-const config = readCluster({ DATABASE_URL, DATABASE_PASSWORD_FILE, FILES_DIR }, { devMode: true, host: "" }, problems);
+const config = readClusterOfCommand(env, problems);
 if (config === null || problems.length > 0) {
   report(config === null ? "Set DATABASE_URL and FILES_DIR as for the gateways of the cluster." : problems.join("\n"));
   process.exitCode = EXIT_CONFIG;

@@ -36,6 +36,6 @@ async function checkFiles(folder: string, clusterId: string | null): Promise<Fin
   if (marked === null && clusterId !== null) {
     return failed(`${folder} is not the folder that the gateways of this database share.`, "Mount it, or correct FILES_DIR.");
   }
-  if (marked !== clusterId) return failed(`${folder} belongs to another database.`, "Correct DATABASE_URL or FILES_DIR.");
+  if (marked !== clusterId) return failed(`${folder} belongs to another database.`, "Correct DATABASE_URL, DATABASE_SCHEMA or FILES_DIR.");
   return { ...(await checkDisk(folder, "FILES_DIR")), check: "files" };
 }

@@ -1,7 +1,7 @@
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { callAnyGateway } from "../../../cluster/operators/call-any-gateway.ts";
 import { withDatabase } from "../../../cluster/operators/with-database.ts";
-import { type ClusterConfig, readCluster } from "../../../core/config/cluster.ts";
+import { type ClusterConfig, readClusterOfCommand } from "../../../core/config/cluster.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Unreachable } from "../../../core/util/gateways.ts";
@@ -15,8 +15,7 @@ import type { OperatorAnswer, OperatorRequest, Outcome } from "./operator-comman
  */
 export async function runInCluster(env: Env, request: OperatorRequest): Promise<Outcome> {
   const problems: string[] = [];
-  // The command opens no port of its own to the network, and a gateway checks the key.
-  const config = readCluster({ ...env, PEER_HOST: "", PEER_PORT: "", PEER_URL: "" }, { devMode: true, host: "127.0.0.1" }, problems);
+  const config = readClusterOfCommand(env, problems);
   if (config === null || problems.length > 0) throw new CommandFailure(problems.join("\n"));
   try {
     return await (request.name === "restored" ? restored(config) : atGateway(config, request));
