@@ -58,12 +58,11 @@ test("a session moves only after the request that changes it has ended", async (
   const client = await old.connect();
   const [changed, resting] = [await client.createSession(), await client.createSession()];
   const api = apiOf(other.url, "dev");
-  // The first request of a caller may write, which the lock would hold up.
-  await api("GET", `sessions/${changed}`);
   const archiving = vi.spyOn(SessionsService.prototype, "archiveSession");
   onTestFinished(() => archiving.mockRestore());
   const { archived } = await other.cluster.database.transaction(async (query) => {
-    await query("LOCK TABLE changes IN EXCLUSIVE MODE", []);
+    await query("SET LOCAL diminuendo.tenant = 'dev'");
+    await query("SELECT FROM sessions WHERE id = $1 FOR UPDATE", [changed]);
     const archived = api("POST", `sessions/${changed}/archive`);
     await expect.poll(() => archiving.mock.calls, WAIT).toHaveLength(1);
     old.app.drain.begin();
