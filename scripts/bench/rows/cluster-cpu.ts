@@ -13,16 +13,18 @@ import { type Figure, report } from "../result.ts";
 const CLIENTS = 12;
 /** Sessions of each client in a measurement. */
 const SESSIONS = 4;
+/** Runs of each gateway before it is measured, in which its code is compiled. */
+const WARM_UPS = 3;
 /** Time for the work that follows the last turn, in ms. */
 const SETTLE_MS = 1000;
 
 const figures = await withTenants(async (stage): Promise<Figure[]> => {
   const first = await stage.start();
-  await runTurns(stage, [first], CLIENTS);
+  for (let run = 0; run < WARM_UPS; run++) await runTurns(stage, [first], CLIENTS);
   const [alone = 0] = await costOfTurn(stage, [first], [first]);
   const others = await Promise.all([stage.start(), stage.start()]);
   const all = [first, ...others];
-  await runTurns(stage, others, 2 * CLIENTS);
+  for (let run = 0; run < WARM_UPS; run++) await runTurns(stage, others, 2 * CLIENTS);
   const ofAll = async (clients: number) => (await costOfTurn(stage, all, all, clients)).reduce((sum, ms) => sum + ms);
   const [grown, shared] = [await ofAll(3 * CLIENTS), await ofAll(CLIENTS)];
   const [serving = 0, ...rest] = await costOfTurn(stage, [first], all);
