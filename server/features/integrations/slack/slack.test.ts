@@ -87,7 +87,7 @@ test("a typed message answers a question, and a turn from the console appears wi
   await slack.say("UADA", "D1", "Grace", mention.ts);
   await answered(slack, mention, "greets Grace");
   const [session] = await sessionsOf(gateway);
-  await gateway.request("POST", `/api/v1/sessions/${session?.id}/turns`, { token: ADA, body: { text: "From <!here>" } });
+  await gateway.request("POST", `/api/v1/sessions/${session?.id}/turns`, { token: ADA, body: { text: "From <!here>", whenBusy: "queue" } });
   const prompt = await slack.changes.until(() => slack.answersIn(mention).find((message) => shownText(message).includes("From <!here>")));
   expect(shownText(prompt)).toContain("ada@example.com wrote in Diminuendo");
   expect(prompt.text).not.toContain("<!here>");
