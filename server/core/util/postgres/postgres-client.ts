@@ -77,6 +77,10 @@ export class PostgresClient {
   }
 
   query(config: pg.QueryConfig): Promise<pg.QueryResult> {
+    return this.#send(config).catch(withoutValues);
+  }
+
+  #send(config: pg.QueryConfig): Promise<pg.QueryResult> {
     const prelude = this.#prelude;
     if (prelude === null) return this.driver.query(config);
     const { name: _, ...unnamed } = config;
@@ -85,4 +89,9 @@ export class PostgresClient {
       this.driver.query(new PooledQuery(unnamed, prelude, (error, result) => (error ? reject(error) : resolve(result))));
     });
   }
+}
+
+/** Rethrows an error without the fields that quote rows and the statements of functions, because it may be logged. */
+function withoutValues(error: unknown): never {
+  throw error instanceof pg.DatabaseError ? Object.assign(error, { detail: undefined, where: undefined, internalQuery: undefined }) : error;
 }
