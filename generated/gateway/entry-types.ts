@@ -144,3 +144,32 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "import.completed",
   "import.failed",
 ];
+
+/** Types of the entries that auditors see of a private session. */
+export const WITHOUT_CONTENT: readonly (keyof JournalData)[] = [
+  "session.created",
+  "session.imported",
+  "session.updated",
+  "session.access_changed",
+  "session.opened",
+  "session.archived",
+  "session.unarchived",
+  "session.deleted",
+  "session.rewound",
+  "session.committed",
+  "session.delivered",
+  "session.queue_changed",
+  "turn.started",
+  "turn.steered",
+  "turn.completed",
+  "turn.stopped",
+  "turn.withdrawn",
+  "turn.failed",
+  "question.asked",
+  "question.answered",
+  "permission.asked",
+  "permission.answered",
+  "credits.spent",
+  "session.process_started",
+  "session.process_removed",
+];

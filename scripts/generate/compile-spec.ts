@@ -7,6 +7,7 @@ import { ROOT } from "./files.ts";
 import type { OpenApi } from "./openapi.ts";
 
 const OUTPUT = "/output";
+const WITHOUT_CONTENT = "without-content.json";
 
 /** A chapter of the API reference. */
 interface Tag {
@@ -21,6 +22,8 @@ export interface CompiledSpec {
   /** The same API in OpenAPI 3.1, and in OpenAPI 3.0 for generators that support no other version. */
   openapi: { main: OpenApi; previous: OpenApi };
   jsonSchemas: Map<string, string>;
+  /** Types of journal entries with `@withoutContent`. */
+  withoutContent: string[];
 }
 
 /**
@@ -39,6 +42,7 @@ export async function compileSpec(main: string, runStep: StepRunner): Promise<Co
     document: JSON.parse(read(files, "@diminuendo/typespec-protocol/protocol.json")) as ProtocolDocument,
     openapi: { main: openapi(files, "3.1.0"), previous: openapi(files, "3.0.0") },
     jsonSchemas: below(files, "@typespec/json-schema/"),
+    withoutContent: JSON.parse(read(files, WITHOUT_CONTENT)) as string[],
   };
 }
 
@@ -57,6 +61,8 @@ async function emittedFiles(main: string, dependOn: (path: string) => void): Pro
   if (program.diagnostics.length > 0) {
     throw new Error(program.diagnostics.map((diagnostic) => formatDiagnostic(diagnostic, { pathRelativeTo: ROOT })).join("\n"));
   }
+  const marked = new Set(program.stateMap(Symbol.for("Diminuendo.withoutContent")).values());
+  files.set(`${OUTPUT}/${WITHOUT_CONTENT}`, JSON.stringify([...marked]));
   return files;
 }
 

@@ -43,7 +43,11 @@ const ARCHIVE = "Archive";
 const WORDING = { server: "gateway" };
 
 /** Emits the modules that the gateway is built on. */
-export async function emitGateway(document: ProtocolDocument, runStep: StepRunner): Promise<Map<string, string>> {
+export async function emitGateway(
+  document: ProtocolDocument,
+  withoutContent: readonly string[],
+  runStep: StepRunner,
+): Promise<Map<string, string>> {
   const protocol = document.protocols.find(({ name }) => name === "gateway");
   if (protocol === undefined) throw new Error('The spec declares no protocol "gateway".');
   const files = new Map<string, string>();
@@ -66,7 +70,7 @@ export async function emitGateway(document: ProtocolDocument, runStep: StepRunne
   put("serializers.ts", emitLogSerializers(protocol));
   add("handlers.ts", MESSAGES, emitHandlers(protocol, WORDING));
   add("messages.ts", MESSAGES, emitDispatch(protocol));
-  put("entry-types.ts", emitEntryTypes(protocol));
+  put("entry-types.ts", emitEntryTypes(protocol, withoutContent));
   put("operations.ts", emitOperationHandlers(protocol));
   put("paths.ts", emitPaths(protocol));
   put("routes.ts", emitRoutes(protocol));

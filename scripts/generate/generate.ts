@@ -41,11 +41,13 @@ const DOCUMENTS = /^generated\/(openapi|asyncapi|openrpc)\//;
 export async function generate(runStep: StepRunner): Promise<Map<string, Content>> {
   const document: ProtocolDocument = { protocols: [] };
   const generated = new Map<string, string>();
+  const withoutContent: string[] = [];
   const examplesOf = new Map<string, ExampleSource>();
   const introductions = new Map([["gateway", await readFile(join(ROOT, "spec/rest/introduction.md"), "utf8")]]);
   for (const { main, folder, rpcSocket, errorData, messageSocket } of PROGRAMS) {
     const spec = await compileSpec(main, runStep);
     for (const { requirements } of spec.document.protocols) placeBelow(dirname(main), requirements);
+    withoutContent.push(...spec.withoutContent);
     document.protocols.push(...spec.document.protocols);
     for (const protocol of spec.document.protocols) {
       const { name, $defs } = protocol;
@@ -89,7 +91,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, Content
   generated.set("generated/protocol.json", json(document));
   const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
   for (const [path, content] of await emitReference(document, examplesOf, introductions, documents, runStep)) generated.set(path, content);
-  for (const [path, content] of await emitGateway(document, runStep)) generated.set(path, content);
+  for (const [path, content] of await emitGateway(document, withoutContent, runStep)) generated.set(path, content);
   for (const [path, content] of await emitAcp(document)) generated.set(path, content);
   for (const [path, content] of await emitConcordance(document, runStep)) generated.set(path, content);
   for (const [path, content] of emitSdk(document)) generated.set(path, content);

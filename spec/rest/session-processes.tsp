@@ -29,11 +29,13 @@ model NewSessionProcess {
 @journalEntries
 model SessionProcessEntries {
   /** A user opened a terminal, or the agent started a command in the background. */
+  @withoutContent
   `session.process_started`: {
     processId: ProcessId;
   };
 
   /** A user closed a terminal. */
+  @withoutContent
   `session.process_removed`: {
     processId: ProcessId;
   };

@@ -1,4 +1,5 @@
-import type { EntryOrder, JournalData } from "../../../generated/gateway/types.ts";
+import { WITHOUT_CONTENT } from "../../../generated/gateway/entry-types.ts";
+import type { EntryOrder } from "../../../generated/gateway/types.ts";
 import type { AuditName } from "../../core/modules/module.ts";
 import { foldText } from "../../core/storage/fold-text.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
@@ -54,35 +55,6 @@ export interface EntryRun {
 const EXAMINED = 100_000;
 /** Maximum number of queries for a page. */
 const QUERIES = 5;
-
-/** Types of entries about sessions that contain no chosen name, no text and no hash of a file. A new type is hidden until it is listed. */
-const WITHOUT_CONTENT: readonly (keyof JournalData)[] = [
-  "session.created",
-  "session.imported",
-  "session.updated",
-  "session.access_changed",
-  "session.opened",
-  "session.archived",
-  "session.unarchived",
-  "session.deleted",
-  "session.rewound",
-  "session.committed",
-  "session.delivered",
-  "session.queue_changed",
-  "session.process_started",
-  "session.process_removed",
-  "turn.started",
-  "turn.steered",
-  "turn.completed",
-  "turn.stopped",
-  "turn.withdrawn",
-  "turn.failed",
-  "question.asked",
-  "question.answered",
-  "permission.asked",
-  "permission.answered",
-  "credits.spent",
-];
 
 /** Reads the journal of a tenant. */
 export class JournalReader {

@@ -34,6 +34,7 @@ model FileEntries {
 @journalEntries
 model CreditEntries {
   /** A turn was charged. */
+  @withoutContent
   `credits.spent`: {
     turnId: TurnId;
     amount: Decimal;

@@ -20,3 +20,14 @@ export function $journalEntries({ program }, entries) {
     data.properties.set(name, program.checker.cloneType(property, { model: data, sourceProperty: property }));
   }
 }
+
+/**
+ * Implements `@withoutContent`, which marks a type of entries that contain no chosen name, no text and no hash of a file. Auditors see only
+ * these of a private session.
+ *
+ * @param {import("@typespec/compiler").DecoratorContext} context
+ * @param {import("@typespec/compiler").ModelProperty} entry
+ */
+export function $withoutContent({ program }, entry) {
+  program.stateMap(Symbol.for("Diminuendo.withoutContent")).set(entry, entry.name);
+}

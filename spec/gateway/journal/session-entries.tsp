@@ -4,6 +4,7 @@ namespace Diminuendo;
 @journalEntries
 model SessionEntries {
   /** A session was created. */
+  @withoutContent
   `session.created`: {
     agentType: AgentType;
 
@@ -12,6 +13,7 @@ model SessionEntries {
   };
 
   /** A session was imported with its log. There are no entries about the turns in that log. */
+  @withoutContent
   `session.imported`: {
     agentType: AgentType;
 
@@ -20,29 +22,36 @@ model SessionEntries {
   };
 
   /** The name, the project or the metadata of a session was changed. */
+  @withoutContent
   `session.updated`: {};
 
   /** The audience of a session was changed, or the users who are invited. */
+  @withoutContent
   `session.access_changed`: {
     visibility: SessionVisibility;
   };
 
   /** An administrator opened a private session to which they were not invited. */
+  @withoutContent
   `session.opened`: {
     /** User who created the session. */
     owner: UserId;
   };
 
   /** A session was archived. */
+  @withoutContent
   `session.archived`: {};
 
   /** An archived session was opened again. */
+  @withoutContent
   `session.unarchived`: {};
 
   /** A session was deleted. */
+  @withoutContent
   `session.deleted`: {};
 
   /** A session was rewound to the beginning of a turn. */
+  @withoutContent
   `session.rewound`: {
     /** First turn that was removed from the conversation. */
     turnId: TurnId;
@@ -61,11 +70,13 @@ model SessionEntries {
   };
 
   /** A user committed files of the workspace. */
+  @withoutContent
   `session.committed`: {
     commit: GitObjectId;
   };
 
   /** A user brought a commit into the repository's folder, or pushed it. */
+  @withoutContent
   `session.delivered`: {
     commit: GitObjectId;
 
@@ -77,6 +88,7 @@ model SessionEntries {
   `session.settings_changed`: {};
 
   /** A user moved a queued turn, or changed its prompt. */
+  @withoutContent
   `session.queue_changed`: {
     /** Turn with a new prompt. Absent if no prompt was changed. */
     turnId?: TurnId;
@@ -86,6 +98,7 @@ model SessionEntries {
   };
 
   /** A turn started. */
+  @withoutContent
   `turn.started`: {
     turnId: TurnId;
 
@@ -94,6 +107,7 @@ model SessionEntries {
   };
 
   /** A user sent guidance to a running turn. */
+  @withoutContent
   `turn.steered`: {
     turnId: TurnId;
 
@@ -102,6 +116,7 @@ model SessionEntries {
   };
 
   /** A turn ended. */
+  @withoutContent
   `turn.completed`: {
     turnId: TurnId;
 
@@ -112,26 +127,31 @@ model SessionEntries {
   };
 
   /** A turn was stopped. */
+  @withoutContent
   `turn.stopped`: {
     turnId: TurnId;
     usage: TurnUsage;
   };
 
   /** A user withdrew a queued turn before it started. */
+  @withoutContent
   `turn.withdrawn`: {
     turnId: TurnId;
   };
 
   /** A turn failed. */
+  @withoutContent
   `turn.failed`: {
     turnId: TurnId;
     code: ErrorCode;
   };
 
   /** An agent asked a question. */
+  @withoutContent
   `question.asked`: RequestData;
 
   /** A question was answered. */
+  @withoutContent
   `question.answered`: {
     ...RequestData;
 
@@ -140,12 +160,14 @@ model SessionEntries {
   };
 
   /** An agent asked for a permission. */
+  @withoutContent
   `permission.asked`: {
     ...RequestData;
     kind?: ToolKind;
   };
 
   /** A permission was granted or rejected. */
+  @withoutContent
   `permission.answered`: {
     ...RequestData;
     approved: boolean;
