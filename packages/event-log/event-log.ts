@@ -13,12 +13,10 @@ export interface Committed {
 
 /** Storage backend that commits batches. */
 export interface CommitTarget {
+  /** Whether a commit takes a round trip, so that logs combine their commits. */
+  readonly isRemote?: boolean;
   commit(drafts: readonly SectionDraft[]): Promise<Buffer[]>;
-  /**
-   * Checks that a commit would be accepted now. Only a remote target has it: its commits take a round trip, so logs combine them.
-   *
-   * @throws StorageError
-   */
+  /** Checks that a remote target would accept a commit now. @throws StorageError */
   checkRoom?(): Promise<void>;
 }
 
@@ -122,12 +120,13 @@ export class EventLog {
 
   /** Called by `Log` only. */
   checkRoom(): Promise<void> | undefined {
-    return this.#options.target.checkRoom?.();
+    const { target } = this.#options;
+    return target.isRemote ? Promise.resolve(target.checkRoom?.()) : undefined;
   }
 
   /** Called by `Log` only. */
   defer(log: Log, until: Promise<unknown>): void {
-    if (this.#options.target.checkRoom === undefined || !this.#current.events.has(log)) return;
+    if (!this.#options.target.isRemote || !this.#current.events.has(log)) return;
     const end = () => {
       clearTimeout(timer);
       if (this.#deferred.delete(log)) this.#schedule();

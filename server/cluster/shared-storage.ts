@@ -32,6 +32,8 @@ const ANNOUNCE_MS = 20;
 
 /** Storage in PostgreSQL. Registries and the platform are its tables; the databases of sessions and rooms are local copies of its logs. */
 export class SharedStorage extends Storage {
+  /** See `CommitTarget`. */
+  readonly isRemote = true;
   readonly changes: ChangeLog;
   readonly committer: Committer;
   readonly tables: Registries;

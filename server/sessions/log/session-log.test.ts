@@ -17,7 +17,7 @@ function openLogs(failures = 0) {
     return drafts.map(() => Buffer.alloc(0));
   };
   const ignore = async () => undefined;
-  const events = new EventLog({ target: { commit, checkRoom: ignore }, publish: ignore, onStall: ignore, now: Date.now });
+  const events = new EventLog({ target: { commit, isRemote: true }, publish: ignore, onStall: ignore, now: Date.now });
   return { commits, events, log: new SessionLog(events, "acme", "one", 0), other: new SessionLog(events, "acme", "other", 0) };
 }
 
