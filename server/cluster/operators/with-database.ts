@@ -5,19 +5,28 @@ import { explainFailure } from "../database/explain-failure.ts";
 
 const UNDEFINED_TABLE = "42P01";
 
+type Target = Pick<ClusterConfig, "databaseUrl">;
+
 /**
  * Connects a command to PostgreSQL for the time of a function. No statement is repeated.
  *
- * @throws StorageError with a message for the operator if a statement fails
+ * @param run gets `explain`, which rethrows an error of the database as a StorageError with a message for the operator
  */
-export async function withDatabase<T>({ databaseUrl }: Pick<ClusterConfig, "databaseUrl">, run: (query: Query) => Promise<T>): Promise<T> {
+export async function withConnection<T>(
+  { databaseUrl }: Target,
+  run: (database: Database, explain: (error: Error) => never) => Promise<T>,
+): Promise<T> {
   const database = new Database({ url: databaseUrl, name: "diminuendo command", connections: 1 });
-  const query: Query = (sql, params) => database.once<never>(sql, params).catch((error: Error) => explained(error, databaseUrl));
   try {
-    return await run(query);
+    return await run(database, (error) => explained(error, databaseUrl));
   } finally {
     database.close();
   }
+}
+
+/** Like `withConnection`, for single statements. @throws StorageError with a message for the operator if a statement fails */
+export function withDatabase<T>(target: Target, run: (query: Query) => Promise<T>): Promise<T> {
+  return withConnection(target, (database, explain) => run((sql, params) => database.once<never>(sql, params).catch(explain)));
 }
 
 function explained(error: NodeJS.ErrnoException, databaseUrl: string): never {

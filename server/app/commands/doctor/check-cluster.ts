@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { checkDatabase } from "../../../cluster/database/checks/check-database.ts";
-import { Database } from "../../../cluster/database/database.ts";
-import { explainFailure } from "../../../cluster/database/explain-failure.ts";
+import type { Database } from "../../../cluster/database/database.ts";
 import { CLUSTER_FILE } from "../../../cluster/files-folder.ts";
+import { withConnection } from "../../../cluster/operators/with-database.ts";
 import type { ClusterConfig } from "../../../core/config/cluster.ts";
 import type { Finding } from "../../../core/util/finding.ts";
 import { checkDisk } from "./check-disk.ts";
@@ -13,17 +13,18 @@ const USED = "SELECT id FROM cluster WHERE EXISTS (SELECT FROM gateways) OR EXIS
 
 /** Checks the database of a cluster, and its shared folder. Changes nothing. */
 export async function checkCluster(config: ClusterConfig, hasAccounts = false): Promise<Finding[]> {
-  const database = new Database({ url: config.databaseUrl, name: "diminuendo doctor", connections: 1 });
   try {
-    const findings = await checkDatabase(database, { ...config, hasAccounts });
-    if (findings.some(({ check, status }) => status === "failed" && ["database", "schema"].includes(check))) return findings;
-    const [used] = (await database.once(HAS_TABLES)).length > 0 ? await database.once<{ id: string }>(USED) : [];
-    return [...findings, await checkFiles(config.filesDir, used?.id ?? null)];
+    return await withConnection(config, (database, explain) => runChecks(database, config, hasAccounts).catch(explain));
   } catch (error) {
-    return [{ check: "database", status: "failed", message: explainFailure(error as Error, config.databaseUrl) }];
-  } finally {
-    database.close();
+    return [{ check: "database", status: "failed", message: (error as Error).message }];
   }
+}
+
+async function runChecks(database: Database, config: ClusterConfig, hasAccounts: boolean): Promise<Finding[]> {
+  const findings = await checkDatabase(database, { ...config, hasAccounts });
+  if (findings.some(({ check, status }) => status === "failed" && ["database", "schema"].includes(check))) return findings;
+  const [used] = (await database.once(HAS_TABLES)).length > 0 ? await database.once<{ id: string }>(USED) : [];
+  return [...findings, await checkFiles(config.filesDir, used?.id ?? null)];
 }
 
 /** @param clusterId null if no gateway has used the database */
