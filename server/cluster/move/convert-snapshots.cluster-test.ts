@@ -1,4 +1,4 @@
-import { randomUUID } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -106,6 +106,19 @@ test("texts, sums and triggers survive a migration, an export and an import; a n
   );
   expect(await next.query(BALANCES)).toEqual(MIGRATED);
   expect(await next.query("SELECT FROM pg_tables WHERE tablename LIKE 'snapshot%'")).toEqual([]);
+});
+
+test("refs that are too long for an index are shortened, and the latest of equal ones stays", async () => {
+  const { cluster, connect, conversion } = await storedCluster();
+  const long = `refs/heads/${randomBytes(4000).toString("hex")}`;
+  const push = (...params: [string, string, number]) => ({ sql: "INSERT INTO session_pushes VALUES ('c', ?, ?, ?)", params });
+  const pushes = [push(`${long}a`, "first", 1), push(`${long}b`, "latest", 3), push(`${long}c`, "second", 2), push("main", "short", 4)];
+  await cluster.query("INSERT INTO changes (body) VALUES ($1)", [JSON.stringify([change("acme", ...pushes)])]);
+  await migrate(connect(), { conversion });
+  expect(await cluster.query("SELECT ref, session_id FROM registry_session_pushes ORDER BY pushed_at")).toEqual([
+    { ref: long.slice(0, 600), session_id: "latest" },
+    { ref: "main", session_id: "short" },
+  ]);
 });
 
 test("a migration that fails changes nothing, and the next one succeeds despite the role's time limits", async () => {

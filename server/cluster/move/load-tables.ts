@@ -41,6 +41,15 @@ const AROUND_LOAD = `
     format('ALTER TABLE %s ADD CONSTRAINT %I %s', name, conname, pg_get_constraintdef(pg_constraint.oid))
   FROM tables JOIN pg_constraint ON conrelid = name WHERE contype = 'f'`;
 
+/**
+ * Queries that replace tables of the files. Earlier versions stored whole refs, which may not fit into an index; they are shortened as by
+ * `recordPush`. Of those that become equal, SQLite returns the latest push.
+ */
+const SOURCES: Readonly<Record<string, string>> = {
+  session_pushes:
+    "(SELECT commit_id, substr(ref, 1, 600) AS ref, session_id, max(pushed_at) AS pushed_at FROM session_pushes GROUP BY 1, 2)",
+};
+
 /** Parameters: the tenants with a registry, and purged ones. A registry is as old as its first member. */
 const REGISTER = `
   INSERT INTO registries (tenant_id, is_purged, created_at)
@@ -67,13 +76,14 @@ export async function loadTables(query: Query, { layout, tenantIds, purged = [],
       for (const table of await pairs.of(scope, file)) {
         // Removes the defaults of a new platform.
         if (scope === PLATFORM_SCOPE && !table.isShared) await query(`DELETE FROM ${table.target}`);
-        for (const page of pagesOf(file, table)) {
+        const source = { ...table, name: SOURCES[table.name] ?? table.name };
+        for (const page of pagesOf(file, source)) {
           await insertPage(query, scope, table, page);
           sizes.set(table.target, (sizes.get(table.target) ?? 0) + page.length);
           rows += page.length;
           onProgress?.({ tenants, rows });
         }
-        loaded.push({ scope, table, totals: totalsInFile(file, table) });
+        loaded.push({ scope, table, totals: totalsInFile(file, source) });
       }
     }
   } finally {
