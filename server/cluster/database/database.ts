@@ -2,9 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { LeftClusterError, StorageError } from "../../../packages/event-log/storage-error.ts";
-import { ConnectError } from "../../core/util/postgres/open-connection.ts";
 import { PostgresClient, type PostgresOptions } from "../../core/util/postgres/postgres-client.ts";
-import { PostgresPool } from "../../core/util/postgres/postgres-pool.ts";
+import { QueuedPool } from "./queued-pool.ts";
 
 /** A statement that is prepared once for each direct connection. */
 export interface Prepared {
@@ -21,13 +20,19 @@ export interface DatabaseOptions {
   readonly listenUrl?: string | null;
   /** Name of the connections in `pg_stat_activity`. */
   readonly name: string;
+  /** Maximum number of connections. Further statements and transactions wait in order. */
   readonly connections: number;
+  /** Time limit for opening a connection, and for the wait of a statement while no other one succeeds, in ms. By default `CONNECT_MS`. */
+  readonly connectMs?: number;
   /** Called with the first failure of a statement that is repeated, and with null when PostgreSQL answers again. */
   readonly onAway?: (error: unknown) => void;
 }
 
 /** Maximum numbers of the connections of a gateway. */
 export const CONNECTIONS = { statements: 8, heartbeats: 3, notifications: 1, indexing: 1, searches: 2 };
+
+/** Time limit of a statement that deletes the data of a tenant, in ms. */
+export const DELETE_MS = 3_600_000;
 
 /** Time after which an answer counts as lost, in ms. It doubles with each attempt, so that a slow statement succeeds eventually. */
 const ANSWER_MS = 5000;
@@ -59,9 +64,8 @@ function isPassing(error: unknown): boolean {
   return error instanceof pg.DatabaseError ? PASSING.test(error.code ?? "") : !(error instanceof StorageError);
 }
 
-/** Whether the open connections are suspect after an error. They still work when only new ones are rejected. */
+/** Whether the open connections are suspect after the error of a statement. */
 function spoilsPool(error: unknown): boolean {
-  if (error instanceof ConnectError) return error.source === "network";
   return !(error instanceof pg.DatabaseError) || error.code === "25006";
 }
 
@@ -74,13 +78,13 @@ export function violates(error: unknown, constraint: string): boolean {
 export class Database {
   readonly #options: DatabaseOptions;
   readonly #closing = new AbortController();
-  #pool: PostgresPool;
+  readonly #pool: QueuedPool;
   #isAway = false;
   #isListening = false;
 
   constructor(options: DatabaseOptions) {
     this.#options = options;
-    this.#pool = this.#newPool();
+    this.#pool = new QueuedPool({ ...this.#connection, max: options.connections, idleTimeoutMillis: 60_000 });
   }
 
   /** Whether the last statement that is repeated has failed. */
@@ -94,11 +98,14 @@ export class Database {
   /** Runs a statement once. If it fails with an error that `isPassing`, it may have taken effect. */
   async once<Row>(sql: string | Prepared, params: readonly unknown[] = [], answerMs = ANSWER_MS): Promise<Row[]> {
     if (this.#closing.signal.aborted) throw leftCluster();
-    const pool = this.#pool;
+    const { client, release, replaceAll } = await this.#pool.connect(this.#options.connectMs ?? CONNECT_MS);
     try {
-      return (await pool.query(configOf(sql, params, answerMs))).rows as Row[];
+      const { rows } = await client.query(configOf(sql, params, answerMs));
+      release(false);
+      return rows as Row[];
     } catch (error) {
-      if (spoilsPool(error)) this.#replace(pool);
+      if (spoilsPool(error)) replaceAll();
+      release(true);
       throw error;
     }
   }
@@ -203,25 +210,14 @@ export class Database {
   close(): void {
     if (this.#closing.signal.aborted) return;
     this.#closing.abort();
-    void this.#pool.end();
+    this.#pool.end(leftCluster());
   }
 
   get #connection(): PostgresOptions {
-    const { url, name } = this.#options;
+    const { url, name, connectMs = CONNECT_MS } = this.#options;
     const keepAlive = { keepAlive: true, keepAliveInitialDelayMillis: KEEP_ALIVE_MS };
-    const limits = { connectionTimeoutMillis: CONNECT_MS, idleTransactionMs: IDLE_TRANSACTION_MS };
+    const limits = { connectionTimeoutMillis: connectMs, idleTransactionMs: IDLE_TRANSACTION_MS };
     return { connectionString: url, application_name: name, ...limits, ...keepAlive, types: TYPES };
-  }
-
-  #newPool(): PostgresPool {
-    return new PostgresPool({ ...this.#connection, max: this.#options.connections, idleTimeoutMillis: 60_000 });
-  }
-
-  /** Replaces all connections, because after a failover each would cost a timeout. */
-  #replace(pool: PostgresPool): void {
-    if (pool !== this.#pool || this.#closing.signal.aborted) return;
-    this.#pool = this.#newPool();
-    void pool.end();
   }
 
   #setAway(error: unknown): void {

@@ -1,13 +1,10 @@
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Entry } from "../changes/entries.ts";
-import type { Database, Query } from "../database/database.ts";
+import { type Database, DELETE_MS, type Query } from "../database/database.ts";
 import { PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
 import type { CommitPart, Committer } from "./committer.ts";
 import { RegistryReader } from "./registry-reader.ts";
 import type { StatementResult } from "./statement-calls.ts";
-
-/** Time for which the rows of a tenant may be deleted, in ms. */
-const DELETE_MS = 3_600_000;
 
 const TABLES = `
   SELECT relname AS name FROM pg_class

@@ -1,6 +1,6 @@
 import type { SqlValue } from "../../core/storage/requests.ts";
 import type { RunSql } from "../../features/search/index/engine.ts";
-import type { Database, Query } from "../database/database.ts";
+import { type Database, DELETE_MS, type Query } from "../database/database.ts";
 import { SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
 import { toPostgres } from "../registries/dialect.ts";
 import { RegistryReader } from "../registries/registry-reader.ts";
@@ -11,8 +11,6 @@ export const INDEX_LOCK = `'search_progress'::regclass::oid::integer, hashtext($
 
 /** Time for which a transaction is repeated while PostgreSQL is away, in ms. */
 const REPEAT_MS = 3000;
-/** Time for which the index of a tenant may be deleted, in ms. */
-export const DELETE_MS = 3_600_000;
 /** Statistics lag far behind while an index is built, so the planner must not take tables for small. */
 const ENTER = `
   SELECT set_config('${SCOPE_SETTING}', $1, true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)`;

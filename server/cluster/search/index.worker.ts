@@ -2,7 +2,6 @@ import { workerData } from "node:worker_threads";
 import { Layout } from "../../core/storage/layout.ts";
 import type { ThreadOptions } from "../../core/storage/requests.ts";
 import { post, serveCalls } from "../../core/storage/thread.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { giveWay } from "../../core/util/thread-priority.ts";
 import type { IndexCalls, StepRequest } from "../../features/search/index/calls.ts";
 import { CONNECTIONS, Database } from "../database/database.ts";
@@ -17,22 +16,16 @@ const { root, settings } = workerData as ThreadOptions;
 const { gateway, connection } = settings as ThreadSettings;
 const layout = new Layout(root);
 const database = new Database({ ...connection, connections: CONNECTIONS.indexing });
-const queue = new SerialQueue();
-/** Calls wait here, because the wait for the connection has a time limit. */
-const inTurn = <T>(call: () => Promise<T>) => queue.run("", call);
 
 serveCalls<IndexCalls>({
   step: (request: StepRequest) =>
-    inTurn(() =>
-      runStep(request, {
-        database,
-        gateway,
-        layout,
-        onFault: (sessionId, { failure, message }) =>
-          post({ fault: { tenantId: request.tenantId, sessionId, error: { failure, message } } }),
-      }),
-    ),
-  discard: ({ tenantId }: IndexCalls["discard"]["request"]) => inTurn(() => discardIndex(database, tenantId)),
+    runStep(request, {
+      database,
+      gateway,
+      layout,
+      onFault: (sessionId, { failure, message }) => post({ fault: { tenantId: request.tenantId, sessionId, error: { failure, message } } }),
+    }),
+  discard: ({ tenantId }: IndexCalls["discard"]["request"]) => discardIndex(database, tenantId),
   embed: (request: IndexCalls["embed"]["request"]) =>
-    inTurn(() => inTenant(database, request.tenantId, (query) => storeVectors(query, gateway, request))),
+    inTenant(database, request.tenantId, (query) => storeVectors(query, gateway, request)),
 });

@@ -1,7 +1,6 @@
 import { workerData } from "node:worker_threads";
 import type { ThreadOptions } from "../../core/storage/requests.ts";
 import { serveCalls } from "../../core/storage/thread.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { FindRequest, QueryCalls, QueryRequest } from "../../features/search/index/calls.ts";
 import { find } from "../../features/search/index/find.ts";
 import { suggest } from "../../features/search/index/suggest.ts";
@@ -11,13 +10,9 @@ import type { ThreadSettings } from "./shared-indexes.ts";
 
 const { connection } = (workerData as ThreadOptions).settings as ThreadSettings;
 const database = new Database({ ...connection, connections: CONNECTIONS.searches });
-const queue = new SerialQueue();
-let calls = 0;
-/** Calls wait in one queue for each connection, because the wait for a connection has a time limit. */
-const inTurn = <T>(call: () => Promise<T>) => queue.run(String(calls++ % CONNECTIONS.searches), call);
 
 serveCalls<QueryCalls>({
   ping: () => null,
-  find: (request: FindRequest) => inTurn(() => withMatcher(database, request, (matcher) => find(matcher, request))),
-  suggest: (request: QueryRequest) => inTurn(() => withMatcher(database, request, (matcher) => suggest(matcher, request))),
+  find: (request: FindRequest) => withMatcher(database, request, (matcher) => find(matcher, request)),
+  suggest: (request: QueryRequest) => withMatcher(database, request, (matcher) => suggest(matcher, request)),
 });

@@ -3,9 +3,9 @@ import type { StepRequest, StepResult } from "../../features/search/index/calls.
 import { SESSIONS } from "../../features/search/index/document.ts";
 import { FORMAT } from "../../features/search/index/engine.ts";
 import { NO_TENANT, type StepOptions, step } from "../../features/search/index/index-step.ts";
-import type { Database, Query } from "../database/database.ts";
+import { type Database, DELETE_MS, type Query } from "../database/database.ts";
 import { type LastIds, PostgresWriter } from "./document-writer.ts";
-import { DELETE_MS, emptyIndex, INDEX_LOCK, indexSql, inTenant, registrySql } from "./index-tables.ts";
+import { emptyIndex, INDEX_LOCK, indexSql, inTenant, registrySql } from "./index-tables.ts";
 import { removeUnusedVectors } from "./vectors.ts";
 
 export interface RunStepOptions extends Pick<StepOptions, "layout" | "onFault"> {

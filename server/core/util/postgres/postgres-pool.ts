@@ -24,18 +24,6 @@ export class PostgresPool {
     return this.#pool.connect() as Promise<unknown> as Promise<Lease>;
   }
 
-  async query(config: pg.QueryConfig): Promise<pg.QueryResult> {
-    const { client, release } = await this.connect();
-    try {
-      const result = await client.query(config);
-      release(false);
-      return result;
-    } catch (error) {
-      release(true);
-      throw error;
-    }
-  }
-
   end(): Promise<void> {
     return this.#pool.end();
   }
