@@ -20,13 +20,17 @@ const SETTLE_MS = 1000;
 
 const figures = await withTenants(async (stage): Promise<Figure[]> => {
   const first = await stage.start();
-  for (let run = 0; run < WARM_UPS; run++) await runTurns(stage, [first], CLIENTS);
-  const [alone = 0] = await costOfTurn(stage, [first], [first]);
-  const others = await Promise.all([stage.start(), stage.start()]);
-  const all = [first, ...others];
-  for (let run = 0; run < WARM_UPS; run++) await runTurns(stage, others, 2 * CLIENTS);
-  const ofAll = async (clients: number) => (await costOfTurn(stage, all, all, clients)).reduce((sum, ms) => sum + ms);
-  const [grown, shared] = [await ofAll(3 * CLIENTS), await ofAll(CLIENTS)];
+  const all = [first, ...(await Promise.all([stage.start(), stage.start()]))];
+  for (let run = 0; run < WARM_UPS; run++) await runTurns(stage, all, 3 * CLIENTS);
+  const shareOf = async (gateways: readonly GatewayProcess[], clients: number) =>
+    (await costOfTurn(stage, gateways, gateways, clients)).reduce((sum, ms) => sum + ms) / all.length;
+  let [alone, grown, shared] = [0, 0, 0];
+  // The speed of a machine drifts, so the measurements alternate.
+  for (const gateway of all) {
+    alone += await shareOf([gateway], CLIENTS);
+    grown += await shareOf(all, 3 * CLIENTS);
+    shared += await shareOf(all, CLIENTS);
+  }
   const [serving = 0, ...rest] = await costOfTurn(stage, [first], all);
   const idle = Math.max(...rest);
   await Promise.all(all.map((gateway) => gateway.end()));
