@@ -49,5 +49,5 @@ function messageOf(message: Json, omit: OmitParts): Message | undefined {
   const others = texts.filter((text) => typeof text !== "string").length;
   omit(OMITTED.files, Math.max(others, listIn(metadata["attachments"]).length));
   const text = texts.map(textIn).filter(Boolean).join("\n").replace(CITATION, "");
-  return { side: role === "user" ? "user" : "agent", text, time: timeOf(message["create_time"]) };
+  return { side: role === "user" ? "user" : "agent", parts: [{ type: "text", text }], time: timeOf(message["create_time"]) };
 }

@@ -39,5 +39,5 @@ function messageOf(message: Json, omit: OmitParts): Message | undefined {
   for (const { type } of blocks) if (type !== "text") omit(BLOCKS.get(type) ?? `parts of the unknown type "${textIn(type)}"`);
   const texts = blocks.flatMap(({ type, text }) => (type === "text" && textIn(text) !== "" ? [textIn(text)] : []));
   const text = texts.length > 0 ? texts.join("\n\n") : textIn(message["text"]);
-  return { side: sender === "assistant" ? "agent" : "user", text, time: timeOf(message["created_at"]) };
+  return { side: sender === "assistant" ? "agent" : "user", parts: [{ type: "text", text }], time: timeOf(message["created_at"]) };
 }

@@ -1,49 +1,46 @@
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../../../generated/gateway/serializers.ts";
+import type { Media, ToolContent } from "../../../../../generated/gateway/types.ts";
+import { truncate } from "../../../../core/security/error-message.ts";
+import { inOneLine } from "../../../../core/util/in-one-line.ts";
 import { limitEvent, limitTurnText } from "../../../../sessions/state/limit-event.ts";
 import { NO_USAGE, SYSTEM_USER } from "../../../../sessions/state/session-state.ts";
 import { derivedId } from "../../derived-id.ts";
-import type { Message } from "./conversation.ts";
+import { type FilePart, isBlank, type Message, OMITTED, type OmitParts, type Part, type ToolPart, textOf } from "./conversation.ts";
 
-/** Pieces of an answer that fit into an event, without splitting a character. */
+/** Pieces of a text that fit into an event, without splitting a character. */
 const DELTA = /[\s\S]{1,32768}/gu;
+/** Maximum length of the name and the title of a tool call. */
+const LABEL_LENGTH = 200;
 
 /** An event with its time in Unix milliseconds. */
 export type TimedEvent = readonly [event: DurableEventBody, ts: number];
 
-/**
- * Converts messages to the turns of a session. Joins consecutive messages of one side. Times never decrease. Pure.
- *
- * @param start time of messages that have none, and before which there is none
- * @returns `isShortened` if a prompt exceeds the size of an event
- */
-export function conversationEvents(
-  messages: readonly Message[],
-  { sessionId, userId, start }: { sessionId: string; userId: string; start: number },
-): { events: TimedEvent[]; isShortened: boolean } {
-  const events: TimedEvent[] = [];
-  let [ts, isShortened] = [start, false];
-  for (const [index, { prompt, answer }] of turnsOf(messages).entries()) {
-    const turnId = derivedId(sessionId, index);
-    ts = Math.max(ts, (prompt[0] ?? answer[0])?.time ?? ts);
-    const author = prompt.length > 0 ? { userId } : { userId: SYSTEM_USER, startedBy: "agent" as const };
-    const started = { type: "turn_started", turnId, text: joined(prompt), ...author } as const;
-    const limited = limitEvent(started);
-    isShortened ||= limited !== started;
-    events.push([limited, ts]);
-    ts = answer.reduce((latest, { time }) => Math.max(latest, time ?? 0), ts);
-    const whole = joined(answer);
-    for (const text of whole.match(DELTA) ?? []) events.push([{ type: "text_delta", turnId, text }, ts]);
-    if (answer.length === 0) events.push([{ type: "turn_stopped", turnId, partialText: "", usage: NO_USAGE }, ts]);
-    else events.push([{ type: "turn_complete", turnId, finalText: limitTurnText(whole), stopReason: "end_turn", usage: NO_USAGE }, ts]);
-  }
-  return { events, isShortened };
+export interface EventOptions {
+  readonly sessionId: string;
+  readonly userId: string;
+  /** Time of messages that have none, and before which there is none. */
+  readonly start: number;
+  readonly mediaOf: (file: FilePart) => Media;
+  readonly omit: OmitParts;
 }
 
-function turnsOf(messages: readonly Message[]): { prompt: Message[]; answer: Message[] }[] {
-  const turns: { prompt: Message[]; answer: Message[] }[] = [];
+interface Turn {
+  readonly prompt: Message[];
+  readonly answer: Message[];
+}
+
+/** Converts messages to the turns of a session. Joins consecutive messages of one side. Times never decrease. Pure. */
+export function conversationEvents(messages: readonly Message[], options: EventOptions): TimedEvent[] {
+  const writer = new EventWriter(options);
+  for (const [index, turn] of turnsOf(messages).entries()) writer.turn(derivedId(options.sessionId, index), turn);
+  return writer.events;
+}
+
+function turnsOf(messages: readonly Message[]): Turn[] {
+  const turns: Turn[] = [];
   for (const message of messages) {
-    // An empty prompt still begins a turn: it was an image or a file.
-    if (message.side === "agent" && message.text.trim() === "") continue;
+    if (message.side === "agent" && !message.isStopped && message.parts.every(isBlank)) continue;
     let turn = turns.at(-1);
     if (turn === undefined || (message.side === "user" && turn.answer.length > 0)) {
       turn = { prompt: [], answer: [] };
@@ -54,7 +51,100 @@ function turnsOf(messages: readonly Message[]): { prompt: Message[]; answer: Mes
   return turns;
 }
 
-function joined(messages: readonly Message[]): string {
-  const texts = messages.map(({ text }) => text).filter((text) => text !== "");
-  return texts.length === 0 && messages.length > 0 ? "(attachment)" : texts.join("\n\n");
+class EventWriter {
+  readonly events: TimedEvent[] = [];
+  readonly #options: EventOptions;
+  #ts: number;
+  #calls = 0;
+  /** Text of the open turn's answer. */
+  #answer = "";
+
+  constructor(options: EventOptions) {
+    this.#options = options;
+    this.#ts = options.start;
+  }
+
+  turn(turnId: string, { prompt, answer }: Turn): void {
+    const { userId, mediaOf } = this.#options;
+    const parts = prompt.flatMap((message) => message.parts);
+    const attachments = parts.filter((part) => part.type === "file").map(mediaOf);
+    const author = prompt.length > 0 ? { userId } : { userId: SYSTEM_USER, startedBy: "agent" as const };
+    const text = textOf(parts) || (prompt.length > 0 ? "(attachment)" : "");
+    this.#answer = "";
+    this.#advance((prompt[0] ?? answer[0])?.time);
+    this.#addLimited({ type: "turn_started", turnId, text, ...author, ...(attachments.length > 0 && { attachments }) });
+    for (const message of answer) {
+      this.#advance(message.time);
+      for (const part of message.parts) if (!isBlank(part)) this.#part(turnId, part);
+    }
+    const whole = limitTurnText(this.#answer);
+    if (answer.length === 0 || answer.at(-1)?.isStopped) this.#add({ type: "turn_stopped", turnId, partialText: whole, usage: NO_USAGE });
+    else this.#add({ type: "turn_complete", turnId, finalText: whole, stopReason: "end_turn", usage: NO_USAGE });
+  }
+
+  #part(turnId: string, part: Part): void {
+    if (part.type === "tool") this.#toolCall(turnId, part);
+    else if (part.type === "reasoning") {
+      this.#add({ type: "thinking.start", turnId });
+      this.#addLimited({ type: "thinking.complete", turnId, text: part.text });
+    } else if (part.type === "text") {
+      for (const text of this.#paragraph(part.text).match(DELTA) ?? []) this.#add({ type: "text_delta", turnId, text });
+    } else {
+      const { text, media } = this.#shown(part);
+      this.#add({ type: "text_delta", turnId, text: this.#paragraph(text), media });
+    }
+  }
+
+  #toolCall(turnId: string, { name, title, kind, input = null, paths = [], result }: ToolPart): void {
+    const call = { turnId, toolCallId: `imported-${++this.#calls}` };
+    const toolName = labelOf(name) || "tool";
+    const locations = paths.map((path) => ({ path }));
+    this.#add({ type: "tool_call_start", ...call, toolName, ...(title && { title: labelOf(title) }), ...(kind && { kind }) });
+    this.#addLimited({ type: "tool_call", ...call, toolName, input, ...(locations.length > 0 && { locations }) });
+    if (result === undefined) {
+      this.#add({ type: "tool_error", ...call, message: "The imported conversation has no result of this call.", interrupted: true });
+      return;
+    }
+    const { text, isError, diffs = [], files = [], time } = result;
+    const content: ToolContent[] = [
+      ...(text === "" || (isError && text.length <= LIMITS.errorMessageLength) ? [] : [{ type: "text" as const, text }]),
+      ...diffs.map((diff) => ({ type: "diff" as const, ...diff })),
+      ...files.map((file) => ({ type: "text" as const, ...this.#shown(file) })),
+    ];
+    this.#advance(time);
+    if (isError) {
+      if (content.length > 0) this.#addLimited({ type: "tool_call_update", ...call, content });
+      this.#add({ type: "tool_error", ...call, message: truncate(text, LIMITS.errorMessageLength) || "The tool call failed." });
+    } else this.#addLimited({ type: "tool_result", ...call, output: null, content });
+  }
+
+  #shown(file: FilePart): { text: string; media: Media } {
+    const media = this.#options.mediaOf(file);
+    return { text: `[${media.name}]`, media };
+  }
+
+  /** Appends a text to the answer, and returns it with its separator. */
+  #paragraph(text: string): string {
+    const added = this.#answer === "" ? text : `\n\n${text}`;
+    this.#answer += added;
+    return added;
+  }
+
+  #advance(time: number | null | undefined): void {
+    this.#ts = Math.max(this.#ts, time ?? 0);
+  }
+
+  #addLimited(event: DurableEventBody): void {
+    const limited = limitEvent(event);
+    if (limited !== event) this.#options.omit(OMITTED.shortened);
+    this.#add(limited);
+  }
+
+  #add(event: DurableEventBody): void {
+    this.events.push([event, this.#ts]);
+  }
+}
+
+function labelOf(text: string): string {
+  return inOneLine(truncate(text, LABEL_LENGTH));
 }

@@ -15,8 +15,9 @@ import { buildLog } from "../session-builder.ts";
 import type { ImportContext, ReadSession, SessionSource } from "../session-source.ts";
 import { chatGptConversation } from "./chatgpt-export.ts";
 import { claudeConversation } from "./claude-export.ts";
-import { type Conversation, listIn } from "./conversation.ts";
+import { type Conversation, isBlank, listIn, textOf } from "./conversation.ts";
 import { conversationEvents } from "./conversation-events.ts";
+import { storeFiles } from "./conversation-files.ts";
 import { type JsonElement, jsonElements } from "./json-elements.ts";
 
 /** A file with conversations. */
@@ -90,7 +91,7 @@ export class ConversationImport {
     }
     const { product, messages, isArchived: archived } = conversation;
     this.format ??= product;
-    if (messages.every(({ text }) => text.trim() === "")) {
+    if (messages.every(({ parts }) => parts.every(isBlank))) {
       tally.omit("empty conversations");
       return null;
     }
@@ -98,13 +99,13 @@ export class ConversationImport {
     const { id, exists } = await ids.choose(`${product}/${key}`, null);
     if (exists) return { originalId: null, id, record: null };
     const start = conversation.createdAt ?? messages.find(({ time }) => time !== null)?.time ?? conversation.updatedAt ?? now;
-    const { events, isShortened } = conversationEvents(messages, { sessionId: id, userId, start });
-    if (isShortened) tally.warn(at, "A message of the user is too long for an event, and was shortened.");
     const metadata = { importedFrom: { product, id: conversation.id?.slice(0, ID_LENGTH).toWellFormed() ?? null } };
     const session = { agentType, name: nameOf(conversation), projectId: null, metadata, cwd: null, createdBy: userId, visibility };
     const record = { ...newRecord(id, session, start), archived, updatedAt: Math.max(start, conversation.updatedAt ?? 0) };
-    const built = await buildLog({ staging, tenantId, record, originalId: id }, (append) => {
-      for (const event of events) append(...event);
+    const built = await buildLog({ staging, tenantId, record, originalId: id }, async (append) => {
+      const mediaOf = await storeFiles(conversation, id, this.#context);
+      const omit = tally.omit.bind(tally);
+      for (const event of conversationEvents(messages, { sessionId: id, userId, start, mediaOf, omit })) append(...event);
     });
     ids.take(id);
     return { originalId: null, id, record: built };
@@ -135,5 +136,5 @@ function valuesOf(element: JsonElement): Parsed[] {
 
 function nameOf({ title, messages }: Conversation): string {
   const given = truncate(inOneLine(title), SCALARS.SessionName.maxLength);
-  return given || (titleOf(messages.find(({ side }) => side === "user")?.text ?? "") ?? DEFAULT_NAME);
+  return given || (titleOf(textOf(messages.find(({ side }) => side === "user")?.parts ?? [])) ?? DEFAULT_NAME);
 }

@@ -1,3 +1,4 @@
+import type { DiffBlock, ToolKind } from "../../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../../core/util/is-record.ts";
 import { LAST_TIME } from "../session-source.ts";
 
@@ -16,20 +17,76 @@ export interface Conversation {
 
 export interface Message {
   readonly side: "user" | "agent";
-  readonly text: string;
+  /** Content in its order. A user's message has only texts and files. */
+  readonly parts: readonly Part[];
   readonly time: number | null;
+  /** Whether the user interrupted the agent here. */
+  readonly isStopped?: boolean;
+}
+
+export type Part = TextPart | ToolPart | FilePart;
+
+export interface TextPart {
+  readonly type: "text" | "reasoning";
+  readonly text: string;
+}
+
+/** A tool call with its result. */
+export interface ToolPart {
+  readonly type: "tool";
+  readonly name: string;
+  readonly input: unknown;
+  readonly title?: string | undefined;
+  readonly kind?: ToolKind | undefined;
+  /** Files that the call works on. */
+  readonly paths?: readonly string[];
+  /** Set when the reader reaches it. A call without one is shown as interrupted. */
+  result?: ToolOutcome;
+}
+
+export interface ToolOutcome {
+  /** Output of the tool, or its error. */
+  readonly text: string;
+  readonly isError?: boolean;
+  readonly diffs?: readonly Omit<DiffBlock, "type">[];
+  readonly files?: readonly FilePart[];
+  readonly time?: number | null;
+}
+
+/** An attachment or an image. If its content is missing, only its name is shown. */
+export interface FilePart {
+  readonly type: "file";
+  readonly name: string;
+  readonly mimeType?: string | undefined;
+  readonly bytes?: Buffer | undefined;
 }
 
 /** Counts parts of a conversation that are not imported. */
 export type OmitParts = (reason: string, count?: number) => void;
 
-/** Reasons that both products have. */
+/** Reasons that several products have. */
 export const OMITTED = {
   branches: "messages of other branches",
   tools: "tool calls and their output",
   reasoning: "reasoning",
-  files: "attached files and images",
+  files: "files that the export does not contain",
+  hidden: "hidden messages",
+  shortened: "ends of texts that are too long for an event",
 } as const;
+
+/** Returns the reason for omitting a part that the reader does not know. */
+export function unknownType(type: unknown): string {
+  return `parts of the unknown type "${textIn(type)}"`;
+}
+
+export function isBlank(part: Part): boolean {
+  return "text" in part && part.text.trim() === "";
+}
+
+/** Joins the texts of a message, without its reasoning. */
+export function textOf(parts: readonly Part[]): string {
+  return parts.flatMap((part) => (part.type === "text" && part.text !== "" ? [part.text] : [])).join("\n\n");
+}
 
 /** Times before this one, read as milliseconds, are seconds. It lies in 1973 or in 5138. */
 const FIRST_MILLISECONDS = 1e11;

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { DurableEvent } from "../../../../../generated/gateway/types.ts";
 import { modelValidator } from "../../../../../spec/test/reference-validators.ts";
@@ -10,7 +10,7 @@ import { CHATGPT, CLAUDE } from "../../testing/conversations.ts";
 import { countsOf, TransferClient } from "../../testing/transfer-client.ts";
 import { chatGptConversation } from "./chatgpt-export.ts";
 import { claudeConversation } from "./claude-export.ts";
-import { timeOf } from "./conversation.ts";
+import { OMITTED, timeOf } from "./conversation.ts";
 import { conversationEvents } from "./conversation-events.ts";
 import { ElementSplitter, type JsonElement } from "./json-elements.ts";
 
@@ -34,7 +34,7 @@ test("the ZIP of ChatGPT becomes sessions with the shown branch, in which a new 
   expect(imported.problems).toEqual(['error conversations-001.json:2 The element has neither the field "mapping" nor "chat_messages".']);
   expect(imported.report?.format).toBe("chatgpt");
   expect(imported.report?.omitted.map(({ count, reason }) => `${count} ${reason}`)).toEqual([
-    ...["1 messages of other branches", "1 hidden messages", "1 attached files and images", "2 tool calls and their output"],
+    ...["1 messages of other branches", "1 hidden messages", "1 files that the export does not contain", "2 tool calls and their output"],
     ...["1 reasoning", '1 parts of the unknown type "hologram"', "1 empty conversations"],
   ]);
   const [session] = await ada.sessions();
@@ -42,7 +42,7 @@ test("the ZIP of ChatGPT becomes sessions with the shown branch, in which a new 
   expect(session).toMatchObject({ name: "Sourdough", createdAt: "2023-11-14T22:13:20.500Z", updatedAt: "2023-11-14T22:21:40.000Z" });
   const events = await ada.items<DurableEvent>(`sessions/${sessionId}/events`);
   expect(events.filter((event) => !modelValidator("DurableEvent")(event))).toEqual([]);
-  expect(events.map(({ ts }) => ts / 1000 - 1_700_000_000)).toEqual([10, 20, 20, 20, 20]);
+  expect(events.map(({ ts }) => ts / 1000 - 1_700_000_000)).toEqual([10, 20, 20, 20, 20, 20]);
   const socket = await gateway.connect("acme~ada");
   await socket.join(sessionId);
   expect(await socket.runTurn(sessionId, "Again")).toMatchObject({ type: "turn_complete" });
@@ -82,7 +82,7 @@ test("an element above the limit costs only itself", () => {
 
 test("a tree without a current node is read along its newest leaf, and a cycle ends", () => {
   const mapping = { ...CHATGPT.mapping, root: { parent: "system" } };
-  expect(chatGptConversation({ mapping }, ignore).messages.at(-1)?.text).toBe("How long? 🍞");
+  expect(chatGptConversation({ mapping }, ignore).messages.at(-1)?.parts).toEqual([{ type: "text", text: "How long? 🍞" }]);
   const flat = CLAUDE.chat_messages.map(({ sender, text }) => ({ sender, text }));
   expect(claudeConversation({ chat_messages: flat }, ignore).messages).toHaveLength(5);
 });
@@ -94,7 +94,7 @@ test("fields of any type are no error", () => {
   }));
   const isRead = (nodes: unknown[]) => {
     const { messages } = chatGptConversation({ mapping: { ...nodes } }, ignore);
-    return [...messages, ...claudeConversation({ chat_messages: nodes }, ignore).messages].every(({ text }) => typeof text === "string");
+    return [...messages, ...claudeConversation({ chat_messages: nodes }, ignore).messages].every(({ parts }) => Array.isArray(parts));
   };
   fc.assert(fc.property(fc.array(value), isRead), { seed: 1, numRuns: 50 });
 });
@@ -107,9 +107,10 @@ test("times are read in seconds, milliseconds and ISO 8601", () => {
 
 test("long messages fit into events, and the whole answer is in the log", () => {
   const text = "🙂".repeat(LIMITS.eventBytes / 2);
-  const messages = (["agent", "user", "agent"] as const).map((side) => ({ side, text, time: null }));
-  const { events, isShortened } = conversationEvents(messages, { sessionId: "s", userId: "ada", start: 1 });
-  expect(isShortened).toBe(true);
+  const messages = (["agent", "user", "agent"] as const).map((side) => ({ side, parts: [{ type: "text" as const, text }], time: null }));
+  const omit = vi.fn();
+  const events = conversationEvents(messages, { sessionId: "s", userId: "ada", start: 1, mediaOf: vi.fn(), omit });
+  expect(omit.mock.calls).toEqual([[OMITTED.shortened]]);
   expect(events[0]?.[0]).toMatchObject({ type: "turn_started", startedBy: "agent", text: "" });
   expect(Math.max(...events.map(([event]) => Buffer.byteLength(JSON.stringify(event))))).toBeLessThanOrEqual(LIMITS.eventBytes);
   const deltas = events.flatMap(([event]) => (event.type === "text_delta" ? [event.text] : []));
