@@ -14,7 +14,7 @@ export class LazyThread<C extends Calls<C>> {
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
-  constructor(module: URL, root: Folders, onFault: FaultListener, options: Pick<ThreadOptions, "heapMib" | "settings"> = {}) {
+  constructor(module: URL, root: Folders, onFault: FaultListener, options: Pick<ThreadOptions, "settings"> = {}) {
     this.#start = () => new ThreadClient<C>(module, { root, databases: 0, ...options }, onFault);
   }
 

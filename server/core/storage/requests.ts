@@ -113,8 +113,6 @@ export type ThreadMessage =
 
 /** Start parameters of a thread. */
 export interface ThreadOptions {
-  /** Size of the heap at which the thread ends with `ERR_WORKER_OUT_OF_MEMORY`, in MiB. By default that of the process. */
-  heapMib?: number;
   /** Further data for the module. */
   settings?: unknown;
   /** URL of the module that the thread runs. */

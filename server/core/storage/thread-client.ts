@@ -27,8 +27,7 @@ export class ThreadClient<C extends Calls<C>> {
     onFault: FaultListener,
     onRecorded: (tenantIds: readonly string[]) => void = () => undefined,
   ) {
-    const resourceLimits = options.heapMib === undefined ? {} : { maxOldGenerationSizeMb: options.heapMib };
-    this.#worker = new Worker(ENTRY, { workerData: { ...options, module: module.href } satisfies ThreadOptions, resourceLimits });
+    this.#worker = new Worker(ENTRY, { workerData: { ...options, module: module.href } satisfies ThreadOptions });
     this.#worker.on("message", (message: ThreadMessage) => {
       if ("error" in message) this.onError(message.error);
       if ("fault" in message) {

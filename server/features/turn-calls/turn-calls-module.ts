@@ -8,7 +8,7 @@ import { TurnsOperations } from "./turns-operations.ts";
 /** Serves a turn as a function call: one request runs it to its end. */
 export function turnCallsModule({ storage, now }: ModuleContext, needs: { readonly sessions: Sessions; readonly people: People }) {
   const { sessions, turns, directory, broadcaster, owners } = needs.sessions;
-  const checker = new OutputChecker(storage.layout.folders);
+  const checker = new OutputChecker();
   const calls = new RunningCalls(owners, needs.people.access);
   broadcaster.onRestriction((restriction) => calls.restrict(restriction));
   return {

@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from "vitest";
-import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { checkOutput, compileSchema } from "./check-output.ts";
 import { OutputChecker } from "./output-checker.ts";
 
@@ -80,7 +79,7 @@ test("schemas as Pydantic and Zod write them are enforced", () => {
 });
 
 test("a schema that needs too much time or memory fails alone, while the event loop runs", async () => {
-  const checker = new OutputChecker(await temporaryFolder());
+  const checker = new OutputChecker();
   onTestFinished(() => checker.close());
   const levels = Array.from({ length: 40 }, (_, level) => [level, { anyOf: Array(2).fill({ $ref: `#/$defs/${level + 1}` }) }]);
   const doubling = JSON.stringify({ $defs: { ...Object.fromEntries(levels), 40: { type: "string" } }, $ref: "#/$defs/0" });

@@ -1,8 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import type { Folders } from "../../../core/storage/layout.ts";
-import { LazyThread } from "../../../core/storage/lazy-thread.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { TaskLimitError } from "../../../core/threads/task-limit-error.ts";
+import { TaskPool } from "../../../core/threads/task-pool.ts";
 import type { OutputCheck } from "./check-output.ts";
 
 /** Reason why a schema cannot be used. It continues the words "The schema". */
@@ -21,14 +20,11 @@ const HEAP_MIB = 128;
 
 /** Checks schemas of users, and answers against them, in a thread with limited time and memory. Tenants take turns. */
 export class OutputChecker {
-  readonly #thread: LazyThread<OutputCalls>;
-  readonly #ofTenant = new SerialQueue();
-  /** One check at a time, so that a check that exhausts the memory of the thread fails alone. */
-  readonly #all = new SerialQueue();
-
-  constructor(root: Folders) {
-    this.#thread = new LazyThread(new URL("./output.worker.ts", import.meta.url), root, () => undefined, { heapMib: HEAP_MIB });
-  }
+  readonly #pool = new TaskPool<OutputCalls>(new URL("./output.worker.ts", import.meta.url), {
+    timeMs: LIMITS.schemaCheckTime,
+    heapMib: HEAP_MIB,
+    tasksPerTenant: 4096,
+  });
 
   /** @throws GatewayError INVALID_MESSAGE if the schema cannot be used */
   async checkSchema(tenantId: string, schema: string): Promise<void> {
@@ -44,7 +40,7 @@ export class OutputChecker {
   }
 
   close(): Promise<void> {
-    return this.#thread.close();
+    return this.#pool.close();
   }
 
   async #call<Name extends keyof OutputCalls>(
@@ -53,10 +49,10 @@ export class OutputChecker {
     request: OutputCalls[Name]["request"],
   ): Promise<OutputCalls[Name]["result"] | SchemaFailure> {
     try {
-      return await this.#ofTenant.run(tenantId, () => this.#all.run("", () => this.#thread.call(name, request)));
+      return await this.#pool.run(tenantId, name, request);
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== "ERR_WORKER_OUT_OF_MEMORY") throw error;
-      return { failure: `needs more than ${HEAP_MIB} MiB of memory to check` };
+      if (!(error instanceof TaskLimitError)) throw error;
+      return { failure: `${error.message} to check` };
     }
   }
 }
