@@ -115,7 +115,7 @@ class EventWriter {
     if (isError) {
       if (content.length > 0) this.#addLimited({ type: "tool_call_update", ...call, content });
       this.#add({ type: "tool_error", ...call, message: truncate(text, LIMITS.errorMessageLength) || "The tool call failed." });
-    } else this.#addLimited({ type: "tool_result", ...call, output: null, content });
+    } else this.#addLimited({ type: "tool_result", ...call, output: text, ...(diffs.length + files.length > 0 && { content }) });
   }
 
   #shown(file: FilePart): { text: string; media: Media } {
