@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
-import { zipOf } from "../skills/testing/skill-uploads.ts";
+import { zipOf, zipWithNamesIn } from "../skills/testing/skill-uploads.ts";
 import { archiveOf, type Entries, lines, manifestOf, renamed, sessionOf, sha256 } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
@@ -65,7 +65,7 @@ test("a dry run names each bad entry, and the import adds the rest and writes no
   const badName = "The name is too long or not valid, or another entry has taken it.";
   expect(tried.problems.map((line) => line.replace("error ", "").replace(workspace, "~/"))).toEqual([
     "/tmp/escaped The path is absolute.",
-    "a\\..\\escaped The path contains a backslash.",
+    "a/../escaped The path leads out of its folder.",
     "unlisted The manifest does not list the entry.",
     "filler The manifest does not list the entry.",
     "~/../../../escaped The path leads out of its folder.",
@@ -121,4 +121,13 @@ test("a file that cannot be imported at all fails with its reason, and one that 
   const inFolder = Object.entries({ ...entries, "manifest.json": manifestOf(entries) }).map(([name, text]) => [`export/${name}`, text]);
   const repacked = await ada.import(await zipOf({ export: null, ...Object.fromEntries(inFolder), "__MACOSX/._export": "x" }));
   expect([countsOf(repacked), repacked.problems]).toEqual([{ sessions: "1 done" }, []]);
+
+  const systems = { utf8: (name: string) => `./${name.normalize("NFD")}`, cp866: (name: string) => `Мой\\${name.replaceAll("/", "\\")}` };
+  for (const [encoding, rename] of Object.entries(systems)) {
+    const id = randomUUID();
+    const own = { ...sessionOf(id, encoding), [`sessions/${id}/workspace/Отчёт.md`]: "x", [`sessions/${id}/workspace/.DS_Store`]: "x" };
+    const packed = Object.entries({ ...own, "manifest.json": manifestOf(own), "._manifest.json": "x" });
+    const result = await ada.import(await zipWithNamesIn(encoding, Object.fromEntries(packed.map(([name, text]) => [rename(name), text]))));
+    expect([countsOf(result), result.problems], encoding).toEqual([{ sessions: "1 done" }, []]);
+  }
 });

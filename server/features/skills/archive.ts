@@ -4,12 +4,15 @@ import { open } from "node:fs/promises";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { crc32 } from "node:zlib";
-import { type Entry, getFileNameLowLevel, openPromise, type ZipFile as ZipReader } from "yauzl";
+import { type Entry, openPromise, type ZipFile as ZipReader } from "yauzl";
 import { ZipFile } from "yazl";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { encodingOf, tryDecode } from "../../../packages/text-files/decode-text.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { isTopFile, nameDecoder, storedName } from "../../core/util/archive-names.ts";
 import { invalidSkill, quoted } from "./invalid-skill.ts";
-import { checkPath, isSystemFile, type RawFile } from "./skill-files.ts";
+import { SKILL_FILE } from "./skill-file.ts";
+import { checkPath, isIgnored, type RawFile } from "./skill-files.ts";
 
 /** Maximum number of entries, including those of operating systems and folders. */
 const MAX_ENTRIES = 20 * LIMITS.skillFiles;
@@ -34,9 +37,11 @@ export async function unpack(path: string): Promise<RawFile[]> {
     }
     const files: RawFile[] = [];
     const total = new TotalSize();
-    for await (const entry of entriesOf(zip)) {
-      const name = getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, true);
-      if (isSystemFile(name.replaceAll("\\", "/"))) continue;
+    const entries = await Array.fromAsync(zip.eachEntry()).catch(damaged);
+    const decode = await nameDecoder(entries.map(storedName), () => instructionsOf(zip, entries));
+    for (const entry of entries) {
+      const name = decode(storedName(entry));
+      if (isIgnored(name)) continue;
       const checked = checkPath(name);
       const mode = entry.externalFileAttributes >>> 16;
       checkType(checked, mode & TYPE_BITS);
@@ -127,13 +132,12 @@ export async function listPacked(path: string): Promise<{ path: string; size: nu
   }
 }
 
-async function* entriesOf(zip: ZipReader): AsyncGenerator<Entry> {
-  const entries = zip.eachEntry()[Symbol.asyncIterator]();
-  for (;;) {
-    const { value, done } = await entries.next().catch(damaged);
-    if (done) return;
-    yield value;
-  }
+/** Returns the text of `SKILL.md`; empty if it cannot be used, which later checks report. */
+async function instructionsOf(zip: ZipReader, entries: readonly Entry[]): Promise<string> {
+  const entry = entries.find((one) => isTopFile(storedName(one), SKILL_FILE));
+  if (entry === undefined || entry.isEncrypted() || entry.uncompressedSize > LIMITS.skillTextBytes) return "";
+  const content = await contentOf(zip, entry, new TotalSize());
+  return tryDecode(content, encodingOf(content)) ?? "";
 }
 
 async function contentOf(zip: ZipReader, entry: Entry, total: TotalSize): Promise<Buffer> {

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { composedName, isSystemFile } from "../../core/util/archive-names.ts";
 import { invalidSkill, quoted } from "./invalid-skill.ts";
 import { readSkillFile, SKILL_FILE, type SkillHeader } from "./skill-file.ts";
 
@@ -18,16 +19,15 @@ export interface SkillFiles {
   readonly files: readonly RawFile[];
 }
 
-/** Files that operating systems and git add to folders and archives. */
-const SYSTEM_FILE = /(^|\/)(__MACOSX|\.git|\.DS_Store|Thumbs\.db|ehthumbs\.db|desktop\.ini|\._[^/]*)(\/|$)/i;
+const GIT_FOLDER = /(^|[/\\])\.git([/\\]|$)/i;
 /** Maximum lengths that file systems support, in bytes. */
 const NAME_BYTES = 255;
 const PATH_BYTES = 1000;
 const SCRIPT = Buffer.from("#!");
 
-/** Whether a file is not part of the skill, but was added by an operating system. */
-export function isSystemFile(path: string): boolean {
-  return SYSTEM_FILE.test(path);
+/** Whether a file is not part of the skill, but was added by an operating system or by git. */
+export function isIgnored(path: string): boolean {
+  return isSystemFile(path) || GIT_FOLDER.test(path);
 }
 
 /**
@@ -42,9 +42,7 @@ export function checkPath(given: string): string {
   if (given.startsWith("/") || /^[A-Za-z]:/.test(given)) {
     throw invalidSkill(`The path ${quoted(given)} is absolute. Pack the folder of the skill itself.`);
   }
-  // macOS separates letters from their accents.
-  const parts = given
-    .normalize("NFC")
+  const parts = composedName(given)
     .split("/")
     .filter((part) => part !== "" && part !== ".");
   if (parts.includes("..")) {

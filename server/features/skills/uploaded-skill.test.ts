@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { skillText, zipOf } from "./testing/skill-uploads.ts";
+import { skillText, zipOf, zipWithNamesIn } from "./testing/skill-uploads.ts";
 import { uploadedSkill } from "./uploaded-skill.ts";
 
 /** Reads files as if they came in a form. */
@@ -27,6 +27,26 @@ test("files of a form keep their folders, with and without one around them", asy
   expect((await upload({ "SKILL.md": skillText("flat"), "a/b.txt": "b" })).paths).toEqual(["SKILL.md", "a/b.txt"]);
 });
 
+test("names from macOS are UTF-8 without the flag, and decomposed", async () => {
+  const names = ["./Größe.md".normalize("NFD"), "ガイド.md".normalize("NFD"), "._SKILL.md", "__MACOSX/._Größe.md"];
+  const archive = await zipWithNamesIn("utf8", { "SKILL.md": skillText("a"), ...Object.fromEntries(names.map((name) => [name, "x"])) });
+  expect((await upload({ "a.zip": archive })).paths).toEqual(["Größe.md", "SKILL.md", "ガイド.md"]);
+});
+
+test.each([
+  ["cp437", "Maße.md", "Read all files."],
+  ["cp850", "Søknad.md", "Les Søknad.md."],
+  ["cp852", "Błędy.md", "Zobacz Błędy.md, które są też ważne."],
+  ["cp866", "Отчёт.md", "Прочитай все файлы. ├── docs"],
+  ["cp932", "一覧表", "一覧表を読んでください。"],
+  ["cp936", "说明.md", "请先阅读说明。"],
+  ["cp949", "안내.md", "안내를 읽으세요."],
+  ["cp950", "功能.md", "請閱讀功能說明。"],
+])("names from Windows have backslashes, and are in %s", async (codePage, name, text) => {
+  const archive = await zipWithNamesIn(codePage, { "a\\SKILL.md": skillText("a") + text, "a\\docs\\": "", [`a\\docs\\${name}`]: "x" });
+  expect((await upload({ "a.zip": archive })).paths).toEqual(["SKILL.md", `docs/${name}`]);
+});
+
 /** Puts another name of the same length into an archive, which no proper program would write. */
 const renamed = (archive: Buffer<ArrayBuffer>, from: string, to: string) =>
   Buffer.from(archive.toString("latin1").replaceAll(from, to), "latin1");
@@ -40,7 +60,7 @@ test("what is no skill is rejected with the remedy", async () => {
     [renamed(evil, "XX/YYYY", "../YYYY"), 'The path "../YYYY" leads out of the skill.'],
     [renamed(evil, "XX/YYYY", "/XXYYYY"), 'The path "/XXYYYY" is absolute.'],
     [renamed(evil, "XX/YYYY", "C:/YYYY"), 'The path "C:/YYYY" is absolute.'],
-    [renamed(evil, "XX/YYYY", "XX\\YYYY"), "has a backslash."],
+    [renamed(evil, "XX/YYYY", "..\\YYYY"), 'The path "../YYYY" leads out of the skill.'],
     [await zipOf({ "SKILL.md": text, link: { content: "/etc/passwd", mode: 0o120777 } }), '"link" is a link. Replace it by the file'],
     [await zipOf({ "a/SKILL.md": text, "b/SKILL.md": text }), "The upload has 2 skills. Upload the folder of each"],
     [await zipOf({ "skills/pdf/SKILL.md": text }), 'The skill is in the folder "skills/pdf". Upload only this folder.'],

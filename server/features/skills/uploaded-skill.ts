@@ -6,7 +6,7 @@ import type { FormLimits } from "../../files/uploads/form-receiver.ts";
 import { unpack } from "./archive.ts";
 import { invalidSkill, quoted } from "./invalid-skill.ts";
 import { SKILL_FILE } from "./skill-file.ts";
-import { checkPath, isSystemFile, type RawFile, type SkillFiles, skillFiles } from "./skill-files.ts";
+import { checkPath, isIgnored, type RawFile, type SkillFiles, skillFiles } from "./skill-files.ts";
 
 /** Limits of a form with a skill. Those of operating systems do not count as its files. */
 export const SKILL_FORM: FormLimits = {
@@ -33,7 +33,7 @@ export async function uploadedSkill(received: readonly ReceivedFile[]): Promise<
 }
 
 async function plainFiles(received: readonly ReceivedFile[]): Promise<RawFile[]> {
-  const wanted = received.filter(({ name, givenName = name }) => !isSystemFile(givenName.replaceAll("\\", "/")));
+  const wanted = received.filter(({ name, givenName = name }) => !isIgnored(givenName));
   const [first] = wanted;
   if (wanted.length === 1 && first !== undefined && !/\.md$/i.test(first.name)) {
     throw invalidSkill(

@@ -5,6 +5,7 @@ import { buffer } from "node:stream/consumers";
 import * as validators from "../../../../generated/gateway/archive-validators.js";
 import type { ArchiveEntry, ArchiveManifest } from "../../../../generated/gateway/types.ts";
 import { tryDecode } from "../../../../packages/text-files/decode-text.ts";
+import { composedName, isSystemFile } from "../../../core/util/archive-names.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, MANIFEST } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
@@ -13,8 +14,6 @@ import type { ZipEntry, ZipReader } from "./zip-reader.ts";
 
 /** Maximum size of a manifest. It is parsed as a whole. */
 const MANIFEST_BYTES = 256 * 1024 * 1024;
-/** Files that operating systems add when a folder is packed again. */
-const SYSTEM_FILE = /^__MACOSX\/|(^|\/)(\.DS_Store|Thumbs\.db|desktop\.ini)$/;
 /** Errors of the file system that the name of an entry causes. */
 const BAD_NAMES: ReadonlySet<string> = new Set(["EEXIST", "ENOTDIR", "EISDIR", "ENAMETOOLONG", "EINVAL", "EILSEQ"]);
 
@@ -35,10 +34,19 @@ export class ListedEntries {
     this.contentHash = contentHashOf(entries);
     this.#listed = new Map(entries.map((entry) => [entry.name, entry]));
     const packed = new Map<string, ZipEntry>();
-    for (const entry of zip.entries) {
+    const unlisted: ZipEntry[] = [];
+    // A workspace can contain files of operating systems.
+    for (const entry of [...zip.entries, ...zip.systemEntries]) {
       const name = entry.name.slice(folder.length);
       if (entry.name.startsWith(folder) && this.#listed.has(name)) packed.set(name, entry);
-      else if (entry.name !== folder + MANIFEST && !SYSTEM_FILE.test(entry.name)) {
+      else unlisted.push(entry);
+    }
+    // Exact matches come first, because a workspace can contain a name both composed and decomposed.
+    const missing = new Map(entries.filter(({ name }) => !packed.has(name)).map(({ name }) => [composedName(folder + name), name]));
+    for (const entry of unlisted) {
+      const name = missing.get(composedName(entry.name));
+      if (name !== undefined && !packed.has(name)) packed.set(name, entry);
+      else if (entry.name !== folder + MANIFEST && !isSystemFile(entry.name)) {
         context.tally.error({ entry: entry.name }, entry.defect ?? "The manifest does not list the entry.");
       }
     }

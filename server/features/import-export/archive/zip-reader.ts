@@ -1,9 +1,10 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { pipeline, Readable } from "node:stream";
 import { crc32, createInflateRaw, inflateRawSync } from "node:zlib";
-import { type Entry, fromRandomAccessReaderPromise, getFileNameLowLevel, RandomAccessReader } from "yauzl";
+import { type Entry, fromRandomAccessReaderPromise, RandomAccessReader } from "yauzl";
+import { isSystemFile, isTopFile, nameDecoder, type StoredName, storedName } from "../../../core/util/archive-names.ts";
 import { TransferError } from "../transfer-error.ts";
-import { type ArchiveLimits, pathDefect } from "./archive-format.ts";
+import { type ArchiveLimits, MANIFEST, pathDefect } from "./archive-format.ts";
 import { PIECE_BYTES, readPieces } from "./file-pieces.ts";
 
 /** An entry of a ZIP archive, as the archive declares it. */
@@ -18,6 +19,11 @@ export interface ZipEntry {
   readonly defect: string | null;
 }
 
+/** An entry whose name is neither decoded nor checked. */
+type StoredEntry = Omit<ZipEntry, "name"> & { readonly name: StoredName };
+
+/** Size of the start of the manifest from which the code page of names is inferred. */
+const MANIFEST_SAMPLE_BYTES = 32 * 1024 * 1024;
 /** Size up to which the compression ratio does not matter. */
 const SMALL_BYTES = 1024 * 1024;
 /** Size up to which an entry is inflated at once. */
@@ -32,13 +38,17 @@ const [TYPE_BITS, REGULAR] = [0o170000, 0o100000];
 
 /** Reads a ZIP archive from anywhere. Checks what `yauzl` leaves to its caller, and lets a bad entry affect no other. */
 export class ZipReader {
-  /** All entries except folders. */
+  /** All entries except folders and `systemEntries`. */
   readonly entries: readonly ZipEntry[];
+  /** Files that macOS and Windows add, such as `.DS_Store`. */
+  readonly systemEntries: readonly ZipEntry[];
   readonly #file: number;
 
   private constructor(file: number, entries: readonly ZipEntry[]) {
     this.#file = file;
-    this.entries = entries;
+    const { own = [], system = [] } = Object.groupBy(entries, ({ name }) => (isSystemFile(name) ? "system" : "own"));
+    this.entries = own;
+    this.systemEntries = system;
   }
 
   /** @throws TransferError if the list of entries cannot be read, or the archive as a whole exceeds a limit */
@@ -46,7 +56,8 @@ export class ZipReader {
     const file = openSync(path, "r");
     try {
       const { size } = fstatSync(file);
-      const entries = await listEntries(file, size, limits).catch(unreadable);
+      const stored = await listEntries(file, size, limits).catch(unreadable);
+      const entries = await withNames(stored, () => new ZipReader(file, []).#manifestText(stored));
       const total = entries.reduce((sum, entry) => sum + (entry.defect === null ? entry.size : 0), 0);
       const { archiveBytes, archiveRatio } = limits;
       if (total > archiveBytes) throw new TransferError(`The archive has ${total} bytes unpacked. The maximum is ${archiveBytes}.`);
@@ -89,6 +100,17 @@ export class ZipReader {
     closeSync(this.#file);
   }
 
+  async #manifestText(stored: readonly StoredEntry[]): Promise<string> {
+    const manifest = stored.find(({ name }) => isTopFile(name, MANIFEST));
+    if (manifest === undefined || manifest.defect !== null) return "";
+    let text = "";
+    for await (const piece of this.read({ ...manifest, name: MANIFEST })) {
+      text += piece.toString();
+      if (text.length >= MANIFEST_SAMPLE_BYTES) break;
+    }
+    return text;
+  }
+
   #unpacked({ offset, size, packedSize, isDeflated }: ZipEntry): Iterable<Buffer> | AsyncIterable<Buffer> {
     const header = Buffer.alloc(LOCAL_HEADER_BYTES);
     if (Number.isSafeInteger(offset)) readSync(this.#file, header, 0, header.length, offset);
@@ -104,22 +126,42 @@ export class ZipReader {
   }
 }
 
-async function listEntries(file: number, fileSize: number, limits: ArchiveLimits): Promise<ZipEntry[]> {
+async function listEntries(file: number, fileSize: number, limits: ArchiveLimits): Promise<StoredEntry[]> {
   const options = { decodeStrings: false, autoClose: false, validateEntrySizes: false };
   const zip = await fromRandomAccessReaderPromise(new SynchronousReader(file), fileSize, options);
   if (zip.entryCount > limits.archiveEntries) {
     throw new TransferError(`The archive has ${zip.entryCount} entries. The maximum is ${limits.archiveEntries}.`);
   }
-  const entries = new Map<string, ZipEntry>();
+  const entries: StoredEntry[] = [];
   let nameUnits = 0;
   for await (const entry of zip.eachEntry()) {
-    const name = getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, true);
+    const name = storedName(entry);
     nameUnits += name.length;
     if (nameUnits > NAME_UNITS * limits.archiveEntries) throw new TransferError("The names of the archive's entries are too long.");
-    if (name.endsWith("/") && pathDefect(name.slice(0, -1)) === null) continue;
     const { uncompressedSize: size, compressedSize: packedSize, relativeOffsetOfLocalHeader: offset, crc32: crc } = entry;
-    const defect = entries.has(name) ? "The archive has several entries with this name." : (pathDefect(name) ?? defectOf(entry, limits));
-    entries.set(name, { name, size, packedSize, offset, crc, isDeflated: entry.compressionMethod === DEFLATED, defect });
+    entries.push({
+      name,
+      size,
+      packedSize,
+      offset,
+      crc,
+      isDeflated: entry.compressionMethod === DEFLATED,
+      defect: defectOf(entry, limits),
+    });
+  }
+  return entries;
+}
+
+/** Decodes and checks the names of entries, and leaves out folders. */
+async function withNames(stored: readonly StoredEntry[], readManifest: () => Promise<string>): Promise<ZipEntry[]> {
+  const names = stored.map(({ name }) => name);
+  const decode = await nameDecoder(names, readManifest);
+  const entries = new Map<string, ZipEntry>();
+  for (const entry of stored) {
+    const name = decode(entry.name);
+    if (name.endsWith("/") && pathDefect(name.slice(0, -1)) === null) continue;
+    const defect = entries.has(name) ? "The archive has several entries with this name." : (pathDefect(name) ?? entry.defect);
+    entries.set(name, { ...entry, name, defect });
   }
   return [...entries.values()];
 }

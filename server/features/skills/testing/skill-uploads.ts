@@ -1,4 +1,5 @@
 import { buffer } from "node:stream/consumers";
+import iconv from "iconv-lite";
 import { ZipFile } from "yazl";
 import type { Skill } from "../../../../generated/gateway/types.ts";
 import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
@@ -16,6 +17,24 @@ export async function zipOf(entries: Readonly<Record<string, Content>>): Promise
   }
   zip.end();
   return Buffer.from(await buffer(zip.outputStream));
+}
+
+/** Returns a ZIP archive that does not declare the encoding of its names, as those of macOS and Windows. */
+export async function zipWithNamesIn(encoding: string, entries: Readonly<Record<string, Content>>): Promise<Buffer<ArrayBuffer>> {
+  const files = Object.entries(entries).map(([path, content], index) => {
+    const name = iconv.encode(path, encoding);
+    return { name, content, placeholder: `~${index}`.padEnd(name.length, "~") };
+  });
+  const archive = await zipOf(Object.fromEntries(files.map(({ placeholder, content }) => [placeholder, content])));
+  for (const { name, placeholder } of files) {
+    // Distance from the byte with the UTF-8 flag to the name, in the local header and in the central directory.
+    for (const distance of [23, 37]) {
+      const at = archive.indexOf(placeholder);
+      archive[at - distance] = 0;
+      name.copy(archive, at);
+    }
+  }
+  return archive;
 }
 
 /** Returns a `SKILL.md`. */
