@@ -38,6 +38,8 @@ export interface UploadMetadata {
 export function applyTus(request: IncomingMessage, response: ServerResponse): void {
   if (!request.url?.startsWith(UPLOADS_PATH)) return;
   response.setHeaders(TUS_HEADERS);
+  // The examples of tus clients end the endpoint with a slash.
+  request.url = UPLOADS_PATH + request.url.slice(UPLOADS_PATH.length).replace(/^\/(?=\?|$)/, "");
   // For clients that cannot send these methods, such as those of Java.
   const method = request.headers["x-http-method-override"];
   if (request.method === "POST" && (method === "PATCH" || method === "DELETE")) request.method = method;

@@ -48,7 +48,7 @@ export function testStore(newBucket: () => Promise<BucketConfig | null>): void {
     const send = (uploadUrl: string | null) =>
       new Promise<string>((resolve, reject) => {
         const upload = new TusUpload(content, {
-          ...{ endpoint: `${gateway.url}/api/v1/uploads`, uploadUrl, headers: { authorization: `Bearer ${ADA}` }, retryDelays: null },
+          ...{ endpoint: `${gateway.url}/api/v1/uploads/`, uploadUrl, headers: { authorization: `Bearer ${ADA}` }, retryDelays: null },
           ...{ chunkSize: 6 * 1024 * 1024, metadata: { filename: "Größe 😀.bin", filetype: "application/x-noise" } },
           onChunkComplete(_size, offset) {
             offsets.push(offset / 1024 / 1024);
@@ -69,6 +69,7 @@ export function testStore(newBucket: () => Promise<BucketConfig | null>): void {
     expect((await ada.content(id, { "if-none-match": `"${hash}"` })).status).toBe(304);
     const linked = await fetch((await ada.sign(id)).url, { headers: { range: "bytes=-3" } });
     expect([linked.status, Buffer.from(await linked.arrayBuffer())]).toEqual([206, content.subarray(-3)]);
+    expect(linked.headers.get("content-disposition")).toContain(`filename*=UTF-8''${encodeURIComponent("Größe 😀.bin")}`);
     const empty = await ada.content(await ada.upload(""));
     expect([empty.status, empty.bytes.length]).toEqual([200, 0]);
   });
