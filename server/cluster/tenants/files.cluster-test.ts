@@ -2,15 +2,15 @@ import { expect, onTestFinished, test } from "vitest";
 import { readObjects } from "../../core/config/objects.ts";
 import { ADA, apiOf, formWith } from "../../features/tenants/testing/test-tenants.ts";
 import { beginAppending, FilesUser, hashOf } from "../../files/uploads/testing/files-gateway.ts";
-import { newBucketUrl, startS3Server } from "../../files/uploads/testing/s3-server.ts";
+import { startS3Server } from "../../files/uploads/testing/s3-server.ts";
 import { startThreeGateways, statusesOf } from "./testing/three-gateways.ts";
 
-const STORES = process.env["GOFAKES3"] === undefined ? ["disk"] : ["disk", "S3"];
+const STORES = process.env["SEAWEEDFS"] === undefined ? ["disk"] : ["disk", "S3"];
 
 async function newBucket() {
-  const { port, stop } = await startS3Server();
+  const { newBucketUrl, stop } = await startS3Server();
   onTestFinished(stop);
-  return readObjects({ OBJECTS_URL: await newBucketUrl(port) }, []).bucket;
+  return readObjects({ OBJECTS_URL: await newBucketUrl() }, []).bucket;
 }
 
 test.each(STORES)("%s: pieces of an upload may reach any gateway; shared content and the quota hold when gateways race", async (store) => {

@@ -8,12 +8,13 @@ function read(env: Record<string, string>) {
 
 test("a URL names the bucket, and optionally a prefix, keys, an endpoint and a region", () => {
   expect(read({})).toEqual({ bucket: null, maxFileQuota: null, problems: [] });
-  const plain = { name: "files", prefix: "", endpoint: null, region: "eu-west-1", credentials: null };
+  const plain = { name: "files", prefix: "", endpoint: null, addressing: "virtual", region: "eu-west-1", credentials: null };
   expect(read({ OBJECTS_URL: "s3://files/", AWS_REGION: "eu-west-1" }).bucket).toEqual(plain);
   expect(read({ OBJECTS_URL: "s3://KEY:a%2Fb+c@files/a//b c?endpoint=https://s3.example:9000&region=auto" }).bucket).toEqual({
     name: "files",
     prefix: "a/b c/",
     endpoint: "https://s3.example:9000",
+    addressing: "path",
     region: "auto",
     credentials: { accessKeyId: "KEY", secretAccessKey: "a/b+c" },
   });
@@ -29,6 +30,10 @@ test.each([
   "s3://KEY:hidden%@files",
   "s3://hidden@files",
   "s3://files?endpoint=s3.example:9000",
+  "s3://files?addressing=hidden",
+  "s3://my.files?addressing=virtual",
+  "s3://files?addressing=virtual&endpoint=http://127.0.0.1",
+  "s3://files?addressing=virtual&endpoint=http://[::1]",
   "s3://files?secret=hidden",
 ])("%s is rejected without repeating it", (url) => {
   const { problems } = read({ OBJECTS_URL: url });

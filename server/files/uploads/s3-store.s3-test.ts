@@ -1,12 +1,14 @@
 import { randomBytes } from "node:crypto";
+import dns from "node:dns";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { Readiness } from "../../../generated/gateway/types.ts";
+import { checkBucket } from "../../app/commands/doctor/check-bucket.ts";
 import { type BucketConfig, readObjects } from "../../core/config/objects.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
 import { Layout } from "../../core/storage/layout.ts";
@@ -15,39 +17,42 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { S3Store } from "./objects/s3-store.ts";
 import { hashOf, startFilesGateway } from "./testing/files-gateway.ts";
 import { testKills } from "./testing/kill-suite.ts";
-import { HOST, newBucketUrl, startS3Server } from "./testing/s3-server.ts";
+import { DOMAIN, HOST, type S3Server, START_MS, startS3Server } from "./testing/s3-server.ts";
 import { openUploads, testStore } from "./testing/store-suite.ts";
 
-let port = 0;
-let stop = () => {};
+let s3: S3Server;
 
 beforeAll(async () => {
-  ({ port, stop } = await startS3Server());
-});
-afterAll(() => stop());
+  s3 = await startS3Server();
+  return s3.stop;
+}, START_MS);
 
-function newUrl(at = port): Promise<string> {
-  return newBucketUrl(port, at);
+function bucketOf(url: string): BucketConfig {
+  return readObjects({ OBJECTS_URL: url }, []).bucket as BucketConfig;
 }
 
-async function newBucket(at = port): Promise<BucketConfig> {
-  return readObjects({ OBJECTS_URL: await newUrl(at) }, []).bucket as BucketConfig;
+async function newBucket(port?: number): Promise<BucketConfig> {
+  return bucketOf(await s3.newBucketUrl(port));
 }
 
-/** Returns the keys in a list of a bucket. */
-async function keysIn({ name }: BucketConfig, query = ""): Promise<string[]> {
-  const xml = await (await fetch(`http://${HOST}:${port}/${name}${query}`)).text();
-  return [...xml.matchAll(/<Key>(.*?)<\/Key>/g)].map(([, key = ""]) => key);
+async function keysIn({ name }: BucketConfig): Promise<unknown[]> {
+  return (await s3.client.listObjectsV2({ Bucket: name })).Contents?.map(({ Key }) => Key) ?? [];
+}
+
+async function unfinishedIn({ name }: BucketConfig): Promise<unknown[]> {
+  return (await s3.client.listMultipartUploads({ Bucket: name })).Uploads ?? [];
 }
 
 /** Starts a relay to the store, which the test can cut. */
 async function startRelay() {
   const sockets = new Set<Socket>();
+  const sent: Buffer[] = [];
   let isCut = false;
   const server = createServer((client) => {
     if (isCut) return void client.destroy();
-    const store = connect(port, HOST);
+    const store = connect(s3.port, HOST);
     for (const socket of [client, store]) sockets.add(socket.on("error", () => undefined));
+    client.on("data", (piece: Buffer) => sent.push(piece));
     client.pipe(store).pipe(client);
   }).listen(0, HOST);
   await once(server, "listening");
@@ -59,11 +64,11 @@ async function startRelay() {
     server.close();
     cut();
   });
-  return { port: (server.address() as AddressInfo).port, cut };
+  return { port: (server.address() as AddressInfo).port, cut, sent: () => Buffer.concat(sent).toString("latin1") };
 }
 
 testStore(() => newBucket());
-testKills(async () => ({ OBJECTS_URL: await newUrl() }), { resumable: 3 });
+testKills(async () => ({ OBJECTS_URL: await s3.newBucketUrl() }), { resumable: 3 });
 
 test("files from before the bucket stay readable while it is unreachable, and move into it under their paths", async () => {
   const before = await startFilesGateway();
@@ -80,7 +85,7 @@ test("files from before the bucket stay readable while it is unreachable, and mo
   const { ada } = await startFilesGateway({ dataDir, config: { bucket } });
   const hash = hashOf("old");
   await until("the object has left the disk", () => !existsSync(new Layout(dataDir).object("acme", hash)));
-  expect(await keysIn(bucket)).toEqual([`my files/acme/objects/${hash.slice(0, 2)}/${hash}`]);
+  expect(await keysIn(bucket)).toEqual([`my filés+/acme/objects/${hash.slice(0, 2)}/${hash}`]);
   expect((await ada.content(id)).bytes.toString()).toBe("old");
 });
 
@@ -117,12 +122,12 @@ test("a bucket that does not exist is reported by /ready, and one that exists is
 test("parts that a kill has left in the bucket are removed after a day", async () => {
   const bucket = await newBucket();
   const { clock, sweep } = await openUploads(bucket);
-  await fetch(`http://${HOST}:${port}/${bucket.name}/my files/acme/objects/00/${"0".repeat(64)}?uploads`, { method: "POST" });
+  await s3.client.createMultipartUpload({ Bucket: bucket.name, Key: `${bucket.prefix}acme/objects/00/${"0".repeat(64)}` });
   await sweep();
-  expect(await keysIn(bucket, "?uploads")).toHaveLength(1);
+  expect(await unfinishedIn(bucket)).toHaveLength(1);
   clock.now += 25 * 60 * 60 * 1000;
   await sweep();
-  expect(await keysIn(bucket, "?uploads")).toEqual([]);
+  expect(await unfinishedIn(bucket)).toEqual([]);
 });
 
 test("a reader may pause for longer than the store may", async () => {
@@ -139,4 +144,34 @@ test("a reader may pause for longer than the store may", async () => {
   const pieces: Uint8Array[] = [];
   for await (const piece of (await impatient.open("acme", hashOf(content))) ?? []) if (pieces.push(piece) === 1) await delay(1700);
   expect(hashOf(Buffer.concat(pieces))).toBe(hashOf(content));
+});
+
+test.each([
+  ["the path by default", ""],
+  ["the host name", "&addressing=virtual"],
+])("requests have the bucket in %s, and no checksums that compatible services reject", async (_, option) => {
+  // Not every system resolves names below localhost.
+  const { lookup } = dns;
+  const resolver = vi.spyOn(dns, "lookup").mockImplementation((_host, ...rest) => lookup(HOST, ...rest));
+  onTestFinished(() => resolver.mockRestore());
+  const relay = await startRelay();
+  const bucket = bucketOf((await s3.newBucketUrl(relay.port)).replace(HOST, DOMAIN) + option);
+  const { store, stored } = await openUploads(bucket);
+  for (const content of ["one part", "two parts".repeat(2_000_000)]) {
+    await store(content);
+    expect((await stored(content)) === content).toBe(true);
+  }
+  expect(await keysIn(bucket)).toHaveLength(2);
+  expect(await checkBucket(bucket)).toMatchObject({ status: "ok" });
+  expect(new Set(relay.sent().match(/(?<=\r\nhost: )[^:]+/gi))).toEqual(new Set([option === "" ? DOMAIN : `${bucket.name}.${DOMAIN}`]));
+  expect(relay.sent().match(/x-amz-(sdk-)?checksum|x-amz-trailer|aws-chunked/gi)).toBeNull();
+});
+
+test("doctor names the remedy for a wrong secret and for a missing bucket", async () => {
+  const bucket = await newBucket();
+  expect(await checkBucket({ ...bucket, credentials: { accessKeyId: "test", secretAccessKey: "wrong" } })).toMatchObject({
+    message: expect.stringContaining("SignatureDoesNotMatch"),
+    remedy: expect.stringContaining("Correct the key and the secret"),
+  });
+  expect((await checkBucket({ ...bucket, name: "missing" })).remedy).toContain("Create the bucket");
 });

@@ -14,7 +14,14 @@ async function bucketAt(treat: (socket: Socket) => void): Promise<BucketConfig> 
   await once(server, "listening");
   onTestFinished(() => void server.close());
   const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  return { name: "files", prefix: "", endpoint, region: "us-east-1", credentials: { accessKeyId: "test", secretAccessKey: "a-secret" } };
+  return {
+    name: "files",
+    prefix: "",
+    endpoint,
+    addressing: "path",
+    region: "us-east-1",
+    credentials: { accessKeyId: "test", secretAccessKey: "a-secret" },
+  };
 }
 
 test("while the store is unreachable, uploads fail with 503 and take no quota, and sessions continue", async () => {

@@ -29,7 +29,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     return [runtime, ...error.problems.map((message): Finding => ({ check: "environment", status: "failed", message }))];
   }
   const environment: Finding = { check: "environment", status: "ok", message: "The environment variables are valid." };
-  const { cluster } = config;
+  const { cluster, bucket } = config;
   const results = await Promise.all([
     checkPort(config),
     checkIssuers(config),
@@ -40,6 +40,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     // Without CONCORDANCE_URL, a cluster keeps its configuration in its database.
     cluster !== null && config.concordance === null ? [] : checkStore(config),
     checkDisk(config.dataDir),
+    bucket === null ? [] : import("./check-bucket.ts").then(({ checkBucket }) => checkBucket(bucket)),
     cluster === null ? [] : import("./check-cluster.ts").then(({ checkCluster }) => checkCluster(cluster, config.builtinIdentity !== null)),
   ]);
   return [runtime, environment, ...results.flat()];

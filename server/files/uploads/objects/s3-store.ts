@@ -43,7 +43,7 @@ export class S3Store implements ObjectStore {
   readonly #log: Logger;
   readonly #patienceMs: number;
 
-  constructor({ bucket: { name, prefix, endpoint, region, credentials }, log, patienceMs = 20_000 }: S3StoreOptions) {
+  constructor({ bucket: { name, prefix, endpoint, addressing, region, credentials }, log, patienceMs = 20_000 }: S3StoreOptions) {
     this.#bucket = name;
     this.#prefix = prefix;
     this.#log = log;
@@ -52,7 +52,8 @@ export class S3Store implements ObjectStore {
     const agent = { keepAlive: true, maxSockets: Number.POSITIVE_INFINITY };
     this.#client = new S3Client({
       region,
-      ...(endpoint === null ? {} : { endpoint, forcePathStyle: true }),
+      ...(endpoint === null ? {} : { endpoint }),
+      forcePathStyle: addressing === "path",
       ...(credentials === null ? {} : { credentials }),
       // Many compatible stores reject the checksums that the SDK adds by default.
       requestChecksumCalculation: "WHEN_REQUIRED",
@@ -132,7 +133,12 @@ export class S3Store implements ObjectStore {
   }
 
   async check(): Promise<void> {
-    await this.#ask("", this.#client.send(new ListObjectsV2Command({ Bucket: this.#bucket, Prefix: this.#prefix, MaxKeys: 1 })));
+    await this.#ask("", this.probe());
+  }
+
+  /** Like `check`, but rejects with the error of the service, which only operators may see. */
+  async probe(): Promise<void> {
+    await this.#client.send(new ListObjectsV2Command({ Bucket: this.#bucket, Prefix: this.#prefix, MaxKeys: 1 }));
   }
 
   close(): void {

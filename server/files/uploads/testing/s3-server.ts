@@ -1,28 +1,76 @@
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { createInterface } from "node:readline";
-import { expect } from "vitest";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { S3 } from "@aws-sdk/client-s3";
+import { freePort } from "../../../../scripts/test/free-port.ts";
 
 export const HOST = "127.0.0.1";
+/** Domain below which the server takes the bucket from the host name. */
+export const DOMAIN = "s3.localhost";
+/** Time limit of the start, in ms. */
+export const START_MS = 60_000;
+const [KEY, SECRET] = ["test", "a/secret+of=tests"];
 
-/** Starts an S3 server that keeps its objects in memory. */
-export function startS3Server(): Promise<{ port: number; stop: () => void }> {
-  const server = spawn(process.env["GOFAKES3"] ?? "gofakes3", ["-backend", "memory", "-host", `${HOST}:0`], {
-    stdio: ["ignore", "ignore", "pipe"],
-  });
-  return new Promise((resolve, reject) => {
-    server.once("error", (cause) => reject(new Error("gofakes3 cannot be started. See docs/internals/contributing.md.", { cause })));
-    server.once("exit", (code) => reject(new Error(`gofakes3 has ended with ${code}.`)));
-    createInterface({ input: server.stderr }).on("line", (line) => {
-      const found = /using port: (\d+)/.exec(line)?.[1];
-      if (found !== undefined) resolve({ port: Number(found), stop: () => void server.kill("SIGKILL") });
-    });
-  });
+export interface S3Server {
+  readonly port: number;
+  readonly client: S3;
+  /** Creates a bucket. Its URL names the endpoint and keys, so that the SDK looks for neither. @param port port in the URL */
+  newBucketUrl(port?: number): Promise<string>;
+  stop(): Promise<void>;
 }
 
-/** Creates a bucket. Its URL names the endpoint and keys, so that the SDK looks for neither. @param at port in the URL */
-export async function newBucketUrl(port: number, at = port): Promise<string> {
-  const name = randomUUID();
-  expect((await fetch(`http://${HOST}:${port}/${name}`, { method: "PUT" })).status).toBe(200);
-  return `s3://test:test@${name}/my files?endpoint=http://${HOST}:${at}`;
+/** Starts SeaweedFS, which checks the signature of every request. */
+export async function startS3Server(): Promise<S3Server> {
+  const folder = await mkdtemp(join(tmpdir(), "s3-"));
+  const identity = { name: KEY, credentials: [{ accessKey: KEY, secretKey: SECRET }], actions: ["Admin"] };
+  await writeFile(join(folder, "s3.json"), JSON.stringify({ identities: [identity] }));
+  const port = await freePort();
+  // Each bucket gets its own volumes, by default seven.
+  const env = { HOME: folder, WEED_MASTER_VOLUME_GROWTH_COPY_1: "1" };
+  const server = spawn(process.env["SEAWEEDFS"] ?? "weed", await argumentsFor(port), {
+    cwd: folder,
+    env: { PATH: process.env["PATH"], ...env },
+    stdio: "ignore",
+  });
+  let failure: unknown;
+  server.once("error", (error) => (failure = error));
+  const closed = new Promise((resolve) => server.once("close", resolve));
+  const credentials = { accessKeyId: KEY, secretAccessKey: SECRET };
+  const client = new S3({ endpoint: `http://${HOST}:${port}`, region: "us-east-1", credentials, maxAttempts: 1 });
+  const newBucketUrl = async (at = port) => {
+    const name = randomUUID();
+    await client.createBucket({ Bucket: name });
+    return `s3://${KEY}:${encodeURIComponent(SECRET)}@${name}/my filés+?endpoint=http://${HOST}:${at}`;
+  };
+  const stop = async () => {
+    client.destroy();
+    server.kill("SIGKILL");
+    await closed;
+    await rm(folder, { recursive: true, force: true });
+  };
+  // The port opens before objects can be stored.
+  for (const deadline = Date.now() + START_MS; server.exitCode === null && Date.now() < deadline; await delay(100)) {
+    try {
+      await client.putObject({ Bucket: new URL(await newBucketUrl()).host, Key: "ready", Body: "ready" });
+      return { port, client, newBucketUrl, stop };
+    } catch (error) {
+      failure ??= error;
+    }
+  }
+  await stop();
+  throw new Error("SeaweedFS cannot be started. See docs/internals/contributing.md.", { cause: failure });
+}
+
+async function argumentsFor(port: number): Promise<string[]> {
+  const options = [
+    ...["-dir=.", `-ip=${HOST}`, "-master.peers=none", "-master.telemetry=false", "-volume.max=1000", "-volume.minFreeSpace=0"],
+    ...["-s3", `-s3.port=${port}`, "-s3.config=s3.json", `-s3.domainName=${DOMAIN}`, "-s3.port.iceberg=0"],
+    ...["-s3.localSocket=s3.sock", "-filer.localSocket=filer.sock", `-s3.port.grpc=${await freePort()}`],
+  ];
+  for (const part of ["master", "volume", "filer"])
+    options.push(`-${part}.port=${await freePort()}`, `-${part}.port.grpc=${await freePort()}`);
+  return ["-logtostderr", "server", ...options];
 }
