@@ -91,6 +91,8 @@ const schema_0ff525a7a831 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_14367add2add = {"type":"object","properties":{"type":{"type":"string","const":"tool_call_update"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"title":{"type":"string"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"},"status":{"type":"string","enum":["pending","in_progress"]},"input":{},"locations":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolLocation"}},"content":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolContent"}},"output":{}},"required":["type","sessionId","seq","ts","turnId","toolCallId"]};
 
+const schema_187f84f70265 = {"type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"type":"string"},"skipped":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}},"changedPaths":{"type":"array","items":{"type":"string"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
+
 const schema_21b5d77dd9db = {"type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
 
 const schema_27ef8d75ebed = {"type":"object","properties":{"name":{"type":"string"},"state":{"type":"string","enum":["pending","passed","failed","skipped"]},"url":{"type":"string"}},"required":["name","state"]};
@@ -136,8 +138,6 @@ const schema_9a2c357fd8bb = {"type":"object","properties":{"type":{"type":"strin
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
-
-const schema_af1e08e25634 = {"type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"type":"string"},"skipped":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
 
 const schema_c1b8d006dc81 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
 
@@ -4326,7 +4326,7 @@ validate_type_CheckpointCreated.errors = [{instancePath:instancePath+"/moment",s
 return false;
 }
 if(!(((data5 === "before_turn") || (data5 === "after_turn")) || (data5 === "other"))){
-validate_type_CheckpointCreated.errors = [{instancePath:instancePath+"/moment",schemaPath:"#/properties/moment/enum",keyword:"enum",params:{allowedValues: schema_af1e08e25634.properties.moment.enum},message:"must be equal to one of the allowed values"}];
+validate_type_CheckpointCreated.errors = [{instancePath:instancePath+"/moment",schemaPath:"#/properties/moment/enum",keyword:"enum",params:{allowedValues: schema_187f84f70265.properties.moment.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -4496,6 +4496,37 @@ var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.changedPaths !== undefined){
+let data12 = data.changedPaths;
+const _errs35 = errors;
+if(errors === _errs35){
+if(Array.isArray(data12)){
+var valid10 = true;
+const len1 = data12.length;
+for(let i1=0; i1<len1; i1++){
+const _errs37 = errors;
+if(typeof data12[i1] !== "string"){
+validate_type_CheckpointCreated.errors = [{instancePath:instancePath+"/changedPaths/" + i1,schemaPath:"#/properties/changedPaths/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid10 = _errs37 === errors;
+if(!valid10){
+break;
+}
+}
+}
+else {
+validate_type_CheckpointCreated.errors = [{instancePath:instancePath+"/changedPaths",schemaPath:"#/properties/changedPaths/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs35 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

@@ -82,6 +82,8 @@ export const LIMITS = {
   turnVersionBytes: 2147483648,
   /** Maximum number of paths in a `session_rewound`. In entries. */
   rewindPaths: 20,
+  /** Maximum size of the `changedPaths` of a `checkpoint.created`. In bytes. */
+  changedPathsBytes: 65536,
   /** Maximum number of paths in each list of the preview of a rewind. In entries. */
   rewindPreviewPaths: 1000,
   /** Maximum number of commits in the preview of a rewind. In entries. */
@@ -294,6 +296,10 @@ export const LIMITS = {
   searchMatches: 1000,
   /** Length of the beginning of a message or file that is searched. In characters. */
   searchTextLength: 100000,
+  /** Length of the output of a tool call that is searched, beside problems: of a longer one, the last, first and most unusual lines. In characters. */
+  searchOutputLength: 2000,
+  /** Length of the lines with errors and warnings that are searched in the output of a tool call. In characters. */
+  searchProblemLength: 30000,
   /** Maximum number of entries in the token cache. In tokens. */
   tokenCacheSize: 10000,
   /** Maximum time for which a verified token is cached. In ms. */

@@ -204,6 +204,7 @@ import type {
   RoomPatch,
   SavedFile,
   ScimToken,
+  SearchActivity,
   SearchPage,
   SearchQuery,
   SearchSuggestions,
@@ -1902,6 +1903,8 @@ export interface SearchFindInput {
   q: SearchQuery;
   /** Kind of the results. */
   type?: SearchType;
+  /** Kind of work to which the results are limited. */
+  activity?: SearchActivity;
   /** Session whose name and messages are searched. */
   sessionId?: SessionId;
   /** Agent of the sessions and automations. */
@@ -1928,6 +1931,8 @@ export interface SearchSuggestInput {
   q: SearchQuery;
   /** Kind of the results. */
   type?: SearchType;
+  /** Kind of work to which the results are limited. */
+  activity?: SearchActivity;
   /** Session whose name and messages are searched. */
   sessionId?: SessionId;
   /** Agent of the sessions and automations. */

@@ -169,7 +169,8 @@ export const SCALARS = {
   RoomName: { minLength: 1, maxLength: 200 },
   /**
    * Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters
-   * on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
+   * on, and any part of it from three. It matches other forms with the same stem, unless it is part of a path or of a name in code. Words in
+   * double quotes match only as a whole and in this order. Other punctuation separates words; invisible characters are ignored.
    */
   SearchQuery: { minLength: 1, maxLength: 256 },
   /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */

@@ -1884,6 +1884,7 @@ export function serializeSearchHit(value: SearchHit): string {
   if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
   if (value.seq !== undefined) json += ",\"seq\":" + jsonNumber(value.seq);
   if (value.role !== undefined) json += ",\"role\":\"" + value.role + "\"";
+  if (value.activity !== undefined) json += ",\"activity\":\"" + value.activity + "\"";
   if (value.agentType !== undefined) json += ",\"agentType\":" + JSON.stringify(value.agentType);
   if (value.projectId !== undefined) json += ",\"projectId\":\"" + value.projectId + "\"";
   if (value.userId !== undefined) json += ",\"userId\":" + JSON.stringify(value.userId);
@@ -2494,6 +2495,7 @@ function logCheckpointCreated(value: LogBody<CheckpointCreated>, head: string): 
   if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
   if (value.skipped !== undefined) json += ",\"skipped\":" + `[${value.skipped.map(serializeSkippedPath).join(",")}]`;
+  if (value.changedPaths !== undefined) json += ",\"changedPaths\":" + (JSON.stringify(value.changedPaths) ?? "null");
   return json + "}";
 }
 

@@ -85,7 +85,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     reason: "Builds the search index in its own thread.",
     statements: [
       "server/features/search/index/journal-indexer.ts: AS position FROM",
-      "server/features/search/index/session-indexer.ts: FROM said",
+      "server/features/search/index/read-conversation.ts: FROM said",
       "server/features/search/sqlite/vectors.ts: FROM documents WHERE id >",
       "server/features/search/sqlite/vectors.ts: DELETE FROM",
     ],

@@ -125,6 +125,9 @@ enum Limit {
   /** Maximum number of paths in a `session_rewound`. */
   @unit("entries") rewindPaths: 20,
 
+  /** Maximum size of the `changedPaths` of a `checkpoint.created`. */
+  @unit("bytes") changedPathsBytes: 65536,
+
   /** Maximum number of paths in each list of the preview of a rewind. */
   @unit("entries") rewindPreviewPaths: 1000,
 
@@ -430,6 +433,12 @@ enum Limit {
 
   /** Length of the beginning of a message or file that is searched. */
   @unit("characters") searchTextLength: 100000,
+
+  /** Length of the output of a tool call that is searched, beside problems: of a longer one, the last, first and most unusual lines. */
+  @unit("characters") searchOutputLength: 2000,
+
+  /** Length of the lines with errors and warnings that are searched in the output of a tool call. */
+  @unit("characters") searchProblemLength: 30000,
 
   /** Maximum number of entries in the token cache. */
   @unit("tokens") tokenCacheSize: 10000,

@@ -179,6 +179,9 @@ model CheckpointCreated {
 
   /** Paths that it does not contain, at most `rewindPaths`. Absent if there are none. */
   skipped?: SkippedPath[];
+
+  /** Paths of the files that the running turn has changed since the previous checkpoint, up to `changedPathsBytes`. Absent if none is known. */
+  changedPaths?: string[];
 }
 
 /**

@@ -10,7 +10,8 @@ namespace Diminuendo;
 
 /**
  * Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters
- * on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
+ * on, and any part of it from three. It matches other forms with the same stem, unless it is part of a path or of a name in code. Words in
+ * double quotes match only as a whole and in this order. Other punctuation separates words; invisible characters are ignored.
  */
 @minLength(1)
 @maxLength(256)
@@ -21,7 +22,7 @@ enum SearchType {
   /** A session, by its name. Requires `session:read`. */
   session,
 
-  /** A prompt, guidance for a running turn, or the answer of a turn that has ended. Requires `session:read`. */
+  /** A prompt, guidance for a running turn, or the answer or an `activity` of a turn that has ended. Requires `session:read`. */
   message,
 
   /** An uploaded file, by its name and, if it is a text, its content. Requires `file:read`. */
@@ -41,6 +42,18 @@ enum SearchType {
    * not searched. Requires `audit:read`, or `session:read` for entries about sessions.
    */
   entry,
+}
+
+/** Work in a session that is found as a message. */
+enum SearchActivity {
+  /**
+   * Tool calls of a turn, by their titles, inputs, errors and output, within `searchOutputLength` and `searchProblemLength`. The content
+   * of files and pages that tools read, search or edit is not searched.
+   */
+  tool_call,
+
+  /** Files that a turn has changed or a user has saved, by their paths. */
+  file_change,
 }
 
 /** A piece of a text. Joined, the pieces are plain text, which clients have to escape. */
@@ -77,11 +90,14 @@ model SearchHit {
   /** Turn of a message. */
   turnId?: TurnId;
 
-  /** For a message, the `seq` of its event. For an entry, its `sequence`. */
+  /** For a message, the `seq` of its event, or of the first event of its activity. For an entry, its `sequence`. */
   seq?: Seq;
 
   /** Author of a message. */
   role?: "user" | "agent";
+
+  /** Kind of work that the snippet of a message shows. Absent for prompts, guidance and answers. */
+  activity?: SearchActivity;
 
   agentType?: AgentType;
   projectId?: ProjectId;
@@ -146,6 +162,9 @@ model SearchSuggestions {
 model SearchFilter {
   /** Kind of the results. */
   @query type?: SearchType;
+
+  /** Kind of work to which the results are limited. */
+  @query activity?: SearchActivity;
 
   /** Session whose name and messages are searched. */
   @query sessionId?: SessionId;

@@ -16,6 +16,7 @@ const MAX_PAGE = 200;
 /** Number of times that the command asks again while the gateway builds its index, and the time in between, in ms. */
 const ATTEMPTS = 120;
 const PAUSE_MS = 500;
+const ORIGINS = { message: "message from", tool_call: "tool call of", file_change: "changed by" } as const;
 
 const SEARCH_OPTIONS = {
   type: {
@@ -24,6 +25,7 @@ const SEARCH_OPTIONS = {
     about: "only results of this kind",
     choices: ["session", "message", "file", "skill", "automation", "setting", "entry"],
   },
+  activity: { type: "string", value: "KIND", about: "only tool calls, or only changed files", choices: ["tool_call", "file_change"] },
   session: { type: "string", value: "ID", about: "only in this session", isSession: true },
   agent: { type: "string", value: "AGENT", about: "only in sessions and automations of this agent" },
   project: { type: "string", value: "ID", about: "only in sessions and automations of this project" },
@@ -37,9 +39,9 @@ const SEARCH_OPTIONS = {
 export const COMMANDS = [
   command({
     name: "search",
-    about: "find sessions, messages, files, skills, automations and settings",
+    about: "find sessions, messages, commands, files, skills, automations and settings",
     details:
-      "All words have to occur, also as parts of longer ones. For exact words, pass double quotes: '\"exit code 1\"'. Times are UTC.",
+      "All words have to occur, also in other forms or as parts of longer ones. For exact words, pass double quotes: '\"exit code 1\"'. Times are UTC.",
     example: "diminuendo search failed deploy --type message --from 7d",
     arguments: [{ name: "WORDS", isRest: true }],
     options: SEARCH_OPTIONS,
@@ -81,6 +83,7 @@ function requestOf(words: readonly string[], options: OptionValues<typeof SEARCH
   if (q === "") throw new UsageError("WORDS must not be empty.");
   const filters = {
     type: options.type,
+    activity: options.activity,
     sessionId: options.session,
     agentType: options.agent,
     projectId: options.project,
@@ -92,14 +95,14 @@ function requestOf(words: readonly string[], options: OptionValues<typeof SEARCH
 }
 
 function linesOf(
-  { type, subject, sessionId, title, snippet, time, role, userId, matchedBy }: SearchHit,
+  { type, subject, sessionId, title, snippet, time, role, activity, userId, matchedBy }: SearchHit,
   style: Style,
   nameOf: NameOf,
 ): string {
   const safe = (text: string) => harmless(text).replace(/\s/g, " ");
   const marked = (pieces: readonly MarkedText[], isTitle: boolean) =>
     pieces.map(({ text, marked }) => (marked ? style("yellow", safe(text)) : isTitle ? style("bold", safe(text)) : safe(text))).join("");
-  const kind = role === undefined ? type : `message from ${role === "agent" ? "the agent" : nameOf(userId ?? "")}`;
+  const kind = role === undefined ? type : `${ORIGINS[activity ?? "message"]} ${role === "agent" ? "the agent" : nameOf(userId ?? "")}`;
   const facts = [kind, time.slice(0, 16).replace("T", " "), sessionId ?? subject, ...(matchedBy === "meaning" ? ["similar"] : [])];
   const heading = `${marked(title, true)}  ${style("dim", safe(facts.join(" · ")))}`;
   return snippet.length === 0 ? heading : `${heading}\n  ${marked(snippet, false)}`;

@@ -1,7 +1,15 @@
 import type { SqlValue } from "../../core/storage/requests.ts";
 import type { Meaning, QueryRequest } from "../../features/search/index/calls.ts";
 import { type DocumentFilter, filterExpression, type StoredDocument } from "../../features/search/index/document.ts";
-import { EXAMINED_WORDS, MAX_CONTAINING, type Matcher, SESSION_PATH_LENGTH } from "../../features/search/index/engine.ts";
+import {
+  EXAMINED_BEGINNINGS,
+  EXAMINED_WORDS,
+  LAST_CHARACTER,
+  MAX_BEGINNING,
+  MAX_CONTAINING,
+  type Matcher,
+  SESSION_PATH_LENGTH,
+} from "../../features/search/index/engine.ts";
 import { type Expression, exactly } from "../../features/search/text/query.ts";
 import type { Database, Query } from "../database/database.ts";
 import { fromStoredRow } from "../registries/values.ts";
@@ -24,6 +32,9 @@ const PERIOD = "SELECT min(id + 0) AS first, max(id + 0) AS last FROM tenant_sea
 const CHECK = `
   SELECT id FROM tenant_search_documents
   WHERE id = ANY ($1) AND time + 0 >= $2 AND time + 0 < $3 AND left(subject, ${SESSION_PATH_LENGTH}) <> ALL ($4)`;
+const BEGINNING = `
+  SELECT term FROM (SELECT term, uses FROM tenant_search_vocabulary WHERE term BETWEEN $1 AND $2 ORDER BY term LIMIT ${EXAMINED_BEGINNINGS}) AS words
+  WHERE length(term) <= $3 ORDER BY uses DESC, term LIMIT ${MAX_BEGINNING}`;
 const CONTAINING = "SELECT term, uses FROM tenant_search_vocabulary WHERE id = ANY ($1) AND strpos(term, $2) > 0 ORDER BY id LIMIT $3";
 
 /** Searches a snapshot of a tenant's index. Returns null if there is no index yet. */
@@ -87,6 +98,10 @@ class PostgresMatcher implements Matcher {
       .sort((one, other) => other.uses - one.uses)
       .slice(0, MAX_CONTAINING)
       .map(({ term }) => term);
+  }
+
+  async beginning(prefix: string, maxLength: number): Promise<string[]> {
+    return (await this.#query<{ term: string }>(BEGINNING, [prefix, prefix + LAST_CHARACTER, maxLength])).map(({ term }) => term);
   }
 
   async similar(meaning: Meaning, limit: number): Promise<number[]> {

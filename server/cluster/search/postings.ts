@@ -1,3 +1,4 @@
+import { LAST_CHARACTER } from "../../features/search/index/engine.ts";
 import type { Expression, Phrase } from "../../features/search/text/query.ts";
 import { SHORTEST_INNER } from "../../features/search/text/terms.ts";
 import type { Query } from "../database/database.ts";
@@ -16,8 +17,6 @@ const ALL_OFFSETS = (1n << BigInt(BLOCK_SIZE)) - 1n;
 /** Factor by which a search reads more blocks each time, and their maximum number. */
 const GROWTH = 4;
 const MAX_BLOCKS = 128;
-/** Sorts after every character of a term. */
-const LAST_CHARACTER = "\u{10ffff}";
 
 const ADD = `
   INSERT INTO search_postings AS stored (place, block, term, offsets)

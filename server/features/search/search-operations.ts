@@ -46,11 +46,12 @@ export class SearchOperations implements rest.SearchOperations<Call> {
 }
 
 function requestOf(input: rest.SearchSuggestInput, membership: Membership): QueryRequest & Person {
-  const { q: text, limit, type, agentType, userId, sessionId, projectId, from, to } = input;
+  const { q: text, limit, type, activity, agentType, userId, sessionId, projectId, from, to } = input;
   const own = membership.may("file:read") ? [ownerAudience(membership.userId)] : [];
   const filter = {
     audiences: [...READING.filter((permission) => membership.may(permission)), ...own, readerAudience(membership.userId)],
     type,
+    activity,
     agentType,
     userId,
     sessionId,

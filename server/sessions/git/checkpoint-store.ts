@@ -76,6 +76,18 @@ export class CheckpointStore {
     return exitCode === 0 ? decodeCheckpoint(id, output.toString()) : null;
   }
 
+  /** Returns the paths in which two trees differ, up to `changedPathsBytes`. Returns none if git cannot compare them. */
+  async changedPaths(before: string, after: string, signal: AbortSignal): Promise<string[]> {
+    if (before === after) return [];
+    let listed = Buffer.alloc(0);
+    await this.git.read(["diff-tree", "-r", "-z", "--name-only", before, after, "--"], { signal }, (output) =>
+      output.forEach((piece: Buffer) => {
+        listed = Buffer.concat([listed, piece]).subarray(0, LIMITS.changedPathsBytes);
+      }),
+    );
+    return listed.toString().split("\0").slice(0, -1);
+  }
+
   /** Adds a pack after checking it strictly, and keeps these checkpoints durably. @throws GitError */
   async receive(pack: AsyncIterable<Uint8Array>, checkpoints: readonly string[], signal?: AbortSignal): Promise<void> {
     const strict = `--strict=${TOLERATED.map((flaw) => `${flaw}=ignore`).join(",")}`;

@@ -32,7 +32,7 @@ export interface CheckpointsOptions {
 
 type Listener = (tenantId: string, session: SessionRuntime, checkpoint: Checkpoint) => void;
 
-interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId"> {
+interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId" | "changedPaths"> {
   readonly signal?: AbortSignal | undefined;
   readonly onRead?: () => void;
   readonly checkout?: CleanCheckout | undefined;
@@ -194,8 +194,11 @@ export class Checkpoints {
       const read = (place: GitPlace) => takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal });
       const checkpoint = await (checkout ? storeCheckout(store, checkout, signal) : this.#options.sandboxes.reuse(tenantId, record, read));
       if (refreshesIndex) known.refreshedAt = await this.#indexTime(record);
+      const isInTurn = previous !== null && occasion.moment !== "before_turn" && session.state.active !== null;
+      const changedPaths = isInTurn ? await store.changedPaths(previous.tree, checkpoint.tree, signal) : [];
       known.newest = checkpoint;
-      if (occasion.moment !== "other" || checkpoint.id !== logged) this.#announce(tenantId, session, checkpoint, occasion);
+      if (occasion.moment !== "other" || checkpoint.id !== logged)
+        this.#announce(tenantId, session, checkpoint, { ...occasion, changedPaths });
       if (occasion.moment === "after_turn") this.#compact(record, store, closed);
       return checkpoint;
     };
@@ -230,7 +233,7 @@ export class Checkpoints {
     return event?.type === "checkpoint.created" ? event.checkpoint : undefined;
   }
 
-  #announce(tenantId: string, session: SessionRuntime, checkpoint: Checkpoint, { moment, turnId }: Occasion): void {
+  #announce(tenantId: string, session: SessionRuntime, checkpoint: Checkpoint, { moment, turnId, changedPaths = [] }: Occasion): void {
     const { id, tree, head, branch, skipped } = checkpoint;
     session.append([
       {
@@ -242,6 +245,7 @@ export class Checkpoints {
         head,
         ...(branch !== null && { branch }),
         ...(skipped.length > 0 && { skipped: skipped.slice(0, LIMITS.rewindPaths) }),
+        ...(changedPaths.length > 0 && { changedPaths }),
       },
     ]);
     for (const listener of this.#listeners) listener(tenantId, session, checkpoint);

@@ -26,7 +26,7 @@ export function keyOf({ type, subject, seq }: SearchHit): string {
 }
 
 /** Returns the page that shows a result. */
-export function routeOf({ type, subject, title, turnId }: SearchHit): Route {
+export function routeOf({ type, subject, title, turnId, activity }: SearchHit): Route {
   const query = `?${new URLSearchParams({ find: title.map((piece) => piece.text).join("") })}`;
   const [, id = ""] = subject.split("/");
   if (type === "entry" && may("audit:read")) return { page: "audit", query: `?${new URLSearchParams({ subject })}` };
@@ -34,13 +34,15 @@ export function routeOf({ type, subject, title, turnId }: SearchHit): Route {
   if (type === "skill") return { page: "skills", query };
   if (type === "file") return { page: "uploads", query };
   if (type === "setting") return { page: "settings" };
+  // A user has saved the file between turns.
+  if (activity === "file_change" && turnId === undefined) return { page: "changes", sessionId: id };
   return { page: "conversation", sessionId: id, ...(turnId === undefined ? {} : { turnId }) };
 }
 
 /** Name, origin and matching text of a result. */
 export function Hit({ hit }: { hit: SearchHit }): JSX.Element {
-  const { type, title, snippet, role, userId = "", time, matchedBy } = hit;
-  const kind = role === undefined ? text.types[type] : text.messageOf(role === "agent" ? text.agent : nameOf(userId));
+  const { type, title, snippet, role, activity, userId = "", time, matchedBy } = hit;
+  const kind = role === undefined ? text.types[type] : text.origins[activity ?? "message"](role === "agent" ? text.agent : nameOf(userId));
   const when = Date.now() - Date.parse(time) < OLD_MS ? clockTime(Date.parse(time)) : dateOf(time);
   return (
     <span class="hit">

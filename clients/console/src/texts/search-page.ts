@@ -4,7 +4,7 @@ import { number } from "./format.ts";
 export const searchText = {
   title: "Search",
   field: "Words to find",
-  hint: 'Finds sessions, messages, files, skills, automations, settings and entries of the journal. Put "exact words" in quotes.',
+  hint: 'Finds sessions, messages, commands and their output, changed paths, files, skills, automations, settings and entries of the journal. Put "exact words" in quotes.',
   allResults: "All results and filters",
   results: (total: number, isMore: boolean) => `${number(total)}${isMore ? "+" : ""} ${total === 1 ? "result" : "results"}`,
   building: "The index is being built. More results may follow.",
@@ -12,7 +12,11 @@ export const searchText = {
   clear: "Remove the filters",
   similar: "similar meaning",
   agent: "the agent",
-  messageOf: (author: string) => `From ${author}`,
+  origins: {
+    message: (author: string) => `From ${author}`,
+    tool_call: (author: string) => `Tool call of ${author}`,
+    file_change: (author: string) => `Changed by ${author}`,
+  },
   types: {
     session: "Session",
     message: "Message",

@@ -223,6 +223,7 @@ import type {
   RoomSummary,
   SavedFile,
   ScimToken,
+  SearchActivity,
   SearchHit,
   SearchPage,
   SearchQuery,
@@ -1602,6 +1603,8 @@ export interface SearchFindParams {
   readonly q: SearchQuery;
   /** Kind of the results. */
   readonly type?: SearchType;
+  /** Kind of work to which the results are limited. */
+  readonly activity?: SearchActivity;
   /** Session whose name and messages are searched. */
   readonly sessionId?: SessionId;
   /** Agent of the sessions and automations. */
@@ -1626,6 +1629,8 @@ export interface SearchSuggestParams {
   readonly q: SearchQuery;
   /** Kind of the results. */
   readonly type?: SearchType;
+  /** Kind of work to which the results are limited. */
+  readonly activity?: SearchActivity;
   /** Session whose name and messages are searched. */
   readonly sessionId?: SessionId;
   /** Agent of the sessions and automations. */
@@ -4376,7 +4381,7 @@ export class SearchRest {
    * Requires `session:read`. `GET /api/v1/search`.
    */
   find(input: SearchFindParams, options?: RequestOptions): RestPages<SearchPage, SearchHit> {
-    return this.#rest.pages<SearchPage, SearchHit>({"method":"GET","path":"/api/v1/search","body":"json","query":["q","type","sessionId","agentType","projectId","userId","from","to","limit","cursor","meaning"]}, input, options);
+    return this.#rest.pages<SearchPage, SearchHit>({"method":"GET","path":"/api/v1/search","body":"json","query":["q","type","activity","sessionId","agentType","projectId","userId","from","to","limit","cursor","meaning"]}, input, options);
   }
 
   /**
@@ -4385,7 +4390,7 @@ export class SearchRest {
    * Requires `session:read`. `GET /api/v1/search/suggest`.
    */
   suggest(input: SearchSuggestParams, options?: RequestOptions): Promise<Answer<SearchSuggestions>> {
-    return this.#rest.request<SearchSuggestions>({"method":"GET","path":"/api/v1/search/suggest","body":"json","query":["q","type","sessionId","agentType","projectId","userId","from","to","limit"]}, input, options);
+    return this.#rest.request<SearchSuggestions>({"method":"GET","path":"/api/v1/search/suggest","body":"json","query":["q","type","activity","sessionId","agentType","projectId","userId","from","to","limit"]}, input, options);
   }
 }
 

@@ -1090,6 +1090,8 @@ export interface CheckpointCreated {
   branch?: string;
   /** Paths that it does not contain, at most `rewindPaths`. Absent if there are none. */
   skipped?: SkippedPath[];
+  /** Paths of the files that the running turn has changed since the previous checkpoint, up to `changedPathsBytes`. Absent if none is known. */
+  changedPaths?: string[];
 }
 
 /**
@@ -5974,6 +5976,9 @@ export interface ScimToken {
   token: string;
 }
 
+/** Work in a session that is found as a message. */
+export type SearchActivity = "tool_call" | "file_change";
+
 /** Numbers of the results by the values of their fields. Each list has the 20 most frequent values, the most frequent first. */
 export interface SearchFacets {
   /** Kinds of the results. */
@@ -6005,10 +6010,12 @@ export interface SearchHit {
   sessionId?: SessionId;
   /** Turn of a message. */
   turnId?: TurnId;
-  /** For a message, the `seq` of its event. For an entry, its `sequence`. */
+  /** For a message, the `seq` of its event, or of the first event of its activity. For an entry, its `sequence`. */
   seq?: Seq;
   /** Author of a message. */
   role?: "user" | "agent";
+  /** Kind of work that the snippet of a message shows. Absent for prompts, guidance and answers. */
+  activity?: SearchActivity;
   agentType?: AgentType;
   projectId?: ProjectId;
   /** User who wrote the message, created the resource, or caused the entry. */
@@ -6032,7 +6039,8 @@ export interface SearchPage {
 
 /**
  * Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters
- * on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
+ * on, and any part of it from three. It matches other forms with the same stem, unless it is part of a path or of a name in code. Words in
+ * double quotes match only as a whole and in this order. Other punctuation separates words; invisible characters are ignored.
  */
 export type SearchQuery = string;
 

@@ -1,12 +1,13 @@
 import { hash } from "node:crypto";
-import type { SearchType } from "../../../../generated/gateway/types.ts";
+import type { SearchActivity, SearchType } from "../../../../generated/gateway/types.ts";
 import type { Readers } from "../../../core/request/session-access.ts";
 import { type Expression, exactly } from "../text/query.ts";
 import { type Terms, termsOf } from "../text/terms.ts";
 
 /** A searchable text. */
 export interface Document {
-  readonly type: SearchType;
+  /** Clients receive an activity as a message. */
+  readonly type: SearchType | SearchActivity;
   /** Path of the resource. */
   readonly subject: string;
   /** Position of a message in its session, or of an entry in the journal; else 0. */
@@ -37,6 +38,7 @@ export interface DocumentFilter {
   /** Paths of resources that are left out, whatever their documents say. */
   readonly hidden?: readonly string[];
   readonly type?: SearchType | undefined;
+  readonly activity?: SearchActivity | undefined;
   readonly sessionId?: string | undefined;
   readonly agentType?: string | undefined;
   readonly projectId?: string | undefined;
@@ -97,16 +99,24 @@ export function sessionAudience(readers: Readers): string {
   return readers === null ? "session:read" : restrictedAudience(readers.map(readerAudience));
 }
 
+/** Returns the type of a document as clients know it, and its activity. */
+export function kindOf({ type }: Pick<Document, "type">): { type: SearchType; activity: SearchActivity | null } {
+  return type === "tool_call" || type === "file_change" ? { type: "message", activity: type } : { type, activity: null };
+}
+
 /** Returns the session of a document; null unless it is a session or a message. */
 export function sessionOf({ type, subject }: Pick<Document, "type" | "subject">): string | null {
-  return type === "session" || type === "message" ? subject.slice(SESSIONS.length) : null;
+  return type === "session" || kindOf({ type }).type === "message" ? subject.slice(SESSIONS.length) : null;
 }
 
 /** Returns the terms by which filters find a document. With them, a search skips other matches without reading their rows. */
 export function tagsOf(document: Document): string[] {
   const { audience } = document;
   const audiences = audience.startsWith("[") ? (JSON.parse(audience) as string[]) : [audience];
-  return [...audiences.map((one) => tag("audience", one)), ...fieldTags({ ...document, sessionId: sessionOf(document) })];
+  return [
+    ...audiences.map((one) => tag("audience", one)),
+    ...fieldTags({ ...document, ...kindOf(document), sessionId: sessionOf(document) }),
+  ];
 }
 
 /** Returns the expression for all conditions of a filter except the time. */
@@ -114,7 +124,12 @@ export function filterExpression(filter: DocumentFilter): Expression {
   return [...fieldTags(filter).map((term) => [exactly(term)]), filter.audiences.map((audience) => exactly(tag("audience", audience)))];
 }
 
-const FIELDS = ["type", "sessionId", "agentType", "projectId", "userId"] as const;
+/** Returns the expression for the documents of an activity. */
+export function activityExpression(activity: SearchActivity): Expression {
+  return [[exactly(tag("activity", activity))]];
+}
+
+const FIELDS = ["type", "activity", "sessionId", "agentType", "projectId", "userId"] as const;
 
 function fieldTags(values: { readonly [Field in (typeof FIELDS)[number]]?: string | null | undefined }): string[] {
   return FIELDS.flatMap((field) => {

@@ -6,13 +6,18 @@ import type { Document, StoredDocument } from "./document.ts";
 /* The parts of an index that SQLite and PostgreSQL implement differently. The rest of this folder runs on both. */
 
 /** Raise it with every change of the schema, of the terms or of the documents, so that indexes are rebuilt. */
-const INDEX_VERSION = 3;
+const INDEX_VERSION = 4;
 /** Format of an index. The terms of a text also depend on the version of Unicode that Node has. */
 export const FORMAT = INDEX_VERSION * 10_000 + Math.round(Number.parseFloat(process.versions["unicode"] ?? "0") * 10);
 
 /** Number of words that contain a word of the query and are searched for: the most frequent among the oldest that are examined. */
 export const MAX_CONTAINING = 24;
 export const EXAMINED_WORDS = 1000;
+/** Number of words with a prefix that are stemmed: the most frequent among the first that are examined. */
+export const MAX_BEGINNING = 300;
+export const EXAMINED_BEGINNINGS = 5000;
+/** Sorts after every character of a term. */
+export const LAST_CHARACTER = "\u{10ffff}";
 /** Length of the path of a session, with which the subject of an entry about one of its keys also begins. */
 export const SESSION_PATH_LENGTH = 45;
 
@@ -41,6 +46,8 @@ export interface Matcher {
   newest(place: "words" | "names", expression: Expression, limit: number, lowest?: number): Awaitable<number[]>;
   /** Returns words that contain a text after their first character, regardless of the filter. See `MAX_CONTAINING`. */
   containing(text: string): Awaitable<string[]>;
+  /** Returns words that begin with a text, regardless of the filter. See `MAX_BEGINNING`. */
+  beginning(prefix: string, maxLength: number): Awaitable<string[]>;
   /** Returns the IDs of the documents with a similar meaning, the nearest first. */
   similar(meaning: Meaning, limit: number): Awaitable<number[]>;
   /** Reads columns of documents, in the order of their IDs in the list. */

@@ -1,5 +1,5 @@
 import type { FacetCount, SearchFacets } from "../../../../generated/gateway/types.ts";
-import type { Document } from "./document.ts";
+import { type Document, kindOf } from "./document.ts";
 
 /** The fields of a document that decide its rank and facets. */
 export interface Candidate extends Pick<Document, "type" | "seq" | "time" | "agentType" | "projectId" | "userId" | "turnId"> {
@@ -20,15 +20,16 @@ const MAX_VALUES = 20;
 
 /** Merges rankings by reciprocal rank. Of the copies of a message in forks, only the one that was indexed first stays. Pure. */
 export function fuse(rankings: readonly Ranking[]): Candidate[] {
-  const scored = new Map<string | number, { candidate: Candidate; score: number }>();
+  const scored = new Map<string | number, { candidate: Candidate; score: number; first: Ranking["candidates"] }>();
   for (const { candidates, weight } of rankings) {
     const seen = new Set<string | number>();
     for (const candidate of candidates) {
       const { id, type, turnId, seq, time } = candidate;
-      const key = type === "message" ? `${turnId} ${seq} ${time}` : id;
-      const entry = scored.get(key) ?? { candidate, score: 0 };
+      const key = kindOf(candidate).type === "message" ? `${type} ${turnId} ${seq} ${time}` : id;
+      const entry = scored.get(key) ?? { candidate, score: 0, first: candidates };
       scored.set(key, entry);
-      if (id < entry.candidate.id) entry.candidate = candidate;
+      // The documents of a long tool call also share a key. The closest match represents them.
+      if (entry.first === candidates && id < entry.candidate.id) entry.candidate = candidate;
       if (seen.has(key)) continue;
       seen.add(key);
       entry.score += (type === "entry" ? weight * ENTRY_WEIGHT : weight) / (K + seen.size);
@@ -52,7 +53,7 @@ export function facetsOf(candidates: readonly Candidate[]): SearchFacets {
       .sort((one, other) => other.count - one.count || (one.value < other.value ? -1 : 1))
       .slice(0, MAX_VALUES);
   return {
-    type: count(({ type }) => type),
+    type: count((candidate) => kindOf(candidate).type),
     agentType: count(({ agentType }) => agentType),
     projectId: count(({ projectId }) => projectId),
     userId: count(({ userId }) => userId),

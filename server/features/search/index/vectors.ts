@@ -16,7 +16,7 @@ const FARTHEST = 0.65;
 
 /** Returns the text that the model receives for a document; null if it gets no vector. Pure. */
 export function embeddedTextOf({ type, title, text }: Pick<Document, "type" | "title" | "text">): string | null {
-  if (type === "entry" || type === "setting") return null;
+  if (["entry", "setting", "tool_call", "file_change"].includes(type)) return null;
   return beginningOf(`${title} ${beginningOf(text, EMBEDDED_LENGTH)}`.trim(), EMBEDDED_LENGTH);
 }
 

@@ -1,12 +1,23 @@
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import type { Meaning } from "../index/calls.ts";
 import { type DocumentFilter, filterExpression, type StoredDocument } from "../index/document.ts";
-import { EXAMINED_WORDS, MAX_CONTAINING, type Matcher, SESSION_PATH_LENGTH } from "../index/engine.ts";
+import {
+  EXAMINED_BEGINNINGS,
+  EXAMINED_WORDS,
+  LAST_CHARACTER,
+  MAX_BEGINNING,
+  MAX_CONTAINING,
+  type Matcher,
+  SESSION_PATH_LENGTH,
+} from "../index/engine.ts";
 import type { Expression, Phrase } from "../text/query.ts";
 import { DAY_MS } from "./document-writer.ts";
 import { findNearest } from "./vectors.ts";
 import { wordTableOf, wordTablesOf } from "./word-tables.ts";
 
+const BEGINNING = `
+  SELECT term FROM (SELECT term, uses FROM vocabulary WHERE term BETWEEN ? AND ? ORDER BY term LIMIT ${EXAMINED_BEGINNINGS}) AS words
+  WHERE length(term) <= ? ORDER BY uses DESC, term LIMIT ${MAX_BEGINNING}`;
 const CONTAINING = `
   SELECT term FROM (SELECT rowid AS id FROM grams WHERE grams MATCH ? LIMIT ${EXAMINED_WORDS}) JOIN vocabulary USING (id)
   WHERE instr(term, ?) > 1 ORDER BY uses DESC, id LIMIT ${MAX_CONTAINING}`;
@@ -46,6 +57,13 @@ export class SqliteMatcher implements Matcher {
 
   containing(text: string): string[] {
     return this.#index.statement(CONTAINING).pluck().all(`"${text}"`, text) as string[];
+  }
+
+  beginning(prefix: string, maxLength: number): string[] {
+    return this.#index
+      .statement(BEGINNING)
+      .pluck()
+      .all(prefix, prefix + LAST_CHARACTER, maxLength) as string[];
   }
 
   similar(meaning: Meaning, limit: number): number[] {

@@ -6,7 +6,7 @@ import { BATCH, CANDIDATES, embeddedTextOf, MAX_VECTORS, nearestFirst, quantize 
 const FIRST_KEPT = `(SELECT coalesce(max(id), 0) - ${MAX_VECTORS} FROM documents)`;
 const WITHOUT_VECTOR = `
   SELECT * FROM documents
-  WHERE id > max((SELECT embedded FROM progress), ${FIRST_KEPT}) AND type NOT IN ('entry', 'setting') ORDER BY id LIMIT ${BATCH}`;
+  WHERE id > max((SELECT embedded FROM progress), ${FIRST_KEPT}) AND type NOT IN ('entry', 'setting', 'tool_call', 'file_change') ORDER BY id LIMIT ${BATCH}`;
 const NEAREST = `
   WITH candidates AS MATERIALIZED (
     SELECT id FROM signs WHERE length(bits) = length(@bits) ORDER BY vec_distance_hamming(vec_bit(bits), vec_bit(@bits)), id LIMIT ${CANDIDATES})

@@ -19,6 +19,8 @@ interface Condition {
   readonly loose: readonly Phrase[];
   /** Text to look for inside other words; null if it is too short or in quotes. */
   readonly inner: string | null;
+  /** Whether other forms of the word match. Those of a path or a name in code mean something else. */
+  readonly isProse: boolean;
 }
 
 /** A parsed query. */
@@ -27,6 +29,8 @@ export interface Query {
   readonly conditions: readonly Condition[];
   /** Matches the words in the order of the query; null if there is only one. */
   readonly phrase: Phrase | null;
+  /** Parts of the query that look like the path or name of a file. */
+  readonly paths: readonly Phrase[];
   /** Folded words to mark in results. */
   readonly needles: readonly Needle[];
 }
@@ -39,6 +43,9 @@ export interface Needle {
 
 /** Keyboards of phones replace straight quotes. */
 const QUOTES = /["“”„«»]/;
+const PATH = /[./\\][\p{L}\p{N}]/u;
+/** Punctuation that joins a word with its neighbour in code. */
+const JOINED = { before: /[./\\_]$/, after: /^([/\\_(]|\.[\p{L}\p{N}])/u };
 /** Minimum length of a word that matches the beginnings of others. A single letter would match most texts. */
 export const SHORTEST_PREFIX = 2;
 
@@ -58,7 +65,12 @@ export function parseQuery(text: string): Query {
     }
   }
   const distinct = [...new Map(conditions.map((condition) => [JSON.stringify(condition.loose), condition])).values()];
-  return { conditions: distinct, phrase: distinct.length > 1 ? phraseOf([...wordsOf(text)]) : null, needles };
+  const paths = text
+    .split(/\s+/)
+    .map((part) => (PATH.test(part) ? [...wordsOf(part)] : []))
+    .filter((words) => words.length > 0)
+    .map(phraseOf);
+  return { conditions: distinct, paths, phrase: distinct.length > 1 ? phraseOf([...wordsOf(text)]) : null, needles };
 }
 
 function conditionOf(word: Word, text: string): Condition {
@@ -68,7 +80,8 @@ function conditionOf(word: Word, text: string): Condition {
   if ([...term].length < SHORTEST_PREFIX) return only(exact);
   const parts = partsOf(word);
   const loose = [{ ...exact, isPrefix: true }, ...(parts.length === 0 ? [] : [exactly(...parts.map(termOf))])];
-  return { exact, loose, inner: [...term].length < SHORTEST_INNER ? null : term };
+  const isJoined = JOINED.before.test(text.slice(0, word.start)) || JOINED.after.test(text.slice(word.start + word.text.length));
+  return { exact, loose, isProse: parts.length === 0 && !isJoined, inner: [...term].length < SHORTEST_INNER ? null : term };
 }
 
 /** Returns the phrase of whole terms. */
@@ -77,7 +90,7 @@ export function exactly(...terms: string[]): Phrase {
 }
 
 function only(phrase: Phrase): Condition {
-  return { exact: phrase, loose: [phrase], inner: null };
+  return { exact: phrase, loose: [phrase], inner: null, isProse: false };
 }
 
 function phraseOf(words: readonly Word[]): Phrase {

@@ -4,7 +4,7 @@ import { beginningOf, languageNameOf, partsOf, type Word, wordsOf } from "./word
 export interface Terms {
   /** Terms in the order of the text, followed by those that only help to find it. */
   readonly all: string[];
-  /** Words that can be found by their inner parts. */
+  /** Words that can be found by their inner parts and their other forms. */
   readonly vocabulary: Set<string>;
 }
 
@@ -30,9 +30,9 @@ export function termsOf(text: string): Terms {
     }
     const term = termOf(word.folded);
     all.push(term);
-    if (term.length > SHORTEST_INNER) vocabulary.add(term);
-    const parts = partsOf(word);
-    if (parts.length > 0) further.push(GAP, ...parts.map(termOf));
+    const parts = partsOf(word).map(termOf);
+    for (const each of [term, ...parts]) if (each.length >= SHORTEST_INNER) vocabulary.add(each);
+    if (parts.length > 0) further.push(GAP, ...parts);
     const language = languageNameOf(word, text);
     if (language !== null) further.push(GAP, language);
   }

@@ -16,17 +16,20 @@ const UNSPACED_SCRIPTS = ["Han", "Hiragana", "Katakana", "Hangul", "Thai", "Lao"
 /** Includes the marks for long and voiced sounds, which both kinds of kana share. */
 const UNSPACED = `[[${UNSPACED_SCRIPTS.map((name) => `\\p{sc=${name}}`).join("")}ーｰﾞﾟ]&&[\\p{L}\\p{N}]]`;
 const SPACED = `[[\\p{L}\\p{N}]--${UNSPACED}]`;
-/** Repetitions are bounded, because each one takes space on the stack. */
-const WORD = new RegExp(`(${UNSPACED}[${UNSPACED}\\p{M}]{0,9999})|${SPACED}[${SPACED}\\p{M}]{0,9999}|\\p{Extended_Pictographic}`, "gv");
+/** Invisible characters (`DI`) do not end a word. Repetitions are bounded, because each one takes space on the stack. */
+const WORD = new RegExp(
+  `(${UNSPACED}[${UNSPACED}\\p{M}\\p{DI}]{0,9999})|${SPACED}[${SPACED}\\p{M}\\p{DI}]{0,9999}|\\p{Extended_Pictographic}`,
+  "gv",
+);
 const ASCII_WORD = /[A-Za-z0-9]+/g;
 const NOT_ASCII = /\P{ASCII}/u;
-/** The Arabic tatweel only stretches a word, and variation selectors only choose a glyph. */
-const IGNORED = /\u0640|\p{Variation_Selector}/gu;
+/** The Arabic tatweel only stretches a word. Soft hyphens, zero-width characters and marks of direction are invisible. */
+const IGNORED = /\u0640|\p{DI}/gu;
 /** Some characters decompose into spaces and punctuation, such as "½". */
 const ASCII_PUNCTUATION = /[\p{ASCII}--[a-z0-9]]/gv;
-/** Places at which a name in code has a new part: `read|Stream`, `HTTP|Server`, `utf|8`. */
-const PART_BOUNDARY = /(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lu})(?=\p{Lu}\p{Ll}{2})|(?<=\p{L})(?=\p{N})|(?<=\p{N})(?=\p{Lu})/u;
-const MAY_HAVE_PARTS = /.[\p{Lu}\p{N}]/u;
+/** Places at which a name in code has a new part: `read|Stream`, `HTTP|Server`, `utf|8`. Zero-width spaces and non-joiners also separate parts. */
+const PART_BOUNDARY = /[\u200b\u200c]|(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lu})(?=\p{Lu}\p{Ll}{2})|(?<=\p{L})(?=\p{N})|(?<=\p{N})(?=\p{Lu})/u;
+const MAY_HAVE_PARTS = /.[\p{Lu}\p{N}\u200b\u200c]/u;
 
 /** Removes case and accents from a word. Pure. */
 export function foldWord(word: string): string {

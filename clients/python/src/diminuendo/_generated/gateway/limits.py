@@ -123,6 +123,9 @@ TURN_VERSION_BYTES: Final = 2147483648
 REWIND_PATHS: Final = 20
 """Maximum number of paths in a `session_rewound`. In entries."""
 
+CHANGED_PATHS_BYTES: Final = 65536
+"""Maximum size of the `changedPaths` of a `checkpoint.created`. In bytes."""
+
 REWIND_PREVIEW_PATHS: Final = 1000
 """Maximum number of paths in each list of the preview of a rewind. In entries."""
 
@@ -420,6 +423,12 @@ SEARCH_MATCHES: Final = 1000
 
 SEARCH_TEXT_LENGTH: Final = 100000
 """Length of the beginning of a message or file that is searched. In characters."""
+
+SEARCH_OUTPUT_LENGTH: Final = 2000
+"""Length of the output of a tool call that is searched, beside problems: of a longer one, the last, first and most unusual lines. In characters."""
+
+SEARCH_PROBLEM_LENGTH: Final = 30000
+"""Length of the lines with errors and warnings that are searched in the output of a tool call. In characters."""
 
 TOKEN_CACHE_SIZE: Final = 10000
 """Maximum number of entries in the token cache. In tokens."""

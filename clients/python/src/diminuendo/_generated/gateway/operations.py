@@ -259,6 +259,7 @@ from .types import (
     RoomVisibility,
     SavedFile,
     ScimToken,
+    SearchActivity,
     SearchHit,
     SearchPage,
     SearchQuery,
@@ -7291,6 +7292,7 @@ class SearchOperations:
         *,
         q: SearchQuery,
         type: Optional[SearchType] = None,
+        activity: Optional[SearchActivity] = None,
         session_id: Optional[SessionId] = None,
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
@@ -7310,6 +7312,7 @@ class SearchOperations:
         Arguments:
 
         - type: Kind of the results.
+        - activity: Kind of work to which the results are limited.
         - session_id: Session whose name and messages are searched.
         - agent_type: Agent of the sessions and automations.
         - project_id: Project of the sessions and automations.
@@ -7329,6 +7332,7 @@ class SearchOperations:
                 },
                 {
                     "type": type,
+                    "activity": activity,
                     "sessionId": session_id,
                     "agentType": agent_type,
                     "projectId": project_id,
@@ -7350,6 +7354,7 @@ class SearchOperations:
         *,
         q: SearchQuery,
         type: Optional[SearchType] = None,
+        activity: Optional[SearchActivity] = None,
         session_id: Optional[SessionId] = None,
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
@@ -7369,6 +7374,7 @@ class SearchOperations:
                 },
                 {
                     "type": type,
+                    "activity": activity,
                     "sessionId": session_id,
                     "agentType": agent_type,
                     "projectId": project_id,
@@ -7387,6 +7393,7 @@ class SearchOperations:
         *,
         q: SearchQuery,
         type: Optional[SearchType] = None,
+        activity: Optional[SearchActivity] = None,
         session_id: Optional[SessionId] = None,
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
@@ -7402,6 +7409,7 @@ class SearchOperations:
         Arguments:
 
         - type: Kind of the results.
+        - activity: Kind of work to which the results are limited.
         - session_id: Session whose name and messages are searched.
         - agent_type: Agent of the sessions and automations.
         - project_id: Project of the sessions and automations.
@@ -7419,6 +7427,7 @@ class SearchOperations:
                 },
                 {
                     "type": type,
+                    "activity": activity,
                     "sessionId": session_id,
                     "agentType": agent_type,
                     "projectId": project_id,

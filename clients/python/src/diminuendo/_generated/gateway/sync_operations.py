@@ -258,6 +258,7 @@ from .types import (
     RoomVisibility,
     SavedFile,
     ScimToken,
+    SearchActivity,
     SearchHit,
     SearchPage,
     SearchQuery,
@@ -7290,6 +7291,7 @@ class SyncSearchOperations:
         *,
         q: SearchQuery,
         type: Optional[SearchType] = None,
+        activity: Optional[SearchActivity] = None,
         session_id: Optional[SessionId] = None,
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
@@ -7309,6 +7311,7 @@ class SyncSearchOperations:
         Arguments:
 
         - type: Kind of the results.
+        - activity: Kind of work to which the results are limited.
         - session_id: Session whose name and messages are searched.
         - agent_type: Agent of the sessions and automations.
         - project_id: Project of the sessions and automations.
@@ -7328,6 +7331,7 @@ class SyncSearchOperations:
                 },
                 {
                     "type": type,
+                    "activity": activity,
                     "sessionId": session_id,
                     "agentType": agent_type,
                     "projectId": project_id,
@@ -7349,6 +7353,7 @@ class SyncSearchOperations:
         *,
         q: SearchQuery,
         type: Optional[SearchType] = None,
+        activity: Optional[SearchActivity] = None,
         session_id: Optional[SessionId] = None,
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
@@ -7368,6 +7373,7 @@ class SyncSearchOperations:
                 },
                 {
                     "type": type,
+                    "activity": activity,
                     "sessionId": session_id,
                     "agentType": agent_type,
                     "projectId": project_id,
@@ -7386,6 +7392,7 @@ class SyncSearchOperations:
         *,
         q: SearchQuery,
         type: Optional[SearchType] = None,
+        activity: Optional[SearchActivity] = None,
         session_id: Optional[SessionId] = None,
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
@@ -7401,6 +7408,7 @@ class SyncSearchOperations:
         Arguments:
 
         - type: Kind of the results.
+        - activity: Kind of work to which the results are limited.
         - session_id: Session whose name and messages are searched.
         - agent_type: Agent of the sessions and automations.
         - project_id: Project of the sessions and automations.
@@ -7418,6 +7426,7 @@ class SyncSearchOperations:
                 },
                 {
                     "type": type,
+                    "activity": activity,
                     "sessionId": session_id,
                     "agentType": agent_type,
                     "projectId": project_id,

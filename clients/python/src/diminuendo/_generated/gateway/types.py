@@ -2395,6 +2395,8 @@ class CheckpointCreated(TypedDict):
     """Branch that was checked out. Absent if HEAD was detached."""
     skipped: NotRequired[list[SkippedPath]]
     """Paths that it does not contain, at most `rewindPaths`. Absent if there are none."""
+    changedPaths: NotRequired[list[str]]
+    """Paths of the files that the running turn has changed since the previous checkpoint, up to `changedPathsBytes`. Absent if none is known."""
 
 
 class CheckpointFailed(TypedDict):
@@ -7117,6 +7119,13 @@ class ScimToken(TypedDict):
     """Bearer token. It is returned only once."""
 
 
+SearchActivity: TypeAlias = Literal[
+    "tool_call",
+    "file_change",
+]
+"""Work in a session that is found as a message."""
+
+
 class SearchFacets(TypedDict):
     """Numbers of the results by the values of their fields. Each list has the 20 most frequent values, the most frequent first."""
 
@@ -7163,9 +7172,11 @@ class SearchHit(TypedDict):
     turnId: NotRequired[TurnId]
     """Turn of a message."""
     seq: NotRequired[Seq]
-    """For a message, the `seq` of its event. For an entry, its `sequence`."""
+    """For a message, the `seq` of its event, or of the first event of its activity. For an entry, its `sequence`."""
     role: NotRequired[Literal["user", "agent"]]
     """Author of a message."""
+    activity: NotRequired[SearchActivity]
+    """Kind of work that the snippet of a message shows. Absent for prompts, guidance and answers."""
     agentType: NotRequired[AgentType]
     projectId: NotRequired[ProjectId]
     userId: NotRequired[UserId]
@@ -7190,7 +7201,8 @@ class SearchPage(TypedDict):
 
 SearchQuery: TypeAlias = str
 """Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters
-on, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.
+on, and any part of it from three. It matches other forms with the same stem, unless it is part of a path or of a name in code. Words in
+double quotes match only as a whole and in this order. Other punctuation separates words; invisible characters are ignored.
 """
 
 
