@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { DatabasePool } from "../../server/core/storage/database-pool.ts";
 import type { Layout } from "../../server/core/storage/layout.ts";
-import { createSession } from "../../server/core/storage/session-database.ts";
+import { CONVERSATION_TYPES, createSession } from "../../server/core/storage/session-database.ts";
 import { seededRandom } from "../../server/test/fixtures/seeded-random.ts";
+import { sampleToolCalls } from "./sample-tool-calls.ts";
 
 /** The most frequent words, in their order. */
 const COMMON = "the of and to a in is that for it with this file error test function request deploy server value".split(" ");
@@ -32,7 +33,7 @@ export const QUERIES: readonly string[] = [
 ];
 
 /** Writes sessions whose messages have 55 words on average, with the frequencies of Zipf's law, some code, and 4 % Chinese. */
-export function writeConversations(layout: Layout, tenantId: string, sessions: number, messages: number): void {
+export function writeConversations(layout: Layout, tenantId: string, sessions: number, messages: number, withTools = false): void {
   const random = seededRandom(21);
   const word = () => wordAt(Math.floor(WORDS ** (random(1_000_000) / 1_000_000)) - 1);
   const token = () => (random(30) === 0 ? `${word()}.read${word().replace(/^./, (letter) => letter.toUpperCase())}()` : word());
@@ -42,31 +43,32 @@ export function writeConversations(layout: Layout, tenantId: string, sessions: n
       ? Array.from({ length }, () => CHINESE[random(CHINESE.length)]).join("")
       : Array.from({ length }, token).join(" ");
   };
+  const toolCalls = withTools ? sampleToolCalls(random, word) : () => [];
+  const turnOf = (userId: string, turnId: string) =>
+    [{ type: "turn_started", text: textOf(), userId }, ...toolCalls(), { type: "turn_complete", finalText: textOf(), usage: USAGE }].map(
+      (event) => ({ ...event, turnId }),
+    );
   const pool = new DatabasePool({ layout, capacity: 4, readonly: false });
   for (let session = 0; session < sessions; session++) {
     const [sessionId, epoch, userId] = [randomUUID(), randomUUID(), `user${random(50)}`];
     const time = BEGINNING + Math.floor((YEAR_MS * session) / sessions);
+    const events = Array.from({ length: messages / 2 }, () => turnOf(userId, randomUUID())).flat();
     const sql = `INSERT INTO sessions (id, name, agent_type, metadata, created_by, created_at, updated_at, epoch, last_seq)
       VALUES (?, ?, 'echo', '{}', ?, ?, ?, ?, ?)`;
     pool
       .get({ kind: "registry", tenantId })
       .statement(sql)
-      .run(sessionId, `${word()} ${word()} ${word()}`, userId, time, time, epoch, messages);
+      .run(sessionId, `${word()} ${word()} ${word()}`, userId, time, time, epoch, events.length);
     const log = pool.get({ kind: "session", sessionId });
     log.transaction(() => {
       createSession(log, sessionId, tenantId, epoch);
-      log.statement("UPDATE session SET last_seq = ?").run(messages);
-      let turnId = "";
-      for (let seq = 1; seq <= messages; seq++) {
-        const isPrompt = seq % 2 === 1;
-        if (isPrompt) turnId = randomUUID();
-        const event = isPrompt
-          ? { type: "turn_started", text: textOf(), userId }
-          : { type: "turn_complete", finalText: textOf(), usage: USAGE };
+      log.statement("UPDATE session SET last_seq = ?").run(events.length);
+      for (const [at, event] of events.entries()) {
+        const seq = at + 1;
         log
           .statement("INSERT INTO events VALUES (?, ?, ?)")
-          .run(seq, event.type, JSON.stringify({ ...event, sessionId, seq, ts: time + seq, turnId }));
-        log.statement("INSERT INTO said VALUES (?)").run(seq);
+          .run(seq, event.type, JSON.stringify({ ...event, sessionId, seq, ts: time + seq }));
+        if (CONVERSATION_TYPES.has(event.type)) log.statement("INSERT INTO said VALUES (?)").run(seq);
       }
     });
   }

@@ -6,7 +6,8 @@ import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
-import { QUERIES, writeConversations } from "../sample-conversations.ts";
+import { QUERIES as TEXT_QUERIES, writeConversations } from "../sample-conversations.ts";
+import { TOOL_QUERIES } from "../sample-tool-calls.ts";
 
 /*
  * Searches over REST in a tenant with 100,000 messages, or as many as `SEARCH_MESSAGES` says. The messages are written to the logs of
@@ -15,6 +16,9 @@ import { QUERIES, writeConversations } from "../sample-conversations.ts";
 
 const MESSAGES = Number(process.env["SEARCH_MESSAGES"] ?? 100_000);
 const MESSAGES_PER_SESSION = 200;
+const QUERIES = [...TEXT_QUERIES, ...TOOL_QUERIES];
+/** Twice the size that a message without tool calls had in an index of 1,000,000, in bytes. */
+const MAX_BYTES_PER_MESSAGE = 2 * 1190;
 const ROUNDS = 7;
 const TURNS = 200;
 const FRESH_TURNS = 30;
@@ -25,7 +29,7 @@ await inTemporaryFolder(async (folder) => {
   (await GatewayClient.connect(first.port)).close();
   await first.end();
   const layout = new Layout(folder);
-  writeConversations(layout, TENANT, MESSAGES / MESSAGES_PER_SESSION, MESSAGES_PER_SESSION);
+  writeConversations(layout, TENANT, MESSAGES / MESSAGES_PER_SESSION, MESSAGES_PER_SESSION, true);
 
   const gateway = await startGateway(folder);
   const search = async (query: string) => {
@@ -81,7 +85,7 @@ await inTemporaryFolder(async (folder) => {
   client.close();
   await gateway.end();
 
-  const size = `${MESSAGES.toLocaleString("en")} messages`;
+  const size = `${MESSAGES.toLocaleString("en")} messages with tool calls`;
   const target = { at: "most", value: MESSAGES > 100_000 ? 200 : 50 } as const;
   const times = medians.map(([, ms]) => ms);
   const figures: Figure[] = [
@@ -94,7 +98,12 @@ await inTemporaryFolder(async (folder) => {
       target: { at: "most", value: 2000 },
     },
     { name: "building the index", value: buildMs / 1000, unit: "s" },
-    { name: "size of the index", value: statSync(layout.searchIndex(TENANT)).size / 1e6, unit: "MB" },
+    {
+      name: "size of the index",
+      value: statSync(layout.searchIndex(TENANT)).size / 1e6,
+      unit: "MB",
+      target: { at: "most", value: (MESSAGES * MAX_BYTES_PER_MESSAGE) / 1e6 },
+    },
     { name: "echo turn while the index is built, p50", value: turnWhileBuilding, unit: "ms" },
     { name: "echo turn afterwards, p50", value: turnAfterwards, unit: "ms" },
   ];
