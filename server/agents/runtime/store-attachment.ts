@@ -39,7 +39,7 @@ export async function storeAttachment(
 }
 
 /** Converts an attachment's name to a safe file name, without folders, leading dots and control characters. Keeps the extension. */
-function fileName(name: string): string {
+export function fileName(name: string): string {
   const base = name.slice(name.lastIndexOf("/") + 1).replace(/[^\p{L}\p{M}\p{N}._ -]/gu, "_");
   const visible = base.replace(/^[. ]+/, "").trimEnd();
   if (visible === "") return "file";

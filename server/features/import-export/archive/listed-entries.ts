@@ -15,7 +15,7 @@ import type { ZipEntry, ZipReader } from "./zip-reader.ts";
 /** Maximum size of a manifest. It is parsed as a whole. */
 const MANIFEST_BYTES = 256 * 1024 * 1024;
 /** Errors of the file system that the name of an entry causes. */
-const BAD_NAMES: ReadonlySet<string> = new Set(["EEXIST", "ENOTDIR", "EISDIR", "ENAMETOOLONG", "EINVAL", "EILSEQ"]);
+export const BAD_NAMES: ReadonlySet<string> = new Set(["EEXIST", "ENOTDIR", "EISDIR", "ENAMETOOLONG", "EINVAL", "EILSEQ"]);
 
 /** The entries that the manifest of an archive lists. Each is verified against its hash while it is read. */
 export class ListedEntries {

@@ -1,15 +1,21 @@
-import { branchTo, type Conversation, listIn, type Message, OMITTED, type OmitParts, recordIn, textIn, timeOf } from "./conversation.ts";
+import { claudeParts, untagged } from "./claude-blocks.ts";
+import {
+  branchTo,
+  type Conversation,
+  type FilePart,
+  type Json,
+  listIn,
+  type Message,
+  OMITTED,
+  type OmitParts,
+  recordIn,
+  textIn,
+  timeOf,
+} from "./conversation.ts";
+import { Documents } from "./documents.ts";
 
-type Json = Record<string, unknown>;
-
-/** Reasons for omitting blocks, by their type. */
-const BLOCKS: ReadonlyMap<unknown, string> = new Map([
-  ["thinking", OMITTED.reasoning],
-  ["tool_use", OMITTED.tools],
-  ["tool_result", OMITTED.tools],
-  ["image", OMITTED.files],
-  ["document", OMITTED.files],
-]);
+/** Attachments of which the export has the extracted text instead of the content. */
+const CONVERTED = /\.(pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|epub)$/i;
 
 /** Reads a conversation of Claude's export: a list of messages, which may name their parents. Pure. */
 export function claudeConversation(json: Json, omit: OmitParts): Conversation {
@@ -20,6 +26,7 @@ export function claudeConversation(json: Json, omit: OmitParts): Conversation {
   const isTree = all.every((message, index) => index === 0 || typeof message["parent_message_uuid"] === "string") && all.some(parentOf);
   const shown = isTree && leaf !== undefined ? branchTo(leaf, parentOf) : all;
   omit(OMITTED.branches, all.length - shown.length);
+  const documents = new Documents(omit);
   return {
     product: "claude",
     id: textIn(json["uuid"]) || null,
@@ -27,17 +34,33 @@ export function claudeConversation(json: Json, omit: OmitParts): Conversation {
     createdAt: timeOf(json["created_at"]),
     updatedAt: timeOf(json["updated_at"]),
     isArchived: false,
-    messages: shown.flatMap((message) => messageOf(message, omit) ?? []),
+    messages: shown.flatMap((message) => messageOf(message, documents, omit) ?? []),
+    documents: documents.texts,
   };
 }
 
-function messageOf(message: Json, omit: OmitParts): Message | undefined {
+function messageOf(message: Json, documents: Documents, omit: OmitParts): Message | undefined {
   const { sender } = message;
   if (sender !== "human" && sender !== "user" && sender !== "assistant") return void omit("messages of unknown senders");
-  omit(OMITTED.files, Math.max(listIn(message["attachments"]).length, listIn(message["files"]).length));
   const blocks = listIn(message["content"]).map(recordIn);
-  for (const { type } of blocks) if (type !== "text") omit(BLOCKS.get(type) ?? `parts of the unknown type "${textIn(type)}"`);
-  const texts = blocks.flatMap(({ type, text }) => (type === "text" && textIn(text) !== "" ? [textIn(text)] : []));
-  const text = texts.length > 0 ? texts.join("\n\n") : textIn(message["text"]);
-  return { side: sender === "assistant" ? "agent" : "user", parts: [{ type: "text", text }], time: timeOf(message["created_at"]) };
+  // The field `text` repeats the blocks, with placeholders for tool calls.
+  const hasContent = blocks.some(({ type, text, thinking }) => type === "tool_use" || text || thinking);
+  if (!hasContent) blocks.push({ type: "text", text: textIn(message["text"]) || message["content"] });
+  const isAnswer = sender === "assistant";
+  const parts = [...claudeParts(isAnswer ? blocks.flatMap(untagged) : blocks, documents, omit), ...attachedFiles(message)];
+  return { side: isAnswer ? "agent" : "user", parts, time: timeOf(message["created_at"]) };
+}
+
+/** Reads `attachments`, which have a text, and `files`, which have only a name and may repeat them. */
+function attachedFiles(message: Json): FilePart[] {
+  const attachments = listIn(message["attachments"]).map(recordIn);
+  const names = new Set(attachments.map(({ file_name }) => file_name));
+  const others = listIn(message["files"] ?? message["files_v2"])
+    .map(recordIn)
+    .filter(({ file_name }) => !names.has(file_name));
+  return [...attachments, ...others].map(({ file_name, extracted_content: text }) => {
+    const name = textIn(file_name);
+    if (typeof text !== "string") return { type: "file", name };
+    return { type: "file", name: name.replace(CONVERTED, "$&.txt") || "Pasted text.txt", bytes: Buffer.from(text) };
+  });
 }

@@ -13,6 +13,8 @@ export interface Conversation {
   readonly isArchived: boolean;
   /** The messages that the product shows, oldest first. */
   readonly messages: readonly Message[];
+  /** Texts of the workspace's files, by their safe paths. */
+  readonly documents?: ReadonlyMap<string, string>;
 }
 
 export interface Message {
@@ -48,10 +50,12 @@ export interface ToolOutcome {
   /** Output of the tool, or its error. */
   readonly text: string;
   readonly isError?: boolean;
-  readonly diffs?: readonly Omit<DiffBlock, "type">[];
+  readonly diffs?: readonly Diff[];
   readonly files?: readonly FilePart[];
   readonly time?: number | null;
 }
+
+export type Diff = Omit<DiffBlock, "type">;
 
 /** An attachment or an image. If its content is missing, only its name is shown. */
 export interface FilePart {
@@ -59,6 +63,8 @@ export interface FilePart {
   readonly name: string;
   readonly mimeType?: string | undefined;
   readonly bytes?: Buffer | undefined;
+  /** ID with which the name of its entry in the archive begins. */
+  readonly id?: string;
 }
 
 /** Counts parts of a conversation that are not imported. */
@@ -67,8 +73,8 @@ export type OmitParts = (reason: string, count?: number) => void;
 /** Reasons that several products have. */
 export const OMITTED = {
   branches: "messages of other branches",
-  tools: "tool calls and their output",
-  reasoning: "reasoning",
+  edits: "edits that cannot be applied to their document",
+  sources: "citations and widgets without a source",
   files: "files that the export does not contain",
   hidden: "hidden messages",
   shortened: "ends of texts that are too long for an event",
@@ -81,6 +87,14 @@ export function unknownType(type: unknown): string {
 
 export function isBlank(part: Part): boolean {
   return "text" in part && part.text.trim() === "";
+}
+
+/** Lists the files of messages and of their tool calls. */
+export function filesOf(messages: readonly Message[]): FilePart[] {
+  const parts = messages.flatMap((message) => message.parts);
+  return parts
+    .flatMap((part): readonly Part[] => (part.type === "tool" ? (part.result?.files ?? []) : [part]))
+    .filter((part) => part.type === "file");
 }
 
 /** Joins the texts of a message, without its reasoning. */
@@ -107,6 +121,13 @@ export function branchTo<Node>(leaf: Node, parentOf: (node: Node) => Node | unde
   for (let node: Node | undefined = leaf; node !== undefined && !branch.has(node); node = parentOf(node)) branch.add(node);
   return [...branch].reverse();
 }
+
+/** Joins the values that are texts. */
+export function paragraphs(values: readonly unknown[]): string {
+  return values.map(textIn).filter(Boolean).join("\n\n");
+}
+
+export type Json = Record<string, unknown>;
 
 export function textIn(value: unknown): string {
   return typeof value === "string" ? value : "";

@@ -1,0 +1,138 @@
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import type { ToolKind } from "../../../../../generated/gateway/types.ts";
+import { isRecord } from "../../../../core/util/is-record.ts";
+import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { hasMoreValues } from "../json-values.ts";
+import type { Canvas } from "./chatgpt-canvas.ts";
+import { contentOf, searchResults } from "./chatgpt-content.ts";
+import { resolveMarks, withoutPrivateCharacters } from "./chatgpt-marks.ts";
+import { type Json, type Message, OMITTED, type OmitParts, type Part, paragraphs, recordIn, textIn, timeOf } from "./conversation.ts";
+
+/** Titles and kinds of ChatGPT's tools, by the start of their names. */
+const TOOLS: ReadonlyMap<string, readonly [string, ToolKind]> = new Map([
+  ["web", ["Search the web", "search"]],
+  ["browser", ["Browse the web", "fetch"]],
+  ["file_search", ["Read attached files", "read"]],
+  ["myfiles_browser", ["Read attached files", "read"]],
+  ["python", ["Run Python", "execute"]],
+  ["python_user_visible", ["Run Python", "execute"]],
+  ["container", ["Run a command", "execute"]],
+  ["canmore", ["Canvas", "edit"]],
+  ["bio", ["Update memory", "other"]],
+  ["dalle", ["Create an image", "other"]],
+  ["image_gen", ["Create an image", "other"]],
+  ["t2uay3k", ["Create an image", "other"]],
+]);
+/** The first reasoning models wrote their thoughts as this tool. */
+const REASONING_TOOL = "a8km123";
+
+/** A message, with the replies of the tool that it calls. */
+interface Step {
+  readonly message: Json;
+  /** Name of the tool; empty if the message is no call. */
+  readonly tool: string;
+  /** They include the message if the export lacks the call. */
+  readonly replies: Json[];
+}
+
+/** Converts the messages of a branch, oldest first. */
+export function chatGptMessages(branch: readonly Json[], canvas: Canvas, omit: OmitParts): Message[] {
+  return stepsOf(branch).flatMap((step) => {
+    const { message, tool } = step;
+    const parts = tool === "" ? messageParts(message, canvas, omit) : toolParts(step, canvas, omit);
+    return parts.length === 0 ? [] : { side: roleOf(message) === "user" ? "user" : "agent", parts, time: timeOf(message["create_time"]) };
+  });
+}
+
+function stepsOf(branch: readonly Json[]): Step[] {
+  const steps: Step[] = [];
+  let open: Step | undefined;
+  for (const message of branch) {
+    const isReply = roleOf(message) === "tool";
+    const tool = toolOf(message);
+    if (isReply && open !== undefined && familyOf(open.tool) === familyOf(tool)) open.replies.push(message);
+    else {
+      steps.push({ message, tool, replies: isReply ? [message] : [] });
+      if (tool !== "") open = steps.at(-1);
+      else if (roleOf(message) === "user") open = undefined;
+    }
+  }
+  return steps;
+}
+
+function messageParts(message: Json, canvas: Canvas, omit: OmitParts): Part[] {
+  const [role, type, metadata] = [roleOf(message), typeOf(message), metadataOf(message)];
+  const created = canvas.note(recordIn(metadata["canvas"]));
+  if (isHidden(message) || !["user", "assistant", "tool"].includes(role) || type.endsWith("_editable_context")) {
+    omit(OMITTED.hidden);
+    return [];
+  }
+  const { text, files } = contentOf(message, omit);
+  if (role === "user") {
+    const pasted = created.map(({ path, newText }): Part => ({ type: "file", name: path, bytes: Buffer.from(newText) }));
+    const quote = textIn(metadata["targeted_reply"]).replace(/^(?=.)/gm, "> ");
+    return [{ type: "text", text: paragraphs([quote, text]) }, ...files, ...pasted];
+  }
+  // These links lead to files that ChatGPT's programs wrote.
+  omit(OMITTED.files, text.match(/\]\(sandbox:/g)?.length ?? 0);
+  const isReasoning = role === "tool" || type === "thoughts" || type === "reasoning_recap";
+  return [{ type: isReasoning ? "reasoning" : "text", text: resolveMarks(text, metadata, omit) }, ...files];
+}
+
+function toolParts({ message, tool: name, replies }: Step, canvas: Canvas, omit: OmitParts): Part[] {
+  const input = message === replies[0] ? null : inputOf(contentOf(message, omit).text);
+  const contents = replies.map((reply) => contentOf(reply, omit));
+  const text = withoutPrivateCharacters(
+    paragraphs([...contents.map((content) => content.text), ...replies.map(metadataOf).flatMap(searchResults)]),
+  );
+  const files = new Map(contents.flatMap((content) => content.files).map((file) => [file.id, file]));
+  if (input === null && text === "") return [...files.values()];
+  const isError = replies.length > 0 && replies.every(hasFailed);
+  const diffs = isError ? [] : canvas.apply(name, recordIn(input), recordIn(metadataOf(replies[0] ?? {})["canvas"]));
+  const paths = diffs.map(({ path }) => path);
+  const [label = name, kind] = TOOLS.get(familyOf(name)) ?? [];
+  const result = { text, isError, diffs, time: timeOf(replies.at(-1)?.["create_time"]) };
+  // ChatGPT shows images and charts as a part of the answer.
+  return [{ type: "tool", name, title: [label, ...paths].join(": "), kind, input, paths, result }, ...files.values()];
+}
+
+function inputOf(text: string): unknown {
+  const json = text.trimStart().startsWith("{") && !hasMoreValues([text], LIMITS.archiveItems) ? parsedJson(text) : undefined;
+  return isRecord(json) ? json : text;
+}
+
+function hasFailed(reply: Json): boolean {
+  const { canvas, aggregate_result } = metadataOf(reply);
+  return (
+    typeOf(reply) === "system_error" ||
+    recordIn(canvas)["is_failure"] === true ||
+    textIn(recordIn(aggregate_result)["status"]).startsWith("failed")
+  );
+}
+
+function toolOf(message: Json): string {
+  const role = roleOf(message);
+  if (role === "assistant") return message["recipient"] === "all" ? "" : textIn(message["recipient"]);
+  const name = textIn(recordIn(message["author"])["name"]) || "tool";
+  return role === "tool" && name !== REASONING_TOOL ? name : "";
+}
+
+function familyOf(tool: string): string {
+  return tool.split(".", 1)[0] ?? "";
+}
+
+function isHidden(message: Json): boolean {
+  return metadataOf(message)["is_visually_hidden_from_conversation"] === true;
+}
+
+function roleOf(message: Json): string {
+  return textIn(recordIn(message["author"])["role"]);
+}
+
+function typeOf(message: Json): string {
+  return textIn(recordIn(message["content"])["content_type"]);
+}
+
+function metadataOf(message: Json): Json {
+  return recordIn(message["metadata"]);
+}
