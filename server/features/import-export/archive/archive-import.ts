@@ -8,7 +8,8 @@ import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ListName, listEntry, MANIFEST, roomEventsEntry } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
-import { ConversationImport, type JsonFile } from "./conversations/conversation-import.ts";
+import { ConversationImport } from "./conversations/conversation-import.ts";
+import { type ExportFile, hasConversations, NestedArchives } from "./conversations/nested-archives.ts";
 import { hasRoom } from "./disk-room.ts";
 import { eachLine, readFilePieces } from "./file-pieces.ts";
 import { hasMoreValues } from "./json-values.ts";
@@ -50,8 +51,6 @@ const VALIDATORS: Readonly<Record<ListName, Validator>> = {
   credentials: validators.ArchivedCredential,
 };
 
-/** Files with conversations, also in a folder. ChatGPT numbers those of large exports. */
-const CONVERSATIONS = /^(?!__MACOSX\/)(.*\/)?conversations(-\d+)?\.jsonl?$/i;
 /** Limits of a batch: each is one transaction of the registry. */
 const [BATCH_SESSIONS, BATCH_MS] = [100, 200];
 
@@ -61,6 +60,7 @@ export class ArchiveImport {
   readonly #request: ImportRequest;
   readonly #context: ImportContext;
   #zip: ZipReader | null = null;
+  #nested: NestedArchives | null = null;
   #entries: ListedEntries | null = null;
   #conversations: ConversationImport | null = null;
   #source: SessionSource | null = null;
@@ -172,6 +172,7 @@ export class ArchiveImport {
   async close(): Promise<void> {
     await this.#source?.return(undefined);
     this.#zip?.close();
+    this.#nested?.close();
     this.#context.ids.close();
   }
 
@@ -182,14 +183,19 @@ export class ArchiveImport {
     const manifest =
       zip.entries.find(({ name }) => name === MANIFEST) ?? zip.entries.find(({ name }) => name.slice(name.indexOf("/") + 1) === MANIFEST);
     const isOwn = zip.entries.some(({ name }) => /(^|\/)sessions\/[^/]+\/session\.json$/.test(name));
-    const files = isOwn ? [] : zip.entries.filter(({ name }) => CONVERSATIONS.test(name)).sort((a, b) => (a.name < b.name ? -1 : 1));
-    if (files.length > 0) {
-      this.#openConversations(files.map((file) => ({ name: file.name, size: file.defect ? 0 : file.size, read: () => zip.read(file) })));
+    this.#nested = new NestedArchives(statSync(this.#request.path).size, this.#context);
+    const isForeign = !isOwn && (manifest === undefined || zip.entries.some(hasConversations));
+    const all = isForeign ? await this.#nested.files(zip) : [];
+    const { files, others } = Object.groupBy(all, (file) => (hasConversations(file) ? "files" : "others"));
+    if (files !== undefined) {
+      files.sort((a, b) => (a.name < b.name ? -1 : 1));
+      this.#openConversations(files, others);
       return;
     }
     if (manifest === undefined) {
       throw new TransferError(
-        `The archive contains neither ${MANIFEST} nor conversations.json. Import an export of Diminuendo, ChatGPT or Claude.`,
+        `The archive contains neither ${MANIFEST} nor conversations.json. Import an export of Diminuendo, ChatGPT or Claude. ` +
+          'If the export has several archives, import those whose names begin with "conversations".',
       );
     }
     this.#entries = await ListedEntries.open(zip, manifest, this.#context);
@@ -200,9 +206,9 @@ export class ArchiveImport {
     this.#source = source;
   }
 
-  #openConversations(files: readonly JsonFile[]): void {
+  #openConversations(files: readonly ExportFile[], others: readonly ExportFile[] = []): void {
     this.#bytes = files.reduce((sum, { size }) => sum + size, 0);
-    this.#conversations = new ConversationImport(files, this.#context);
+    this.#conversations = new ConversationImport(files, this.#context, others);
     this.#source = this.#conversations.sessions();
   }
 }

@@ -28,7 +28,7 @@ export function checkedJson<Value>(text: string | null, validate: Validator): Va
   throw new TransferError(`${path === "" ? "The value" : `The field ${path}`} ${truncate(message, REASON_LENGTH)}.`);
 }
 
-function isDeeper(value: object, levels: number): boolean {
+export function isDeeper(value: object, levels: number): boolean {
   if (levels === 0) return true;
   for (const inner of Object.values(value)) if (typeof inner === "object" && inner !== null && isDeeper(inner, levels - 1)) return true;
   return false;

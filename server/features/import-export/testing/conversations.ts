@@ -4,6 +4,12 @@ function node(parent: string | null, role: string, parts: unknown[], more: objec
   return { parent, message: { author: { role }, content: { content_type: "text", parts }, create_time: null, recipient: "all", ...more } };
 }
 
+/** Returns a conversation with one branch. */
+export function chatGptOf(...messages: [role: string, text: string, more?: object][]) {
+  const nodes = messages.map(([role, text, more], index) => node(String(index - 1), role, [text], more));
+  return { id: "c-2", mapping: { ...nodes } };
+}
+
 /** The user has let the first answer be written again, and has got none to the last question. */
 export const CHATGPT = {
   title: "Sourdough",
@@ -17,7 +23,7 @@ export const CHATGPT = {
     question: node("system", "user", [{ content_type: "image_asset_pointer" }, "Is this ready?"], { create_time: 1_700_000_010 }),
     first: node("question", "assistant", ["No."]),
     search: node("question", "assistant", ["search()"], { recipient: "web" }),
-    result: node("search", "tool", ["results"]),
+    result: node("search", "tool", ["results"], { author: { role: "tool", name: "web.run" } }),
     thought: node("result", "assistant", [], { content: { content_type: "thoughts", thoughts: [] } }),
     second: node("thought", "assistant", ["Yes. \ue200cite\ue202turn0search1\ue201"], { create_time: 1_700_000_020 }),
     more: node("second", "assistant", ["Bake it."]),

@@ -6,6 +6,7 @@ import { inOneLine } from "../../../../core/util/in-one-line.ts";
 import { limitEvent, limitTurnText } from "../../../../sessions/state/limit-event.ts";
 import { NO_USAGE, SYSTEM_USER } from "../../../../sessions/state/session-state.ts";
 import { derivedId } from "../../derived-id.ts";
+import { isDeeper } from "../checked-json.ts";
 import { type FilePart, isBlank, type Message, OMITTED, type OmitParts, type Part, type ToolPart, textOf } from "./conversation.ts";
 
 /** Pieces of a text that fit into an event, without splitting a character. */
@@ -99,8 +100,10 @@ class EventWriter {
     const call = { turnId, toolCallId: `imported-${++this.#calls}` };
     const toolName = labelOf(name) || "tool";
     const locations = paths.map((path) => ({ path }));
+    const isTooDeep = typeof input === "object" && input !== null && isDeeper(input, LIMITS.jsonDepth);
+    if (isTooDeep) this.#options.omit("inputs of tools that are nested too deeply");
     this.#add({ type: "tool_call_start", ...call, toolName, ...(title && { title: labelOf(title) }), ...(kind && { kind }) });
-    this.#addLimited({ type: "tool_call", ...call, toolName, input, ...(locations.length > 0 && { locations }) });
+    this.#addLimited({ type: "tool_call", ...call, toolName, input: isTooDeep ? null : input, ...(locations.length > 0 && { locations }) });
     if (result === undefined) {
       this.#add({ type: "tool_error", ...call, message: "The imported conversation has no result of this call.", interrupted: true });
       return;

@@ -18,15 +18,10 @@ import { claudeConversation } from "./claude-export.ts";
 import { type Conversation, isBlank, listIn, textOf } from "./conversation.ts";
 import { conversationEvents } from "./conversation-events.ts";
 import { storeFiles } from "./conversation-files.ts";
+import { ExportAssets } from "./export-assets.ts";
 import { type JsonElement, jsonElements } from "./json-elements.ts";
-
-/** A file with conversations. */
-export interface JsonFile {
-  readonly name: string;
-  readonly size: number;
-  /** @throws TransferError if the file is bad */
-  read(): AsyncIterable<Buffer> | Iterable<Buffer>;
-}
+import type { ExportFile } from "./nested-archives.ts";
+import { PythonPatterns } from "./python-patterns.ts";
 
 /** Maximum length of an ID of another product that is kept in the metadata. */
 const ID_LENGTH = 200;
@@ -35,12 +30,16 @@ const ID_LENGTH = 200;
 export class ConversationImport {
   /** Product of the first conversation; null until one was read. */
   format: Conversation["product"] | null = null;
-  readonly #files: readonly JsonFile[];
+  readonly #files: readonly ExportFile[];
   readonly #context: ImportContext;
+  readonly #assets: ExportAssets;
+  readonly #patterns = new PythonPatterns();
   #count = 0;
   #firstDefect = "";
 
-  constructor(files: readonly JsonFile[], context: ImportContext) {
+  /** @param others the other files of the archive */
+  constructor(files: readonly ExportFile[], context: ImportContext, others: readonly ExportFile[]) {
+    this.#assets = new ExportAssets(others, context.tally);
     this.#files = files;
     this.#context = context;
   }
@@ -50,13 +49,14 @@ export class ConversationImport {
     const { limits, tally, checkAborted } = this.#context;
     const total = this.#files.reduce((sum, { size }) => sum + size, 1);
     let bytes = 0;
-    async function* counted(file: JsonFile) {
+    async function* counted(file: ExportFile) {
       for await (const piece of file.read()) {
         checkAborted();
         bytes += piece.length;
         yield piece;
       }
     }
+    await this.#assets.readLibrary();
     for (const file of this.#files) {
       let position = 0;
       try {
@@ -74,7 +74,7 @@ export class ConversationImport {
         tally.error({ entry: file.name }, error.message);
       }
     }
-    if (this.format !== null) return;
+    if (this.format !== null) return this.#assets.omitUnused();
     throw new TransferError(
       `The file is not a Diminuendo archive, and has no ChatGPT or Claude conversations. ${this.#firstDefect}`.trim(),
     );
@@ -95,7 +95,7 @@ export class ConversationImport {
       tally.omit("empty conversations");
       return null;
     }
-    const key = conversation.id ?? createHash("sha256").update(JSON.stringify(conversation)).digest("hex");
+    const key = conversation.id ?? hashOf(conversation);
     const { id, exists } = await ids.choose(`${product}/${key}`, null);
     if (exists) return { originalId: null, id, record: null };
     const start = conversation.createdAt ?? messages.find(({ time }) => time !== null)?.time ?? conversation.updatedAt ?? now;
@@ -103,7 +103,7 @@ export class ConversationImport {
     const session = { agentType, name: nameOf(conversation), projectId: null, metadata, cwd: null, createdBy: userId, visibility };
     const record = { ...newRecord(id, session, start), archived, updatedAt: Math.max(start, conversation.updatedAt ?? 0) };
     const built = await buildLog({ staging, tenantId, record, originalId: id }, async (append) => {
-      const mediaOf = await storeFiles(conversation, id, this.#context);
+      const mediaOf = await storeFiles(conversation, id, this.#context, this.#assets);
       const omit = tally.omit.bind(tally);
       for (const event of conversationEvents(messages, { sessionId: id, userId, start, mediaOf, omit })) append(...event);
     });
@@ -115,7 +115,7 @@ export class ConversationImport {
   #read(json: unknown): Conversation | null {
     const omit = (reason: string, count?: number) => this.#context.tally.omit(reason, count);
     if (!isRecord(json)) return null;
-    if (isRecord(json["mapping"])) return chatGptConversation(json, omit);
+    if (isRecord(json["mapping"])) return this.#assets.claim(chatGptConversation(json, omit, this.#patterns));
     return Array.isArray(json["chat_messages"]) ? claudeConversation(json, omit) : null;
   }
 }
@@ -130,8 +130,19 @@ function valuesOf(element: JsonElement): Parsed[] {
   }
   const json = parsedJson(element.text);
   if (json === undefined) return [{ defect: "The element is not valid JSON." }];
+  if (isRecord(json) && Array.isArray(json["data_files"])) {
+    return [{ defect: "It only lists the downloads of Claude's export. Download conversations-000.zip from its link, and import that." }];
+  }
   const wrapped = isRecord(json) ? listIn(json["conversations"]) : [];
   return (wrapped.length > 0 ? wrapped : [json]).map((value) => ({ json: value }));
+}
+
+/** Identifies a conversation without an ID. Sessions of earlier imports depend on this form. */
+function hashOf(conversation: Conversation): string {
+  const messages = conversation.messages.map(({ side, parts, time }) => ({ side, text: textOf(parts), time }));
+  return createHash("sha256")
+    .update(JSON.stringify({ ...conversation, messages, documents: undefined }))
+    .digest("hex");
 }
 
 function nameOf({ title, messages }: Conversation): string {

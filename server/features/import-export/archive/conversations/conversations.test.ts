@@ -6,7 +6,7 @@ import { modelValidator } from "../../../../../spec/test/reference-validators.ts
 import { useGateway } from "../../../../test/fixtures/shared-gateway.ts";
 import { zipOf } from "../../../skills/testing/skill-uploads.ts";
 import { lines } from "../../testing/archives.ts";
-import { CHATGPT, CLAUDE } from "../../testing/conversations.ts";
+import { CHATGPT, CLAUDE, chatGptOf } from "../../testing/conversations.ts";
 import { countsOf, TransferClient } from "../../testing/transfer-client.ts";
 import { chatGptConversation } from "./chatgpt-export.ts";
 import { claudeConversation } from "./claude-export.ts";
@@ -34,15 +34,16 @@ test("the ZIP of ChatGPT becomes sessions with the shown branch, in which a new 
   expect(imported.problems).toEqual(['error conversations-001.json:2 The element has neither the field "mapping" nor "chat_messages".']);
   expect(imported.report?.format).toBe("chatgpt");
   expect(imported.report?.omitted.map(({ count, reason }) => `${count} ${reason}`)).toEqual([
-    ...["1 messages of other branches", "1 hidden messages", "1 files that the export does not contain", "2 tool calls and their output"],
-    ...["1 reasoning", '1 parts of the unknown type "hologram"', "1 empty conversations"],
+    ...["1 messages of other branches", "1 hidden messages", "1 citations and widgets without a source"],
+    ...['1 parts of the unknown type "hologram"', "1 files that the export does not contain", "1 empty conversations"],
+    "1 other files of the archive",
   ]);
   const [session] = await ada.sessions();
   const sessionId = session?.id ?? "";
   expect(session).toMatchObject({ name: "Sourdough", createdAt: "2023-11-14T22:13:20.500Z", updatedAt: "2023-11-14T22:21:40.000Z" });
   const events = await ada.items<DurableEvent>(`sessions/${sessionId}/events`);
   expect(events.filter((event) => !modelValidator("DurableEvent")(event))).toEqual([]);
-  expect(events.map(({ ts }) => ts / 1000 - 1_700_000_000)).toEqual([10, 20, 20, 20, 20, 20]);
+  expect(events.map(({ ts }) => ts / 1000 - 1_700_000_000)).toEqual([10, 10, 10, 10, 20, 20, 20, 20, 20]);
   const socket = await gateway.connect("acme~ada");
   await socket.join(sessionId);
   expect(await socket.runTurn(sessionId, "Again")).toMatchObject({ type: "turn_complete" });
@@ -65,6 +66,36 @@ test("the JSON of Claude is read as an array, as lines and in UTF-16, and each c
   await expect.poll(() => ada.call("GET", "search?q=eleven")).toMatchObject({ items: [{ subject: `sessions/${session?.id}` }] });
   const again = await ada.import(Buffer.from(`\ufeff${JSON.stringify([CLAUDE], null, 2).slice(0, -1)}`, "utf16le"));
   expect([countsOf(again), again.problems]).toEqual([{ sessions: "1 existing, 1 failed" }, [expect.stringContaining("ends too early")]]);
+});
+
+test("the archive of the privacy portal brings uploads, generated images and documents, and a bad inner archive costs only itself", async () => {
+  const ada = new TransferClient(await useGateway({ withTokens: true }));
+  const conversation = chatGptOf(
+    ["user", "Draw it", { create_time: 10, metadata: { attachments: [{ id: "file-A1", name: "notes.txt" }] } }],
+    ["assistant", '{"name":"Plan","type":"document","content":"Rye"}', { recipient: "canmore.create_textdoc" }],
+    ["user", "Thanks", { create_time: 30 }],
+  );
+  const image = { file_id: "file_b2", file_name: "loaf.gif", file_upload_time: 20 };
+  const portal = await zipOf({
+    "Activity/Conversations__1.zip": await zipOf({
+      "conversations-000.json": JSON.stringify([conversation]),
+      "library_files.json": JSON.stringify([{ ...image, image_gen_generation_id: "g", origination_thread_id: conversation.id }]),
+    }),
+    "Activity/Conversations__2.zip": await zipOf({ "file-A1-notes.txt": "flour", "file_b2.dat": "GIF89a", "file_c3.dat": "?" }),
+    "Activity/Conversations__3.zip": "PK",
+  });
+  const imported = await ada.import(await zipOf({ "Downloads/export.zip": portal }));
+  expect(imported.problems).toEqual([expect.stringContaining("Conversations__3.zip The ZIP archive is incomplete")]);
+  expect(imported.report?.omitted).toEqual([{ reason: "files that no imported message refers to", count: 1 }]);
+  const session = `sessions/${imported.report?.sessionIds[0]}`;
+  const events = await ada.items<DurableEvent>(`${session}/events`);
+  expect(events.filter((event) => !modelValidator("DurableEvent")(event))).toEqual([]);
+  expect(events[0]).toMatchObject({ attachments: [{ name: "notes.txt", size: 5, url: expect.stringContaining(session) }] });
+  expect(events[4]).toMatchObject({ media: { name: "loaf.gif", mimeType: "image/gif" } });
+  expect(await ada.items(`${session}/files`)).toMatchObject([{ path: "Plan.md", size: 3 }]);
+  const tooDeep = await ada.import(await zipOf({ "a.zip": await zipOf({ "b.zip": portal }) }));
+  expect(JSON.stringify(tooDeep)).toMatch(/Conversations__1.zip cannot be used.*import this file/);
+  expect(JSON.stringify(await ada.import(lines({ data_files: [] })))).toContain("Download conversations-000.zip");
 });
 
 test("the elements of any array are found, however the text is cut into pieces", () => {
