@@ -17,7 +17,7 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { S3Store } from "./objects/s3-store.ts";
 import { hashOf, startFilesGateway } from "./testing/files-gateway.ts";
 import { testKills } from "./testing/kill-suite.ts";
-import { DOMAIN, HOST, type S3Server, START_MS, startS3Server } from "./testing/s3-server.ts";
+import { DOMAIN, HOST, type S3Server, startS3Server } from "./testing/s3-server.ts";
 import { openUploads, testStore } from "./testing/store-suite.ts";
 
 let s3: S3Server;
@@ -25,7 +25,7 @@ let s3: S3Server;
 beforeAll(async () => {
   s3 = await startS3Server();
   return s3.stop;
-}, START_MS);
+});
 
 function bucketOf(url: string): BucketConfig {
   return readObjects({ OBJECTS_URL: url }, []).bucket as BucketConfig;
@@ -122,10 +122,13 @@ test("a bucket that does not exist is reported by /ready, and one that exists is
 test("parts that a kill has left in the bucket are removed after a day", async () => {
   const bucket = await newBucket();
   const { clock, sweep } = await openUploads(bucket);
-  await s3.client.createMultipartUpload({ Bucket: bucket.name, Key: `${bucket.prefix}acme/objects/00/${"0".repeat(64)}` });
+  const place = { Bucket: bucket.name, Key: `${bucket.prefix}acme/objects/00/${"0".repeat(64)}` };
+  const { UploadId } = await s3.client.createMultipartUpload(place);
+  await s3.client.uploadPart({ ...place, UploadId, PartNumber: 1, Body: "part" });
   await sweep();
   expect(await unfinishedIn(bucket)).toHaveLength(1);
-  clock.now += 25 * 60 * 60 * 1000;
+  // Exactly a day, so that an upload without a time would stay.
+  clock.now = Date.now() + 24 * 60 * 60 * 1000;
   await sweep();
   expect(await unfinishedIn(bucket)).toEqual([]);
 });

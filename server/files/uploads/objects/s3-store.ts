@@ -7,6 +7,8 @@ import {
   GetObjectCommand,
   ListMultipartUploadsCommand,
   ListObjectsV2Command,
+  ListPartsCommand,
+  type MultipartUpload,
   S3Client,
 } from "@aws-sdk/client-s3";
 import { Upload } from "@aws-sdk/lib-storage";
@@ -122,8 +124,9 @@ export class S3Store implements ObjectStore {
     for (;;) {
       const list = new ListMultipartUploadsCommand({ Bucket, Prefix: this.#folder(tenantId), ...after });
       const page = await this.#ask(tenantId, this.#client.send(list).catch(nullIf("NoSuchUpload")));
-      for (const { Key, UploadId, Initiated = new Date() } of page?.Uploads ?? []) {
-        if (Initiated.getTime() >= before) continue;
+      for (const upload of page?.Uploads ?? []) {
+        if ((await this.#startOf(tenantId, upload)).getTime() >= before) continue;
+        const { Key, UploadId } = upload;
         const abort = new AbortMultipartUploadCommand({ Bucket, Key, UploadId });
         await this.#ask(tenantId, this.#client.send(abort).catch(nullIf("NoSuchUpload")));
       }
@@ -143,6 +146,14 @@ export class S3Store implements ObjectStore {
 
   close(): void {
     this.#client.destroy();
+  }
+
+  /** Returns when an upload began, or the present if that is unknown. SeaweedFS reports only the times of parts. */
+  async #startOf(tenantId: string, { Key, UploadId, Initiated }: MultipartUpload): Promise<Date> {
+    if (Initiated !== undefined) return Initiated;
+    const list = new ListPartsCommand({ Bucket: this.#bucket, Key, UploadId, MaxParts: 1 });
+    const found = await this.#ask(tenantId, this.#client.send(list).catch(nullIf("NoSuchUpload")).catch(nullIf("AccessDenied")));
+    return found?.Parts?.[0]?.LastModified ?? new Date();
   }
 
   async *#read(tenantId: string, body: Readable, signal: AbortSignal | undefined): AsyncGenerator<Uint8Array> {

@@ -11,7 +11,7 @@ export const HOST = "127.0.0.1";
 /** Domain below which the server takes the bucket from the host name. */
 export const DOMAIN = "s3.localhost";
 /** Time limit of the start, in ms. */
-export const START_MS = 60_000;
+const START_MS = 60_000;
 const [KEY, SECRET] = ["test", "a/secret+of=tests"];
 
 export interface S3Server {
