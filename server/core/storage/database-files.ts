@@ -28,7 +28,7 @@ const LOG_BYTES: Readonly<Record<DatabaseKind, number>> = {
 /** Size to which the file of a write-ahead log shrinks with the first commit after a checkpoint. */
 export const EMPTY_LOG_BYTES = 256 * 1024;
 
-/** Creates the database of a session in memory, because the disk is full. */
+/** Creates the database of a session in memory. */
 export function openInMemory(path: string): OpenDatabase {
   const database = new Database(":memory:");
   migrate(database, MIGRATIONS.session);
@@ -63,15 +63,24 @@ export function openExclusively(path: string): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
-/** Creates the database of a session that nothing else opens before `shareDatabase`. It is filled without a log and without locks. */
-export function createUnshared(path: string): OpenDatabase {
-  const content = Buffer.from(emptyDatabase(MIGRATIONS.session));
-  for (const offset of FORMAT_VERSIONS) content[offset] = WITHOUT_WAL;
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, content, { flag: "wx" });
+/** Writes a database from memory to an empty file, and enables its write-ahead log. */
+export function writeShared(path: string, source: OpenDatabase): void {
+  writeWithFormat(path, source, WITH_WAL);
+}
+
+/** Writes a database from memory to an empty file that nothing else opens before `shareDatabase`. It has no log and no locks. */
+export function createUnshared(path: string, source: OpenDatabase): OpenDatabase {
+  writeWithFormat(path, source, WITHOUT_WAL);
   const database = new Database(path);
   database.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF");
   return new OpenDatabase(path, database);
+}
+
+function writeWithFormat(path: string, source: OpenDatabase, version: number): void {
+  const content = source.serialize();
+  for (const offset of FORMAT_VERSIONS) content[offset] = version;
+  // Truncating the file would make ext4 flush it when it is closed.
+  writeFileSync(path, content, { flag: "r+" });
 }
 
 /** Closes a database of `createUnshared`, and enables its write-ahead log. */

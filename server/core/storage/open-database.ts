@@ -137,6 +137,11 @@ export class OpenDatabase {
     if (!this.#truncateLog()) throw new StorageError("failed", "Another program is reading the database.");
   }
 
+  /** Returns the content as that of a file, including the changes of an open transaction. */
+  serialize(): Buffer {
+    return this.#database.serialize();
+  }
+
   close(): void {
     this.#database.close();
   }

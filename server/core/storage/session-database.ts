@@ -34,9 +34,15 @@ export function readSession(database: OpenDatabase): SessionRow | undefined {
   return row === undefined ? undefined : { epoch: row.epoch, fileIdentity: row.file_identity, ...totalsOf(row) };
 }
 
-/** Inserts the row of the session. */
-export function createSession(database: OpenDatabase, sessionId: string, tenantId: string, epoch: string): SessionRow {
-  const fileIdentity = existsSync(database.path) ? identityOf(database.path) : "";
+/** Inserts the row of the session. @param path the file that holds the database, or will hold it */
+export function createSession(
+  database: OpenDatabase,
+  sessionId: string,
+  tenantId: string,
+  epoch: string,
+  path = database.path,
+): SessionRow {
+  const fileIdentity = existsSync(path) ? identityOf(path) : "";
   database
     .statement("INSERT INTO session (id, tenant_id, epoch, file_identity) VALUES (?, ?, ?, ?)")
     .run(sessionId, tenantId, epoch, fileIdentity);

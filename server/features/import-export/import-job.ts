@@ -6,14 +6,14 @@ import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";
-import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
-import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
+import type { ArchiveImport, SessionBatch } from "./archive/archive-import.ts";
+import { both, needsHelper, type ThreadCall } from "./archive/archive-thread.ts";
 import { ImportedItems } from "./imported-items.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
 import { suggestions } from "./parts/people.ts";
 import { placeSessions, removeUnregistered } from "./session-placement.ts";
-import { Tally } from "./tally.ts";
+import { type WithHelper, withImportThreads } from "./import-threads.ts";
 import { importReader, requireImporting } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
 import type { TransferRun } from "./transfer-services.ts";
@@ -43,8 +43,8 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
   };
   progress(0, "Reading the file");
   const report = await uploads.withLocalFile(tenantId, file, (path) =>
-    withArchiveThread<ArchiveImport, ImportReport>({ ...request, path }, run, async (call) => {
-      const shared = needsHelper(await call("open")) ? { ...request, path } : null;
+    withImportThreads<ImportReport>({ ...request, path }, run, async (call, withHelper) => {
+      const helper = needsHelper(await call("open")) ? withHelper : null;
       const authorOf = (userId: string) => (keepsAuthors ? userId : by.userId);
       const context: ImportContext = {
         ...run,
@@ -57,7 +57,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
         knownEntries: [],
       };
       for (const part of FIRST_PARTS) await importPart(part, context, items, () => progress(0, `Importing ${part.name}`));
-      const sessionIds = await importSessions(context, items, shared).catch(async (error: unknown) => {
+      const sessionIds = await importSessions(context, items, helper).catch(async (error: unknown) => {
         await removeUnregistered(run, tenantId);
         throw error;
       });
@@ -75,8 +75,8 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
   return [...endTransfer({ direction: "import", id: job.id, origin: by.origin }, { report }, tally.findings.problems), items.forget()];
 }
 
-/** Returns the IDs of the first sessions that were imported. @param shared the request for a second thread; null for none */
-async function importSessions(context: ImportContext, items: ImportedItems, shared: ImportRequest | null): Promise<string[]> {
+/** Returns the IDs of the first sessions that were imported. @param withHelper null if one thread suffices */
+async function importSessions(context: ImportContext, items: ImportedItems, withHelper: WithHelper | null): Promise<string[]> {
   const { call, tally, dryRun, by, staging, signal, progress } = context;
   const imported: string[] = [];
   const agentTypes = new Set<string>();
@@ -108,19 +108,8 @@ async function importSessions(context: ImportContext, items: ImportedItems, shar
     while (!batch.isLast) [, batch] = await both(take(batch), thread("nextSessions"));
     await take(batch);
   };
-  const help = async (request: ImportRequest) => {
-    const own = new Tally();
-    await withArchiveThread<ArchiveImport, void>(request, { ...context, tally: own }, async (helper) => {
-      await helper("giveWay");
-      await helper("open");
-      // The first thread has reported the problems of the archive as a whole.
-      own.take();
-      await takeAll(helper);
-    });
-    tally.add(own.take());
-  };
-  if (shared === null) await takeAll(call);
-  else await call("giveWay").then(() => both(takeAll(call), help(shared)));
+  if (withHelper === null) await takeAll(call);
+  else await call("giveWay").then(() => both(takeAll(call), withHelper(takeAll)));
   return dryRun ? [] : imported.slice(0, LISTED_SESSIONS);
 }
 

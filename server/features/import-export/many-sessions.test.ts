@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { EARLY_HELPER_BYTES } from "./import-threads.ts";
 import { archiveOf, entriesOf, sessionOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
@@ -8,7 +9,11 @@ test("with two threads each session and each problem is there once, and the arch
   const ids = Array.from({ length: 160 }, (_, index) => `${String(index).padStart(8, "0")}-0000-4000-8000-000000000000`);
   const [bad = "", ...good] = ids.toReversed();
   const entries = Object.assign({}, ...ids.map((id) => sessionOf(id, id)));
-  const imported = await ada.import(await archiveOf(entries, { unlisted: "", [`sessions/${bad}/session.json`]: "{}" }));
+  const archiveWith = (bytes: number) =>
+    archiveOf(entries, { unlisted: { content: "x".repeat(bytes), mode: 0o100644 }, [`sessions/${bad}/session.json`]: "{}" });
+  const tried = await ada.import(await archiveWith(0), { dryRun: true });
+  const imported = await ada.import(await archiveWith(EARLY_HELPER_BYTES));
+  expect([countsOf(tried), tried.problems]).toEqual([countsOf(imported), imported.problems]);
   expect(countsOf(imported)).toEqual({ sessions: "159 done, 1 failed" });
   expect(imported.problems.map((line) => line.split(" ")[1])).toEqual(["unlisted", `sessions/${bad}/session.json`]);
 

@@ -84,8 +84,10 @@ export async function withArchiveThread<Target, Result>(
   answers.on("message", async (question: IdQuestion) => answers.postMessage(await answerOf(storage, question)));
   signal.addEventListener("abort", abort);
   try {
-    await send("start", { work, limits, aborted, questions } satisfies ThreadStart, [questions]);
-    return await use(((name, ...args) => send(name, args)) as ThreadCall<Target>);
+    // The function runs while the thread starts. Its first call reports a failure.
+    const started = send("start", { work, limits, aborted, questions } satisfies ThreadStart, [questions]);
+    started.catch(() => undefined);
+    return await use(((name, ...args) => started.then(() => send(name, args))) as ThreadCall<Target>);
   } finally {
     signal.removeEventListener("abort", abort);
     // A thread must not be terminated within a call to SQLite, and does not close its files by itself.

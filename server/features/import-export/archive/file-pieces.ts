@@ -55,8 +55,11 @@ export async function eachLine(
   };
   for await (const piece of pieces) {
     let start = 0;
+    // A piece that is valid as a whole needs neither a check nor a buffer for each line.
+    const isText = piece.length <= maxBytes && isUtf8(piece);
     for (let at = piece.indexOf(NEWLINE); at >= 0; at = piece.indexOf(NEWLINE, start)) {
-      end(piece.subarray(start, at));
+      if (isText && start > 0 && at > start) visit(piece.toString("utf8", start, at), ++position);
+      else end(piece.subarray(start, at));
       start = at + 1;
     }
     begunBytes += piece.length - start;

@@ -1,7 +1,6 @@
 import { createHash } from "node:crypto";
 import { closeSync, mkdirSync, openSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, sep } from "node:path";
-import { buffer } from "node:stream/consumers";
 import * as validators from "../../../../generated/gateway/archive-validators.js";
 import type { ArchiveEntry, ArchiveManifest } from "../../../../generated/gateway/types.ts";
 import { tryDecode } from "../../../../packages/text-files/decode-text.ts";
@@ -27,6 +26,8 @@ export class ListedEntries {
   readonly #used = new Set<string>();
   /** Number of folders that were created. One short path can create many. */
   #folders = 0;
+  /** Folder of the last file that was extracted. Most files are beside the one before. */
+  #lastFolder = "";
 
   private constructor(zip: ZipReader, folder: string, { entries }: ArchiveManifest, context: ThreadContext) {
     this.#zip = zip;
@@ -132,7 +133,9 @@ export class ListedEntries {
     const defect = this.defectOf(name);
     if (defect !== null) throw new TransferError(defect);
     if (hash !== undefined && listed?.hash !== hash) throw new TransferError("The content does not match the hash in its name.");
-    this.makeFolder(dirname(path));
+    const folder = dirname(path);
+    if (folder !== this.#lastFolder) this.makeFolder(folder);
+    this.#lastFolder = folder;
     const file = withValidName(() => openSync(path, "wx", listed?.executable ? 0o777 : 0o666));
     try {
       for await (const piece of this.read(name)) writeFileSync(file, piece);
@@ -172,5 +175,5 @@ function withValidName<Result>(create: () => Result): Result {
 }
 
 async function textOf(pieces: AsyncIterable<Buffer>): Promise<string | null> {
-  return tryDecode(await buffer(pieces), "utf-8");
+  return tryDecode(Buffer.concat(await Array.fromAsync(pieces)), "utf-8");
 }
