@@ -89,6 +89,8 @@ function toolParts({ message, tool: name, replies }: Step, canvas: Canvas, omit:
   if (input === null && text === "") return [...files.values()];
   const isError = replies.length > 0 && replies.every(hasFailed);
   const diffs = isError ? [] : canvas.apply(name, recordIn(input), recordIn(metadataOf(replies[0] ?? {})["canvas"]));
+  // The answer was interrupted, or ChatGPT has redacted the call.
+  if (!isError && familyOf(name) === "canmore" && !isRecord(input)) omit(OMITTED.edits);
   const paths = diffs.map(({ path }) => path);
   const [label = name, kind] = TOOLS.get(familyOf(name)) ?? [];
   const result = { text, isError, diffs, time: timeOf(replies.at(-1)?.["create_time"]) };
