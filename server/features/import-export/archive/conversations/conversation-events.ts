@@ -90,7 +90,7 @@ class EventWriter {
       this.#addLimited({ type: "thinking.complete", turnId, text: part.text });
     } else if (part.type === "text") {
       for (const text of this.#paragraph(part.text).match(DELTA) ?? []) this.#add({ type: "text_delta", turnId, text });
-    } else {
+    } else if (part.type === "file") {
       const { text, media } = this.#shown(part);
       this.#add({ type: "text_delta", turnId, text: this.#paragraph(text), media });
     }
