@@ -42,4 +42,10 @@ export const SEARCH_MUTANTS: readonly Mutant[] = [
     { name: "search-finds-deleted", rule: "REST-SEARCH-3", about: "Keeps finding the messages of a deleted session." },
     cachedAnswers(({ type }) => type === "message"),
   ),
+  onHttp(
+    { name: "search-omits-tool-calls", rule: "REST-SEARCH-4", about: "Finds no tool calls." },
+    onHttpSearch(
+      () => (_query, body) => changed(body, { items: (body["items"] as JsonObject[]).filter(({ activity }) => activity !== "tool_call") }),
+    ),
+  ),
 ];

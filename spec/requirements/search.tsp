@@ -13,4 +13,7 @@ enum SearchRules {
 
   /** After a session was deleted, no search returns its name or its messages, and none of its words is suggested. */
   `REST-SEARCH-3`,
+
+  /** A search finds the tool calls of a turn that has ended, as a message with the `activity` `tool_call`. */
+  `REST-SEARCH-4`,
 }

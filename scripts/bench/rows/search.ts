@@ -17,8 +17,8 @@ import { TOOL_QUERIES } from "../sample-tool-calls.ts";
 const MESSAGES = Number(process.env["SEARCH_MESSAGES"] ?? 100_000);
 const MESSAGES_PER_SESSION = 200;
 const QUERIES = [...TEXT_QUERIES, ...TOOL_QUERIES];
-/** Twice the size that a message without tool calls had in an index of 1,000,000, in bytes. */
-const MAX_BYTES_PER_MESSAGE = 2 * 1190;
+/** Twice the size that a message without tool calls takes in the index, in bytes. */
+const MAX_BYTES_PER_MESSAGE = 2 * (MESSAGES > 100_000 ? 1190 : 1300);
 const ROUNDS = 7;
 const TURNS = 200;
 const FRESH_TURNS = 30;

@@ -70,6 +70,8 @@ test("PostgreSQL finds and suggests what SQLite does, also for a superuser, and 
     { title: "nul\0name \ufdd0\ufdd10", text: "before\0after \ud800 it's 100% \\u0000 NULL {a,b} constructor", userId: "a\0b" },
     `${"x ".repeat(LIMITS.searchTextLength / 2 - 4)}far last beyond`,
     "long".repeat(2000),
+    { type: "file_change", subject: `sessions/${randomUUID()}`, text: "src/app/main.ts" },
+    { type: "tool_call", subject: `sessions/${randomUUID()}`, text: "cat src/app/main.ts\n".repeat(20) },
     { type: "message", subject: `sessions/${SESSION}`, audience: sessionAudience(["pia", "ben"]), text: "private fox" },
     ...Array.from({ length: 1100 }, (_, at) => ({
       title: at % 9 === 0 ? sentence(2) : "",

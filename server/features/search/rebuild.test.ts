@@ -5,6 +5,7 @@ import { changeRows, readRows } from "../../test/fixtures/disk-state.ts";
 import { TransferClient } from "../import-export/testing/transfer-client.ts";
 import { runStep } from "./sqlite/run-step.ts";
 import { indexBytes, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";
+import { startModel } from "./testing/test-model.ts";
 
 const STEP = { tenantId: "acme", loaded: [], applied: [], unavailable: [], upTo: Number.MAX_SAFE_INTEGER, isAwaited: true };
 
@@ -98,4 +99,21 @@ test("a session that changes after its events were applied stays pending until t
   expect(await runStep(applied, options)).toMatchObject({ behind: [sessionId] });
   // Events that are lost must not keep the index busy.
   expect(await runStep(applied, options)).toMatchObject({ behind: [] });
+});
+
+test("an index of an older format is rebuilt without embedding its texts again", async () => {
+  const model = await startModel();
+  const { gateway, prompts, converse } = await startSearchedGateway({
+    config: { embedding: { url: model.url, model: "small", apiKey: "key" } },
+  });
+  const path = new Layout(gateway.dataDir).searchIndex("acme");
+  await converse(["My car is broken"]);
+  await expect.poll(() => prompts("automobile"), PATIENT).toEqual(["My car is broken"]);
+  model.texts = [];
+  changeRows(path, "DROP TABLE kept_vectors; PRAGMA user_version = 7");
+  await converse(["The puppy barks"]);
+  await expect.poll(() => prompts("dog"), PATIENT).toEqual(["The puppy barks"]);
+  expect(await prompts("automobile")).toEqual(["My car is broken"]);
+  expect(model.texts).not.toContain("My car is broken");
+  expect(readRows(path, "SELECT * FROM kept_vectors")).toEqual([]);
 });

@@ -1,4 +1,6 @@
-import { existsSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { SearchPage } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
@@ -153,4 +155,38 @@ test("imported sessions are found, and the archive of an export only by the user
   await new TransferClient(gateway, "other~eve").import(archive);
   expect((await search("walrus", {}, "other~eve")).items.map(({ role }) => role)).toEqual(["agent", "user"]);
   expect(await prompts("walrus")).toEqual(["[walrus] tusks"]);
+});
+
+test("commands, errors and changed paths are found by those who see the session, until they are rewound", async () => {
+  const agents = new ScriptedAgents();
+  const { gateway, client, search, call } = await startSearchedGateway({ catalogue: agents.catalogue });
+  await gateway.connect("acme~ben");
+  const sessionId = await client.createSession("scripted", { name: "Talk", visibility: "private" });
+  const workspace = new Layout(gateway.dataDir).workspace(sessionId);
+  execFileSync("git", ["init", "-q", workspace]);
+  await client.join(sessionId);
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "go" }, "ack");
+  const turn = await agents.next();
+  // The folder has no versions of files, so only the checkpoint knows of the change.
+  mkdirSync(join(workspace, "node_modules/tax"), { recursive: true });
+  writeFileSync(join(workspace, "node_modules/tax/rate.js"), "");
+  turn.output.emit({ type: "tool_call_start", toolCallId: "a", toolName: "shell", kind: "execute" });
+  turn.output.emit({ type: "tool_call", toolCallId: "a", toolName: "shell", input: { command: "make --jobs tax/rate.js" } });
+  turn.output.emit({ type: "tool_error", toolCallId: "a", message: `${"building ".repeat(40)}\u001b[31mENOSPC` });
+  await client.request({ type: "stop_turn", sessionId }, "ack");
+  await client.turnEnd(turnId);
+  const found = async (q: string, filter = {}) => (await search(q, { type: "message", ...filter })).items.map(({ activity }) => activity);
+  for (const path of ["tax/rate.js", "rate.js"]) expect(await found(path)).toEqual(["file_change", "tool_call"]);
+  expect(await found("rate", { activity: "file_change" })).toEqual(["file_change"]);
+  expect((await search('"make --jobs" "ENOSPC"')).items).toMatchObject([{ type: "message", role: "agent", sessionId, turnId }]);
+  expect((await search("rate.js", {}, "acme~ben")).total).toBe(0);
+  const headers = { authorization: `Bearer ${ADA}`, "content-type": "application/octet-stream", "if-none-match": "*" };
+  expect((await fetch(`${gateway.url}/api/v1/sessions/${sessionId}/files/notes.md`, { method: "PUT", headers, body: "x" })).status).toBe(
+    201,
+  );
+  expect(await found("notes.md")).toEqual(["file_change"]);
+
+  await call("POST", `/sessions/${sessionId}/rewind`, { turnId });
+  expect([await found("rate.js"), await found("ENOSPC"), await found("notes.md")]).toEqual([[], [], []]);
+  expect(indexBytes(gateway.dataDir)).not.toContain("enospc");
 });

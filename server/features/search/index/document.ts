@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
 import type { SearchActivity, SearchType } from "../../../../generated/gateway/types.ts";
 import type { Readers } from "../../../core/request/session-access.ts";
-import { type Expression, exactly } from "../text/query.ts";
-import { type Terms, termsOf } from "../text/terms.ts";
+import { type Expression, exactly, type Phrase } from "../text/query.ts";
+import { linksOf, type Terms, termsOf } from "../text/terms.ts";
 
 /** A searchable text. */
 export interface Document {
@@ -76,7 +76,9 @@ export function valuesOf(document: Document): (string | number | null)[] {
 
 /** Returns the terms of a document. `names` are those of its name; null if it has none. */
 export function termsOfDocument({ type, title, text }: Document): Terms & { names: string[] | null } {
-  return { ...termsOf(`${title} ${text}`), names: title !== "" && type !== "entry" ? termsOf(title).all : null };
+  const { all, vocabulary } = termsOf(`${title} ${text}`);
+  const links = type === "file_change" ? text.split("\n").flatMap((path) => linksOf(termsOf(path).all)) : [];
+  return { all: all.concat(links), vocabulary, names: title !== "" && type !== "entry" ? termsOf(title).all : null };
 }
 
 /** Returns the audience of a file that only its owner may read. */
@@ -124,9 +126,10 @@ export function filterExpression(filter: DocumentFilter): Expression {
   return [...fieldTags(filter).map((term) => [exactly(term)]), filter.audiences.map((audience) => exactly(tag("audience", audience)))];
 }
 
-/** Returns the expression for the documents of an activity. */
-export function activityExpression(activity: SearchActivity): Expression {
-  return [[exactly(tag("activity", activity))]];
+/** Returns the expression for the documents about changes of a path. */
+export function changeExpression(path: Phrase): Expression {
+  const links = path.isPrefix ? [] : linksOf(path.terms);
+  return [[links.length === 0 ? path : exactly(...links)], [exactly(tag("activity", "file_change"))]];
 }
 
 const FIELDS = ["type", "activity", "sessionId", "agentType", "projectId", "userId"] as const;

@@ -4,7 +4,7 @@ import type { SearchHit } from "../../../../generated/gateway/types.ts";
 import { type Expression, exactly, type Needle, type Phrase, parseQuery, type Query } from "../text/query.ts";
 import { markText, snippetOf } from "../text/snippet.ts";
 import type { FindRequest, ResultPage } from "./calls.ts";
-import { activityExpression, COLUMNS, kindOf, type StoredDocument, sessionOf } from "./document.ts";
+import { COLUMNS, changeExpression, kindOf, type StoredDocument, sessionOf } from "./document.ts";
 import type { Matcher } from "./engine.ts";
 import { otherForms } from "./other-forms.ts";
 import { type Candidate, facetsOf, fuse, newestFirst } from "./ranking.ts";
@@ -60,7 +60,7 @@ async function matchWords(matcher: Matcher, query: Query): Promise<{ lists: { id
   const begun = isDeepStrictEqual(loose, exact) ? whole : await newest(loose);
   const { widest, forms } = begun.length === MAX_MATCHES ? { widest: loose, forms: [] } : await widen(matcher, query);
   const adjacent = phrase === null || whole.length === 0 ? [] : await newest([[phrase]], whole.at(-1));
-  const changing = [...paths.map((path) => [path]), ...exact, ...activityExpression("file_change")];
+  const changing = [...paths.flatMap(changeExpression), ...exact];
   const isWhole = new Set(whole);
   const lists = [
     { ids: paths.length === 0 || whole.length === 0 ? [] : await newest(changing), weight: CHANGE_WEIGHT },

@@ -1,6 +1,8 @@
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
-import { COLUMNS, type Document, type StoredDocument, tagsOf, termsOfDocument, valuesOf } from "../index/document.ts";
+import { COLUMNS, type Document, type StoredDocument, tagsOf, termsOfDocument } from "../index/document.ts";
 import type { DocumentWriter } from "../index/engine.ts";
+import { restoreVectors } from "./kept-vectors.ts";
+import { storedTextOf } from "./stored-text.ts";
 import { mergeFullTable, prepareWordTable, wordTableOf } from "./word-tables.ts";
 
 export const DAY_MS = 24 * 60 * 60 * 1000;
@@ -31,7 +33,8 @@ export class SqliteWriter implements DocumentWriter {
 
   add(source: string, documents: readonly Document[]): void {
     for (const stored of documents) {
-      const { lastInsertRowid } = this.#index.statement(INSERT).run(source, ...valuesOf(stored));
+      const values = COLUMNS.map((column) => (column === "text" ? storedTextOf(stored) : stored[column]));
+      const { lastInsertRowid } = this.#index.statement(INSERT).run(source, ...values);
       this.#newest = Number(lastInsertRowid);
       prepareWordTable(this.#index, this.#newest);
       this.#added.push({ ...stored, id: this.#newest });
@@ -79,6 +82,7 @@ export class SqliteWriter implements DocumentWriter {
     for (const [day, documents] of Map.groupBy(this.#added, ({ time }) => Math.floor(time / DAY_MS))) {
       this.#index.statement(EXTEND_DAY).run(day, documents[0]?.id, documents.at(-1)?.id);
     }
+    restoreVectors(this.#index, this.#added);
     this.#added = [];
     this.#length = 0;
   }

@@ -112,3 +112,10 @@ test("any text is found by itself, and leaves nothing behind when it is removed"
     expect(readRows(path, `SELECT * FROM ${table}_left`)).toEqual([]);
   }
 });
+
+test("other forms of a word follow all exact matches, and do not match quotes, paths and names in code", async () => {
+  const { snippets, page } = await indexTexts([...Array<string>(300).fill("queries"), "lib query ts date"]);
+  expect(await page("queries", { offset: 300 })).toMatchObject({ total: 301, items: [{ subject: "files/300" }] });
+  for (const query of ['lib "queries"', "lib/queries", "queries.ts", "lib_queries", "data"])
+    expect.soft(await snippets(query), query).toEqual([]);
+});

@@ -5,6 +5,7 @@ import { OpenDatabase } from "../../../core/storage/open-database.ts";
 import { openSnapshot } from "../../../core/storage/read-database.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import { FORMAT, type RunSql } from "../index/engine.ts";
+import { withPlainText } from "./stored-text.ts";
 import { secureDelete, termTable } from "./word-tables.ts";
 
 const SCHEMA = `
@@ -13,7 +14,7 @@ const SCHEMA = `
     -- The last entry of the journal that was read. The ID is null before the resources of the tenant were listed.
     sequence INTEGER NOT NULL,
     entry_id TEXT,
-    -- The embedding model, and the last document that it has received.
+    -- The embedding model, and the last document that it has received; -1 if none since a rebuild.
     model TEXT NOT NULL,
     embedded INTEGER NOT NULL
   ) STRICT;
@@ -40,7 +41,8 @@ const SCHEMA = `
     turnId TEXT,
     role TEXT,
     title TEXT NOT NULL,
-    text TEXT NOT NULL
+    -- See stored-text.ts.
+    text ANY NOT NULL
   ) STRICT;
   CREATE INDEX documents_by_source ON documents (source, seq);
 
@@ -58,6 +60,7 @@ const SCHEMA = `
   -- One bit for each dimension, which a search scans, and one byte, by which it orders the nearest.
   CREATE TABLE signs (id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE, bits BLOB NOT NULL) STRICT;
   CREATE TABLE vectors (id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE, bytes BLOB NOT NULL) STRICT;
+  CREATE TABLE kept_vectors (hash BLOB PRIMARY KEY, bits BLOB NOT NULL, bytes BLOB NOT NULL) STRICT;
 
   PRAGMA user_version = ${FORMAT};`;
 
@@ -119,15 +122,15 @@ export async function readIndex<T>(
 export function sqlOf(database: OpenDatabase): RunSql {
   return <Row>(sql: string, ...params: SqlValue[]) => {
     const statement = database.statement(sql);
-    if (statement.reader) return statement.all(params) as Row[];
+    if (statement.reader) return statement.all(params).map(withPlainText) as Row[];
     statement.run(params);
     return [];
   };
 }
 
 /** Removes the files of an index. */
-export function removeIndex(path: string): void {
-  for (const suffix of ["-wal", "-shm", ""]) rmSync(`${path}${suffix}`, { force: true });
+export function removeIndex(path: string, suffixes: readonly string[] = ["-wal", "-shm", ""]): void {
+  for (const suffix of suffixes) rmSync(`${path}${suffix}`, { force: true });
 }
 
 function withDamage(error: unknown): unknown {

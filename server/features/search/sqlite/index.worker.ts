@@ -5,7 +5,8 @@ import type { ThreadOptions } from "../../../core/storage/requests.ts";
 import { post, serveCalls } from "../../../core/storage/thread.ts";
 import { giveWay } from "../../../core/util/thread-priority.ts";
 import type { IndexCalls } from "../index/calls.ts";
-import { changeIndex, removeIndex } from "./index-file.ts";
+import { changeIndex } from "./index-file.ts";
+import { discardIndex } from "./kept-vectors.ts";
 import { runStep } from "./run-step.ts";
 import { storeVectors } from "./vectors.ts";
 
@@ -21,8 +22,8 @@ serveCalls<IndexCalls>({
       onFault: (sessionId, { failure, message }) => post({ fault: { tenantId, sessionId, error: { failure, message } } }),
     });
   },
-  discard({ tenantId }: IndexCalls["discard"]["request"]) {
-    removeIndex(layout.searchIndex(tenantId));
+  async discard({ tenantId }: IndexCalls["discard"]["request"]) {
+    await discardIndex(layout.searchIndex(tenantId));
     return null;
   },
   embed(request: IndexCalls["embed"]["request"]) {

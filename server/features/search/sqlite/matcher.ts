@@ -10,8 +10,9 @@ import {
   type Matcher,
   SESSION_PATH_LENGTH,
 } from "../index/engine.ts";
-import type { Expression, Phrase } from "../text/query.ts";
+import { type Expression, exactly, type Phrase } from "../text/query.ts";
 import { DAY_MS } from "./document-writer.ts";
+import { withPlainText } from "./stored-text.ts";
 import { findNearest } from "./vectors.ts";
 import { wordTableOf, wordTablesOf } from "./word-tables.ts";
 
@@ -21,6 +22,10 @@ const BEGINNING = `
 const CONTAINING = `
   SELECT term FROM (SELECT rowid AS id FROM grams WHERE grams MATCH ? LIMIT ${EXAMINED_WORDS}) JOIN vocabulary USING (id)
   WHERE instr(term, ?) > 1 ORDER BY uses DESC, id LIMIT ${MAX_CONTAINING}`;
+/** Length of the prefixes that the tables of words index, and the number of words that may replace a longer one. */
+const INDEXED_PREFIX = 3;
+const MAX_EXPANDED = 16;
+const EXPANDED = `SELECT term FROM vocabulary WHERE term BETWEEN ? AND ? LIMIT ${MAX_EXPANDED + 1}`;
 const LATEST = Number.MAX_SAFE_INTEGER;
 
 /** Finds the documents that match expressions and a filter, with FTS5. */
@@ -47,9 +52,10 @@ export class SqliteMatcher implements Matcher {
 
   newest(place: "words" | "names", expression: Expression, limit: number, lowest = 0): number[] {
     const [first, last] = [Math.max(lowest, this.#range.first), this.#range.last];
+    const words = toFts(expression.map((phrases) => phrases.flatMap((phrase) => this.#expand(phrase))));
     const ids: number[] = [];
     for (const table of place === "names" ? [place] : wordTablesOf(this.#index, first, last)) {
-      ids.push(...this.#match(table, `${toFts(expression)} AND ${this.#filter}`, first, last, limit - ids.length));
+      ids.push(...this.#match(table, `${words} AND ${this.#filter}`, first, last, limit - ids.length));
       if (ids.length === limit) break;
     }
     return ids;
@@ -75,7 +81,18 @@ export class SqliteMatcher implements Matcher {
 
   read<Column extends keyof StoredDocument>(ids: readonly number[], columns: readonly Column[]): Pick<StoredDocument, Column>[] {
     const sql = `SELECT ${columns.map((column) => `documents.${column}`).join(", ")} FROM json_each(?) CROSS JOIN documents ON documents.id = value`;
-    return this.#index.statement(sql).all(JSON.stringify(ids)) as StoredDocument[];
+    return this.#index.statement(sql).all(JSON.stringify(ids)).map(withPlainText) as StoredDocument[];
+  }
+
+  /** Replaces a long prefix with its words, if they are few. FTS5 reads all matches of such a prefix, but skips through those of a word. */
+  #expand(phrase: Phrase): Phrase[] {
+    const [prefix = ""] = phrase.terms;
+    if (!phrase.isPrefix || phrase.terms.length > 1 || [...prefix].length <= INDEXED_PREFIX) return [phrase];
+    const terms = this.#index
+      .statement(EXPANDED)
+      .pluck()
+      .all(prefix, prefix + LAST_CHARACTER) as string[];
+    return terms.length > MAX_EXPANDED ? [phrase] : [...new Set([prefix, ...terms])].map((term) => exactly(term));
   }
 
   #match(table: string, expression: string, first: number, last: number, limit: number): number[] {

@@ -5,6 +5,7 @@ import type { StepRequest, StepResult } from "../index/calls.ts";
 import { NO_TENANT, type StepOptions, step } from "../index/index-step.ts";
 import { SqliteWriter } from "./document-writer.ts";
 import { changeIndex, sqlOf } from "./index-file.ts";
+import { dropKeptVectors } from "./kept-vectors.ts";
 
 export interface RunStepOptions extends Pick<StepOptions, "layout" | "onFault" | "durationMs"> {
   /** Free space below which nothing is added, in bytes. */
@@ -23,9 +24,11 @@ export async function runStep(request: StepRequest, options: RunStepOptions): Pr
     const registry = sqlOf(new OpenDatabase(snapshot.name, snapshot));
     const { bavail, bsize } = statfsSync(layout.tenant(request.tenantId));
     const hasRoom = bavail * bsize >= reservedBytes;
-    return await changeIndex(layout.searchIndex(request.tenantId), (index) =>
-      step(request, { ...options, index: sqlOf(index), registry, writer: new SqliteWriter(index), hasRoom }),
-    );
+    return await changeIndex(layout.searchIndex(request.tenantId), async (index) => {
+      const result = await step(request, { ...options, index: sqlOf(index), registry, writer: new SqliteWriter(index), hasRoom });
+      if (result.isSettled) dropKeptVectors(index);
+      return result;
+    });
   } finally {
     snapshot.close();
   }

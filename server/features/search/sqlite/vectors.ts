@@ -2,11 +2,13 @@ import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import type { EmbeddedText, IndexCalls, Meaning } from "../index/calls.ts";
 import type { StoredDocument } from "../index/document.ts";
 import { BATCH, CANDIDATES, embeddedTextOf, MAX_VECTORS, nearestFirst, quantize } from "../index/vectors.ts";
+import { dropKeptVectors } from "./kept-vectors.ts";
 
 const FIRST_KEPT = `(SELECT coalesce(max(id), 0) - ${MAX_VECTORS} FROM documents)`;
 const WITHOUT_VECTOR = `
   SELECT * FROM documents
-  WHERE id > max((SELECT embedded FROM progress), ${FIRST_KEPT}) AND type NOT IN ('entry', 'setting', 'tool_call', 'file_change') ORDER BY id LIMIT ${BATCH}`;
+  WHERE id > max((SELECT embedded FROM progress), ${FIRST_KEPT}) AND type NOT IN ('entry', 'setting', 'tool_call', 'file_change')
+    AND id NOT IN (SELECT id FROM signs) ORDER BY id LIMIT ${BATCH}`;
 const NEAREST = `
   WITH candidates AS MATERIALIZED (
     SELECT id FROM signs WHERE length(bits) = length(@bits) ORDER BY vec_distance_hamming(vec_bit(bits), vec_bit(@bits)), id LIMIT ${CANDIDATES})
@@ -15,10 +17,12 @@ const NEAREST = `
 /** Stores vectors, and returns the next texts that have none. Vectors of another model are removed. */
 export function storeVectors(index: OpenDatabase, { model, vectors }: IndexCalls["embed"]["request"]): EmbeddedText[] {
   const isNewModel = index.statement("UPDATE progress SET model = ?, embedded = 0 WHERE model <> ?").run(model, model).changes > 0;
+  const isRebuilt = index.statement("UPDATE progress SET embedded = 0 WHERE embedded < 0").run().changes > 0;
+  if (isNewModel) dropKeptVectors(index);
   for (const table of ["signs", "vectors"])
     index.statement(`DELETE FROM ${table} WHERE ${isNewModel ? "TRUE" : `id <= ${FIRST_KEPT}`}`).run();
   // In an index that was rebuilt meanwhile, the IDs mean other documents.
-  for (const [id, vector] of isNewModel ? [] : vectors) {
+  for (const [id, vector] of isNewModel || isRebuilt ? [] : vectors) {
     index.statement("UPDATE progress SET embedded = ?").run(id);
     if (vector === null) continue;
     const { bits, bytes } = quantize(vector);
@@ -26,6 +30,7 @@ export function storeVectors(index: OpenDatabase, { model, vectors }: IndexCalls
     index.statement("INSERT OR REPLACE INTO vectors SELECT id, ? FROM documents WHERE id = ?").run(bytes, id);
   }
   const next = index.statement(WITHOUT_VECTOR).all() as StoredDocument[];
+  if (next.length === 0) index.statement("UPDATE progress SET embedded = (SELECT coalesce(max(id), 0) FROM documents)").run();
   return next.map((document) => ({ id: document.id, text: embeddedTextOf(document) ?? "" }));
 }
 

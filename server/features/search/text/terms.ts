@@ -49,3 +49,8 @@ export function pairsOf({ folded }: Word): string[] {
   const characters = [...folded];
   return characters.map((character, index) => character + (characters[index + 1] ?? ""));
 }
+
+/** Returns one term for each two neighbours in a path. The words of a path are common, but their pairs are rare and quick to find. Pure. */
+export function linksOf(terms: readonly string[]): string[] {
+  return terms.slice(1).map((term, at) => `___${terms[at]}_${term}`);
+}

@@ -19,7 +19,7 @@ const PATH_FIELD = /paths?$|^file(_?name)?s?$|_file$|^(source|destination)$/i;
 /** Header of a file in the input of `apply_patch`, which also runs as a command. */
 const PATCHED_FILE = /^\*\*\* (?:(?:Add|Update|Delete) File|Move to): (.+)$/gm;
 /** Images and other binary data in Base64. */
-const ENCODED = /[\w+/]{200,9999}/g;
+const ENCODED = /(?<![\w+/])[\w+/]{200}[\w+/]*/g;
 const MAX_DEPTH = 8;
 
 /** Returns the lines by which a tool call is found. Pure. */
@@ -60,7 +60,7 @@ function withoutRepeated(texts: readonly string[]): string {
   for (const text of texts) {
     // A single word may be an argument of a command, which has to stay complete.
     const isRepeated = joined.length < LIMITS.searchOutputLength && /[\s/]/.test(text) && `${joined} `.includes(` ${text} `);
-    if (!isRepeated) joined += ` ${text}`;
+    if (!isRepeated && text !== "") joined += ` ${text}`;
   }
   return beginningOf(joined, LIMITS.searchTextLength);
 }
