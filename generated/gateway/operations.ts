@@ -3380,7 +3380,7 @@ export interface UploadsOperations<Call> {
 
   /**
    * Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can continue
-   * it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
+   * it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once. The path may end with a slash.
    */
   readonly create: (input: UploadsCreateInput, call: Call) => Promise<UploadsCreateResult>;
 

@@ -181,9 +181,9 @@ test("commands, errors and changed paths are found by those who see the session,
   expect((await search('"make --jobs" "ENOSPC"')).items).toMatchObject([{ type: "message", role: "agent", sessionId, turnId }]);
   expect((await search("rate.js", {}, "acme~ben")).total).toBe(0);
   const headers = { authorization: `Bearer ${ADA}`, "content-type": "application/octet-stream", "if-none-match": "*" };
-  expect((await fetch(`${gateway.url}/api/v1/sessions/${sessionId}/files/notes.md`, { method: "PUT", headers, body: "x" })).status).toBe(
-    201,
-  );
+  expect(
+    (await fetch(`${gateway.url}/api/v1/sessions/${sessionId}/files/raw?path=notes.md`, { method: "PUT", headers, body: "x" })).status,
+  ).toBe(200);
   expect(await found("notes.md")).toEqual(["file_change"]);
 
   await call("POST", `/sessions/${sessionId}/rewind`, { turnId });

@@ -3809,7 +3809,7 @@ class UploadsOperations:
         upload_metadata: Optional[str] = None,
     ) -> ResumableUpload:
         """Begins a resumable upload by the tus protocol, and reserves its size in the tenant's quota. Only the caller can continue
-        it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once.
+        it. It is discarded `resumableUploadTime` after its last data. An empty file exists at once. The path may end with a slash.
 
         `POST /api/v1/uploads`. Requires `file:write`.
 
