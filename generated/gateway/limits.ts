@@ -7,6 +7,12 @@ export const LIMITS = {
   unauthenticatedFrameBytes: 1048576,
   /** Maximum nesting depth of arrays and objects in JSON. In levels. */
   jsonDepth: 64,
+  /** Maximum number of array items and object members in a frame or JSON body. An empty array or object counts as having one. In values. */
+  jsonValues: 100000,
+  /** Maximum number of array items and object members in a body of SCIM, a message of an agent, or a request of an agent to a model. In values. */
+  bulkJsonValues: 250000,
+  /** Maximum number of lines of a file whose diff is shown. In lines. */
+  diffLines: 100000,
   /** Maximum number of messages on a connection within `messageWindow`, including `ping`. In messages. */
   messagesPerWindow: 60,
   /** Length of the sliding window for `messagesPerWindow` and `acpSessionCallsPerWindow`. In ms. */
@@ -70,6 +76,8 @@ export const LIMITS = {
   skillFiles: 500,
   /** Maximum size of the `SKILL.md` of a skill. In bytes. */
   skillTextBytes: 1048576,
+  /** Maximum CPU time for reading a skill and its header. In ms. */
+  skillCheckTime: 3000,
   /** Maximum size of a file whose versions are stored. For larger files, only size and hash are recorded. In bytes. */
   iterationBytes: 104857600,
   /** Maximum number of files in a workspace that are checked for changes. In files. */

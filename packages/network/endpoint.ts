@@ -20,7 +20,7 @@ export interface Endpoint {
  * @returns null if the text is neither
  */
 export function canonicalHost(text: string): string | null {
-  const bare = text.replace(/^\[(.*:.*)\]$/, "$1");
+  const bare = text.replace(/^\[([^:]*:.*)\]$/, "$1");
   if (isIP(bare) !== 0) return canonicalAddress(bare);
   if (/[\s/\\?#@:%]/.test(text)) return null;
   const host = URL.parse(`http://${text.replace(/\.$/, "")}`)?.hostname ?? "";
@@ -29,7 +29,7 @@ export function canonicalHost(text: string): string | null {
 
 /** Splits `host:port`, `[address]:port` or a host alone. Returns null if the port is invalid. */
 export function splitPort(text: string): { readonly host: string; readonly port: number | null } | null {
-  const [, inBrackets, plain, digits] = /^(?:\[([^\]]*:[^\]]*)\]|([^:]*))(?::(.*))?$/.exec(text) ?? [];
+  const [, inBrackets, plain, digits] = /^(?:\[([^\]:]*:[^\]]*)\]|([^:]*))(?::(.*))?$/.exec(text) ?? [];
   // More than one colon outside of brackets is an IPv6 address.
   if (plain !== undefined && digits?.includes(":")) return { host: text, port: null };
   const host = inBrackets ?? plain;

@@ -1,7 +1,11 @@
+import { SCALARS } from "../../generated/gateway/scalars.ts";
+
 /** Maximum length of a title, in code points. */
 const LENGTH = 60;
 /** Share of the length that a title keeps at least when it is cut between words. */
 const MIN_SHARE = 0.6;
+/** Number of lines that are searched for text. */
+const MAX_LINES = 200;
 
 /** Characters that are invisible or change the direction of text. Joiners within emoji and words are kept. */
 const INVISIBLE =
@@ -15,14 +19,14 @@ const MARKUP: readonly (readonly [RegExp, string])[] = [
   [/<!--.*?(?:-->|$)/g, " "],
   [/<([a-z][\w-]*)>([^<>]*)<\/\1>/gi, "$2"],
   [/<\/[a-z][^<>]*>/gi, " "],
-  [/<[a-z][\w:-]*[\s/][^<>]*=[^<>]*(?:>|$)/gi, " "],
+  [/<[a-z][\w:-]*[\s/][^<>=]*=[^<>]*(?:>|$)/gi, " "],
   // Images and links.
-  [/!?\[([^\]]*)\]\([^()\s]*(?:\s+"[^"]*")?\)/g, "$1"],
+  [/!?\[([^[\]]*)\]\([^()\s]*(?:\s+"[^"]*")?\)/g, "$1"],
   // Code and emphasis.
-  [/(`+)([^`]+)\1/g, "$2"],
+  [/(?<!`)(`+)([^`]+)\1/g, "$2"],
   [/(^|[\s(])(\*{1,3}|_{1,3}|~~)(?=\S)([^*_~]*?\S)\2(?=$|[\s).,:;!?])/g, "$1$3"],
   // Headings, quotes and list items.
-  [/^(?:\s*(?:#{1,6}|>|[-*+]|\d{1,3}[.)])\s+)+/, ""],
+  [/^\s*(?:(?:#{1,6}|>|[-*+]|\d{1,3}[.)])\s+)+/, ""],
 ];
 /** A line that only separates: a code fence, a rule or an underline. */
 const SEPARATOR = /^\s*(?:`{3,}|~{3,}|[-=*_]{3,}\s*$)/;
@@ -34,7 +38,7 @@ const GRAPHEMES = new Intl.Segmenter(undefined, { granularity: "grapheme" });
  * between words. Null if the prompt has no text. Pure.
  */
 export function titleOf(prompt: string): string | null {
-  for (const line of prompt.split(/[\n\r\v\f\u0085\u2028\u2029]+/)) {
+  for (const line of prompt.slice(0, SCALARS.Prompt.maxLength).split(/[\n\r\v\f\u0085\u2028\u2029]+/, MAX_LINES)) {
     const text = SEPARATOR.test(line) ? "" : plainText(line);
     const title = shortened(text);
     if (/[\p{L}\p{N}\p{S}]/u.test(title)) return title;

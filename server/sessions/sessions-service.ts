@@ -222,7 +222,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     session.runningRequests++;
     try {
       const written = await titleFor(tenantId, session.record, { prompt, answer }, AbortSignal.timeout(TITLE_MS));
-      const name = titleOf(written?.trim().replace(/^["'“„«]+|["'”“».]+$/g, "") ?? "");
+      const name = titleOf(written?.trim().replace(/^["'“„«]+|(?<!["'”“».])["'”“».]+$/g, "") ?? "");
       if (name === null || !session.naming.isNamedByPrompt) return;
       if (await this.#setName(name, session, tenantId)) activity.changed(tenantId, session);
     } catch (error) {

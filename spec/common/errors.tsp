@@ -9,8 +9,8 @@ namespace Diminuendo;
 @errorCodes
 enum ErrorCode {
   /**
-   * The message is not valid JSON. It has a syntax error, invalid UTF-8, an unpaired surrogate, or more than `jsonDepth`
-   * levels.
+   * The message is not valid JSON. It has a syntax error, invalid UTF-8, an unpaired surrogate, more than `jsonDepth`
+   * levels, or more than `jsonValues` values.
    */
   @httpStatus(400) @rpcCode(-32700) INVALID_JSON,
 

@@ -14,6 +14,15 @@ enum Limit {
   /** Maximum nesting depth of arrays and objects in JSON. */
   @unit("levels") jsonDepth: 64,
 
+  /** Maximum number of array items and object members in a frame or JSON body. An empty array or object counts as having one. */
+  @unit("values") jsonValues: 100000,
+
+  /** Maximum number of array items and object members in a body of SCIM, a message of an agent, or a request of an agent to a model. */
+  @unit("values") bulkJsonValues: 250000,
+
+  /** Maximum number of lines of a file whose diff is shown. */
+  @unit("lines") diffLines: 100000,
+
   /** Maximum number of messages on a connection within `messageWindow`, including `ping`. */
   @unit("messages") messagesPerWindow: 60,
 
@@ -106,6 +115,9 @@ enum Limit {
 
   /** Maximum size of the `SKILL.md` of a skill. */
   @unit("bytes") skillTextBytes: 1048576,
+
+  /** Maximum CPU time for reading a skill and its header. */
+  @unit("ms") skillCheckTime: 3000,
 
   /** Maximum size of a file whose versions are stored. For larger files, only size and hash are recorded. */
   @unit("bytes") iterationBytes: 104857600,

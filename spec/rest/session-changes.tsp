@@ -107,7 +107,7 @@ model FileDiff {
   /** Whether git treats the file as binary. */
   binary: boolean;
 
-  /** True if a version exceeds `fileBytes`. Absent otherwise. */
+  /** True if a version exceeds `fileBytes` or `diffLines`. Absent otherwise. */
   tooLarge?: boolean;
 
   /** Earlier text. Absent if the file did not exist, is binary or is too large. */

@@ -2,6 +2,7 @@ import type { Readable, Writable } from "node:stream";
 import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import { hasTooManyValues } from "../../core/util/parsed-json.ts";
 import { Backpressure } from "../process/backpressure.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { OutputThrottle } from "../terminals/output-throttle.ts";
@@ -132,6 +133,8 @@ export class AgentStream {
         return undefined;
       case "invalid":
         if (!/^[[{]/.test(text)) this.#options.onText?.(text);
+        else if (hasTooManyValues(text))
+          throw failed(`The agent wrote a message that exceeds the maximum of ${LIMITS.bulkJsonValues} values.`);
         this.#drop(text);
         return undefined;
     }

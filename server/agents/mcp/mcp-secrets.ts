@@ -4,7 +4,7 @@ const SECRET_NAME = /key|token|secret|passw|credential|auth|cookie/i;
 /** Values that also occur in ordinary text: words, media types, host names, dates, paths, and URLs without a path. */
 const ORDINARY = /^(?:[a-z][a-z./_ -]*|[A-Z_]+|[\d.:-]+|[a-z]+(?:-[a-z]+)+-\d|[./~][\w./ -]*|https?:\/\/[\w.:-]+\/?)$/;
 /** Value of an `Authorization` header. */
-const WITH_SCHEME = /^(?:Bearer|Basic|Token) +(.+)$/i;
+const WITH_SCHEME = /^(?:Bearer|Basic|Token) +(?! )(.+)$/i;
 
 /**
  * Returns the values of a server's variables or headers that must be removed from an agent's output. Omits ordinary values such as

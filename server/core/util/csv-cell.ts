@@ -1,5 +1,5 @@
 /** Beginning of a formula. In many countries, spreadsheets also begin a new cell at each semicolon. */
-const FORMULA = /(?<=(?:^|[;\t\r\n])\s*)[=+\-@＝＋－＠]/g;
+const FORMULA = /[=+\-@＝＋－＠](?<=(?:^|[;\t\r\n])\s*.)/g;
 
 /** Returns a cell of a CSV file. Apostrophes prevent that a spreadsheet executes formulas in it. */
 export function csvCell(text: string): string {

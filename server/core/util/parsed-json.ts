@@ -1,4 +1,6 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isRecord } from "./is-record.ts";
+import { exceededBound } from "./json-bounds.ts";
 
 /** Parses JSON from elsewhere. Returns undefined if it is invalid. */
 export function parsedJson(text: string): unknown {
@@ -9,8 +11,13 @@ export function parsedJson(text: string): unknown {
   }
 }
 
-/** Parses a JSON object from elsewhere. Returns null if the text is invalid, or another value. */
+/** Parses a JSON object from elsewhere. Returns null if the text is invalid, another value, or has too many values. */
 export function parsedRecord(text: string): Record<string, unknown> | null {
-  const value = parsedJson(text);
+  const value = hasTooManyValues(text) ? null : parsedJson(text);
   return isRecord(value) ? value : null;
+}
+
+/** Whether JSON exceeds `bulkJsonValues`, so that parsing it would hold up other tenants. */
+export function hasTooManyValues(text: string): boolean {
+  return exceededBound(text, LIMITS.bulkJsonValues) !== null;
 }

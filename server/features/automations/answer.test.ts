@@ -20,14 +20,14 @@ test.each(["## %", "**%**", "%:"])("a last section %j without findings does not 
   expect(hasNothingToReport(`${heading("api")}\n- api.ts:3 leaks the key.\n\n${heading("docs")}\n\nNOTHING_TO_REPORT`)).toBe(false);
 });
 
-test("only agents whose findings are reported learn how to say that there are none", () => {
-  expect(reportedPrompt("Look.", {}, "findings")).toMatch(/^Look\.\n\n.*NOTHING_TO_REPORT/);
-  expect(reportedPrompt("Look.", {}, "always")).toBe("Look.");
+test("only agents whose findings are reported learn how to say that there are none", async () => {
+  expect(await reportedPrompt("Look.", {}, "findings")).toMatch(/^Look\.\n\n.*NOTHING_TO_REPORT/);
+  expect(await reportedPrompt("Look.", {}, "always")).toBe("Look.");
 });
 
-test("long data leaves room for the rule, and a prompt without any text gets none", () => {
-  const prompt = reportedPrompt("{{body}}", { body: "a".repeat(200_000) }, "findings");
+test("long data leaves room for the rule, and a prompt without any text gets none", async () => {
+  const prompt = await reportedPrompt("{{body}}", { body: "a".repeat(200_000) }, "findings");
   expect(prompt.length).toBeLessThanOrEqual(100_000);
   expect(prompt).toMatch(/a\n\n.*NOTHING_TO_REPORT\.$/);
-  expect(reportedPrompt("{{body.missing}} ", { body: {} }, "findings")).toBe("");
+  expect(await reportedPrompt("{{body.missing}} ", { body: {} }, "findings")).toBe("");
 });

@@ -10,9 +10,14 @@ const RULE = `If there is nothing that somebody has to know, answer only with ${
 export const EMPTY_PROMPT = { code: "INVALID_MESSAGE", message: "The prompt is empty without the data of its placeholders." } as const;
 
 /** Returns the prompt of the agent whose answer is reported; empty if the template is empty without the data that it lacks. */
-export function reportedPrompt(template: string, data: TemplateData, report: AutomationReport, github?: GithubResults): string {
+export async function reportedPrompt(
+  template: string,
+  data: TemplateData,
+  report: AutomationReport,
+  github?: GithubResults,
+): Promise<string> {
   const rule = githubRule(github) + (report === "findings" ? `\n\n${RULE}` : "");
-  const prompt = renderTemplate(template, data, SCALARS.Prompt.maxLength - rule.length);
+  const prompt = await renderTemplate(template, data, SCALARS.Prompt.maxLength - rule.length);
   return prompt.trim() === "" ? "" : prompt + rule;
 }
 
@@ -29,7 +34,7 @@ export function hasNothingToReport(answer: string): boolean {
 }
 
 function saysNothing(line = ""): boolean {
-  const word = line.replace(/[^A-Za-z_]/g, "").replace(/^_+|_+$/g, "");
+  const word = line.replace(/[^A-Za-z_]/g, "").replace(/^_+|(?<!_)_+$/g, "");
   return word.toUpperCase() === NOTHING;
 }
 

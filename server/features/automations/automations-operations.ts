@@ -30,7 +30,7 @@ import { checkHosts, type HostChecks } from "./policy/check-policy.ts";
 import { fitsOwnSession, statedPolicy } from "./policy/policy.ts";
 import { toAutomation, toRun } from "./present-automation.ts";
 import { addRun, asAdded, cancelRun, expectRuns, mostOpenRuns, type RunStore, runsAhead } from "./run-store.ts";
-import { nextSlots, type Timetable } from "./schedule.ts";
+import { nextSlot, nextSlots, type Timetable } from "./schedule.ts";
 import { checkTriggers } from "./trigger-check.ts";
 import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
 
@@ -90,7 +90,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
   async preview({ body: { triggers, count } }: rest.AutomationsPreviewInput) {
     const now = this.#options.now();
     checkTriggers(triggers, now);
-    return { status: 200, body: plannedRuns({ triggers, anchor: now }, now, count) } as const;
+    return { status: 200, body: await plannedRuns({ triggers, anchor: now }, now, count) } as const;
   }
 
   async read({ automationId }: rest.AutomationsReadInput, call: Call) {
@@ -193,7 +193,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
 
   async next({ automationId, count }: rest.AutomationsNextInput, call: Call) {
     const automation = await this.#find(automationId, call);
-    return { status: 200, body: plannedRuns(timetableOf(automation), this.#options.now(), count) } as const;
+    return { status: 200, body: await plannedRuns(timetableOf(automation), this.#options.now(), count) } as const;
   }
 
   async runs({ automationId, ...page }: rest.AutomationsRunsInput, call: Call) {
@@ -226,7 +226,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
 
   /** Returns the answer with a new automation, as it is once it waits for its first planned time. */
   #created(automation: StoredAutomation, webhookUrl: string | null, now: number) {
-    const [slot] = nextSlots(timetableOf(automation), now, 1);
+    const slot = nextSlot(timetableOf(automation), now);
     const body = toAutomation({ ...automation, nextAt: slot?.time ?? null }, null, webhookUrl);
     return created(`automations/${automation.id}`, `1.${hashVersion(body)}`, body);
   }
@@ -267,8 +267,8 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
   }
 }
 
-function plannedRuns(timetable: Timetable, now: number, count: number): PlannedRuns {
-  return { items: nextSlots(timetable, now, count).map(({ time }) => new Date(time).toISOString()) };
+async function plannedRuns(timetable: Timetable, now: number, count: number): Promise<PlannedRuns> {
+  return { items: (await nextSlots(timetable, now, count)).map(({ time }) => new Date(time).toISOString()) };
 }
 
 /** Returns `queue` if skipping a run would lose an event or a request. A skipped planned run is made up for by the next one. */

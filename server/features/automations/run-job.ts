@@ -84,7 +84,7 @@ async function work(
   const timeout = new AbortController();
   const timer = setTimeout(() => timeout.abort(), Math.max(0, deadline - now()));
   const tooLong = { code: "UPSTREAM_TIMEOUT", message: `The run exceeded its time limit of ${timeoutMinutes} minutes.` } as const;
-  const text = reportedPrompt(prompt, dataOf(run), report, run.definition.github);
+  const text = await reportedPrompt(prompt, dataOf(run), report, run.definition.github);
   if (text === "") return { status: "failed", cost: null, answer: null, error: EMPTY_PROMPT };
   // The automation may have been changed since the run was added.
   const isOwn = session === "own" && fitsOwnSession(run, automation.definition);

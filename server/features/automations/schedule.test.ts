@@ -100,9 +100,9 @@ const timetable = (triggers: Timetable["triggers"], anchor = 0): Timetable => ({
 const every = (seconds: number) => ({ type: "interval", seconds }) as const;
 const times = (slots: readonly { time: number }[]) => slots.map(({ time }) => time);
 
-test("intervals count from their anchor in real time, and never run at it", () => {
+test("intervals count from their anchor in real time, and never run at it", async () => {
   const table = timetable([every(60)], 1000);
-  expect(times(nextSlots(table, 1000, 3))).toEqual([61_000, 121_000, 181_000]);
+  expect(times(await nextSlots(table, 1000, 3))).toEqual([61_000, 121_000, 181_000]);
   expect(nextSlot(table, 60_999)?.time).toBe(61_000);
   expect(nextSlot(table, 61_000)?.time).toBe(121_000);
   expect(nextSlot(table, -5_000_000)?.time).toBe(61_000);
@@ -110,11 +110,11 @@ test("intervals count from their anchor in real time, and never run at it", () =
   expect(times(lastSlots(table, 0, 60_999, 10))).toEqual([]);
 });
 
-test("triggers that plan the same time start one run, and those without times none", () => {
+test("triggers that plan the same time start one run, and those without times none", async () => {
   const table = timetable([every(60), every(90), { type: "event", types: ["turn."] }]);
-  expect(times(nextSlots(table, 0, 4))).toEqual([60_000, 90_000, 120_000, 180_000]);
+  expect(times(await nextSlots(table, 0, 4))).toEqual([60_000, 90_000, 120_000, 180_000]);
   expect(nextSlot(timetable([{ type: "webhook", scheme: "none" }]), 0)).toBeNull();
-  expect(nextSlots(timetable([]), 0, 5)).toEqual([]);
+  expect(await nextSlots(timetable([]), 0, 5)).toEqual([]);
 });
 
 const HOURLY = timetable([every(3600)]);

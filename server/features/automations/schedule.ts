@@ -1,4 +1,5 @@
 import type { AutomationTrigger, IntervalTrigger, ScheduleTrigger } from "../../../generated/gateway/types.ts";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { activeTimes } from "./active-hours.ts";
 import { cronSchedule } from "./cron-schedule.ts";
 
@@ -32,10 +33,12 @@ export function nextSlot({ triggers, anchor }: Timetable, after: number): Slot |
 }
 
 /** Returns the next planned times after a time, the first one first. */
-export function nextSlots(timetable: Timetable, after: number, count: number): Slot[] {
+export async function nextSlots(timetable: Timetable, after: number, count: number): Promise<Slot[]> {
   const slots: Slot[] = [];
-  for (let slot = nextSlot(timetable, after); slot !== null && slots.length < count; slot = nextSlot(timetable, slot.time))
+  for (let slot = nextSlot(timetable, after); slot !== null && slots.length < count; slot = nextSlot(timetable, slot.time)) {
     slots.push(slot);
+    await yieldIfBusy();
+  }
   return slots;
 }
 

@@ -19,13 +19,15 @@ test.each([
     "other templates: {{ github.ref }} {{}} {{ a b }} {{toString}} { {time} }",
   ],
   ["$& $1 {{event.type}} $'", "$& $1 turn.failed $'"],
-])("%s", (template, expected) => {
-  expect(renderTemplate(template, DATA)).toBe(expected);
+])("%s", async (template, expected) => {
+  expect(await renderTemplate(template, DATA)).toBe(expected);
 });
 
-test("the longest data is shortened in its middle and marked, and everything else stays whole", () => {
+test("the longest data is shortened in its middle and marked, and everything else stays whole", async () => {
   const log = `first line\n${"compiling\n".repeat(20_000)}error: last line`;
-  const rendered = renderTemplate("Log:\n{{body.log}}\n{{body.title}}\nNever push to main.", { body: { log, title: "Nightly build" } });
+  const rendered = await renderTemplate("Log:\n{{body.log}}\n{{body.title}}\nNever push to main.", {
+    body: { log, title: "Nightly build" },
+  });
   const [, head = "", omitted, tail = ""] =
     /^Log:\n(.*)\n\[… (\d+) characters omitted …\]\n(.*)\nNightly build\nNever push to main\.$/s.exec(rendered) ?? [];
   expect([log.startsWith(head), log.endsWith(tail), head.length + Number(omitted) + tail.length]).toEqual([true, true, log.length]);
@@ -33,21 +35,21 @@ test("the longest data is shortened in its middle and marked, and everything els
   expect(rendered.length).toBeLessThanOrEqual(100_000);
 });
 
-test("data that fits is whole, counted in code points", () => {
-  expect(renderTemplate("{{body}}", { body: "😀".repeat(100_000) })).toBe("😀".repeat(100_000));
+test("data that fits is whole, counted in code points", async () => {
+  expect(await renderTemplate("{{body}}", { body: "😀".repeat(100_000) })).toBe("😀".repeat(100_000));
 });
 
-test("each of many placeholders leaves a mark", () => {
-  expect(renderTemplate("{{body}}".repeat(10_000), { body: "😀".repeat(70_000) })).toBe("[…]".repeat(10_000));
+test("each of many placeholders leaves a mark", async () => {
+  expect(await renderTemplate("{{body}}".repeat(10_000), { body: "😀".repeat(70_000) })).toBe("[…]".repeat(10_000));
 });
 
-test("whatever the data, the result fits, is well-formed and has all instructions", () => {
+test("whatever the data, the result fits, is well-formed and has all instructions", async () => {
   const text = fc.string({ unit: fc.constantFrom("a", "😀", "\n"), maxLength: 300, size: "max" });
   const fields = fc.array(fc.constantFrom(0, 1, 2), { maxLength: 8 });
-  fc.assert(
-    fc.property(fc.tuple(text, text, text), fields, fc.nat(500), (body, used, spare) => {
+  await fc.assert(
+    fc.asyncProperty(fc.tuple(text, text, text), fields, fc.nat(500), async (body, used, spare) => {
       const template = `${used.map((field) => `R{{body.${field}}}`).join("")}R`;
-      const rendered = renderTemplate(template, { body }, template.length + spare);
+      const rendered = await renderTemplate(template, { body }, template.length + spare);
       expect([...rendered].length).toBeLessThanOrEqual(template.length + spare);
       expect(rendered.isWellFormed()).toBe(true);
       const inserted = rendered.split("R").slice(1, -1);

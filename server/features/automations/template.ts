@@ -1,5 +1,6 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { excerpt, lengthOf } from "../../core/util/excerpt.ts";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
 
 /** Data for the placeholders of a prompt, by their first name. */
 export type TemplateData = Readonly<Record<string, unknown>>;
@@ -21,14 +22,16 @@ const PLACEHOLDER = /\{\{\s*([A-Za-z][\w-]*(?:\.[\w-]+)*)\s*\}\}/g;
  *
  * @param most length of the result in code points. To keep it, the longest data is shortened and marked, but never the template's own text.
  */
-export function renderTemplate(template: string, data: TemplateData, most: number = SCALARS.Prompt.maxLength): string {
+export async function renderTemplate(template: string, data: TemplateData, most: number = SCALARS.Prompt.maxLength): Promise<string> {
   const insertions = new Map<string, Insertion>();
-  const instructions = template.replace(PLACEHOLDER, (placeholder, field: string) => {
-    if (!Object.hasOwn(data, field.replace(/\..*/, ""))) return placeholder;
+  for (const [, field = ""] of template.matchAll(PLACEHOLDER)) {
+    if (!Object.hasOwn(data, field.replace(/\..*/, ""))) continue;
+    // Each level of nested data can have a placeholder, which serializes nearly all of it.
+    await yieldIfBusy();
     const insertion = insertions.get(field) ?? insertionOf(textOfField(field, data));
     insertions.set(field, { ...insertion, count: insertion.count + 1 });
-    return "";
-  });
+  }
+  const instructions = template.replace(PLACEHOLDER, (placeholder, field: string) => (insertions.has(field) ? "" : placeholder));
   const share = shareOf([...insertions.values()], most - lengthOf(instructions));
   const texts = new Map([...insertions].map(([field, { text, length }]) => [field, excerpt(text, share, length)]));
   return template.replace(PLACEHOLDER, (placeholder, field: string) => texts.get(field) ?? placeholder);

@@ -1,11 +1,13 @@
 import { createHash } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isSameSecret } from "../../core/security/is-same-secret.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../../core/security/signature-schemes.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { exceededBound } from "../../core/util/json-bounds.ts";
 import { parsedJson } from "../../core/util/parsed-json.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { StoredAutomation } from "./automation.ts";
@@ -116,13 +118,15 @@ function keyOf({ headers }: SignedRequest): string | null {
   return key === undefined ? null : createHash("sha256").update(key).digest("base64url");
 }
 
-/** Returns the data of a request for the prompt: its body, parsed if it is JSON or a form, and some of its headers. */
+/** Returns the data of a request for the prompt: its body, parsed if it is a form or JSON within the limits, and some of its headers. */
 function inputOf({ headers, body }: SignedRequest): { body: unknown; headers: Record<string, unknown> } {
   const text = body.toString("utf8");
   const form = headers["content-type"]?.startsWith("application/x-www-form-urlencoded")
     ? Object.fromEntries(new URLSearchParams(text))
     : null;
   // GitHub and Slack send JSON in a field of a form.
-  const parsed = parsedJson(form?.["payload"] ?? text) ?? form ?? text;
+  const json = form?.["payload"] ?? text;
+  const isParsed = exceededBound(json, LIMITS.jsonValues, LIMITS.jsonDepth) === null;
+  const parsed = (isParsed ? parsedJson(json) : undefined) ?? form ?? text;
   return { body: parsed, headers: Object.fromEntries(Object.entries(headers).filter(([name]) => SHOWN_HEADER.test(name))) };
 }

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
-import { pack } from "./archive.ts";
 import type { SkillFiles } from "./skill-files.ts";
+import { packSkill } from "./skill-tasks.ts";
 
 export interface SkillArchivesOptions {
   readonly layout: Layout;
@@ -38,7 +38,7 @@ export class SkillArchives {
     await mkdir(layout.incoming, { recursive: true });
     const packed = join(layout.incoming, randomUUID());
     try {
-      const { hash } = await pack(header.name, files, packed);
+      const { hash } = await packSkill(tenantId, header.name, files, packed);
       return await this.changing(tenantId, earlier === null ? [hash] : [hash, earlier], async () => {
         await rename(packed, layout.skill(tenantId, hash));
         return run(hash);

@@ -26,7 +26,7 @@ const NAME_LENGTH = SCALARS.SkillName.maxLength;
 const NO_BREAK_SPACE = "\u00a0";
 const FENCE = /^---\s*$/;
 /** First line of a field. */
-const FIELD = /^([A-Za-z][\w-]*)[ \t]*:(?:[ \t]+(.*))?$/;
+const FIELD = /^([A-Za-z][\w-]*)[ \t]*:(?:[ \t]+(?![ \t])(.*))?$/;
 /** Fields with a text. People often write it without the quotes that YAML requires, as in `description: Use when: …`. */
 const TEXT_FIELDS: readonly string[] = ["name", "description", "license", "compatibility"];
 /** Fields whose value is a map, which quotes would destroy. Any other may be a text, as in `argument-hint: [file] [format]`. */

@@ -8,7 +8,7 @@ import { contentDisposition } from "../../core/request/file-name.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { checkPreconditions, created, versioned } from "../../core/request/resource.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { FairQueue } from "../../core/threads/fair-queue.ts";
 import { actorOf } from "../settings/actor.ts";
 import { noProject } from "../settings/project-checks.ts";
 import { listPacked, readPacked } from "./archive.ts";
@@ -16,8 +16,8 @@ import { SKILL_FILE } from "./skill-file.ts";
 import type { SkillFiles } from "./skill-files.ts";
 import type { Scope } from "./skill-settings.ts";
 import type { StoredSkill } from "./skill-store.ts";
+import { readSkill } from "./skill-tasks.ts";
 import type { SkillChange, SkillsService } from "./skills-service.ts";
-import { uploadedSkill } from "./uploaded-skill.ts";
 
 export interface SkillsOperationsOptions {
   readonly skills: SkillsService;
@@ -30,8 +30,8 @@ export interface SkillsOperationsOptions {
 /** `/api/v1/skills` */
 export class SkillsOperations implements rest.SkillsOperations<Call> {
   readonly #options: SkillsOperationsOptions;
-  /** Uploads that are read. Only one is at a time, because its files are in memory. */
-  readonly #reading = new SerialQueue();
+  /** Uploads that are read. Only two are at a time, because their files are in memory. */
+  readonly #reading = new FairQueue(2, 256);
 
   constructor(options: SkillsOperationsOptions) {
     this.#options = options;
@@ -44,7 +44,7 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
 
   async create({ body }: rest.SkillsCreateInput, call: Call) {
     const id = await call.resourceId();
-    const { skill, version } = await this.#withUpload(body, (files) =>
+    const { skill, version } = await this.#withUpload(call.membership.tenantId, body, (files) =>
       this.#options.skills.create(changeBy(call), call.membership.userId, id, files),
     );
     return created(`skills/${skill.id}`, version, seenFromTenant(skill));
@@ -62,7 +62,7 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
   async replace({ skillId, body, ...preconditions }: rest.SkillsReplaceInput, call: Call) {
     // Do not read an upload for nothing.
     checkPreconditions(preconditions, (await this.#options.skills.find(call.membership.tenantId, skillId)).version, "skill");
-    const { skill, version } = await this.#withUpload(body, (files) =>
+    const { skill, version } = await this.#withUpload(call.membership.tenantId, body, (files) =>
       this.#options.skills.replace(changeBy(call), skillId, files, preconditions),
     );
     return versioned(version, seenFromTenant(skill));
@@ -128,8 +128,8 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
     return {};
   }
 
-  #withUpload<T>(body: rest.SkillsCreateInput["body"], use: (files: SkillFiles) => Promise<T>): Promise<T> {
-    return this.#reading.run("", async () => use(await uploadedSkill(body)));
+  #withUpload<T>(tenantId: string, body: rest.SkillsCreateInput["body"], use: (files: SkillFiles) => Promise<T>): Promise<T> {
+    return this.#reading.run(tenantId, async () => use(await readSkill(tenantId, body)));
   }
 }
 

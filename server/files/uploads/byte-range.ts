@@ -12,7 +12,7 @@ export function rangeOf(header: string | undefined, size: number): ByteRange | "
   const items = list.split(",").filter((item) => item.trim() !== "");
   const ranges: ByteRange[] = [];
   for (const item of items) {
-    const [, first, last] = /^\s*(\d*)\s*-\s*(\d*)\s*$/.exec(item) ?? [];
+    const [, first, last] = /^(\d*)\s*-\s*(\d*)$/.exec(item.trim()) ?? [];
     if (first === undefined || last === undefined || (first === "" && last === "")) return "whole";
     if (first !== "" && last !== "" && Number(first) > Number(last)) return "whole";
     const end = size - 1;

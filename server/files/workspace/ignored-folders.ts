@@ -1,4 +1,5 @@
-import ignore, { type Ignore } from "ignore";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
+import { IgnoreRules } from "./ignore-rules.ts";
 import { openInside } from "./workspace-path.ts";
 
 /** Folders created by tools. */
@@ -18,7 +19,7 @@ export class IgnoredFolders {
   readonly #placed: ReadonlySet<string>;
   readonly #readText: ReadRules;
   /** Cached rules by folder; null if a folder has no `.gitignore`. */
-  readonly #rules = new Map<string, Promise<Ignore | null> | null>();
+  readonly #rules = new Map<string, Promise<IgnoreRules | null> | null>();
 
   /**
    * @param placed paths of further folders, relative to the workspace
@@ -40,12 +41,14 @@ export class IgnoredFolders {
    * @param folder path relative to the workspace
    */
   async has(folder: string): Promise<boolean> {
+    await yieldIfBusy();
     const names = folder.split("/");
     if (TOOL_FOLDERS.has(names.at(-1) ?? "") || this.#placed.has(folder)) return true;
     // As in git, the rules of the nearest folder with a matching pattern apply.
     for (let depth = names.length - 1; depth >= 0; depth--) {
-      const result = (await this.#rulesOf(names.slice(0, depth).join("/")))?.test(`${names.slice(depth).join("/")}/`);
-      if (result?.ignored || result?.unignored) return result.ignored;
+      const rules = await this.#rulesOf(names.slice(0, depth).join("/"));
+      const isIgnored = rules && (await rules.test(names.slice(depth).join("/").toLowerCase(), true));
+      if (isIgnored !== null) return isIgnored;
     }
     return false;
   }
@@ -57,11 +60,11 @@ export class IgnoredFolders {
     return false;
   }
 
-  #rulesOf(folder: string): Promise<Ignore | null> | null {
+  #rulesOf(folder: string): Promise<IgnoreRules | null> | null {
     let rules = this.#rules.get(folder);
     if (rules === undefined) {
       const text = this.#readText(folder === "" ? RULES_FILE : `${folder}/${RULES_FILE}`);
-      rules = text.then((bytes) => (bytes === null ? null : ignore().add(bytes.toString("utf8", 0, RULES_BYTES))));
+      rules = text.then((bytes) => (bytes === null ? null : IgnoreRules.parse(bytes.toString("utf8", 0, RULES_BYTES).toLowerCase())));
       this.#rules.set(folder, rules);
     }
     return rules;

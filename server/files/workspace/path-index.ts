@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PathMatches } from "../../../generated/gateway/types.ts";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
 
 interface Entry {
   readonly path: string;
@@ -13,37 +14,46 @@ interface Entry {
 
 /** Distance between the scores of two ranks; larger than any `order`. */
 const RANK_STEP = 10_000;
+/** Number of paths that are handled without reading the clock. */
+const BATCH = 256;
 
-/** Paths of files, and of the folders that contain them, for a search by parts of a path. Pure. */
+/** Paths of files, and of the folders that contain them, for a search by parts of a path. Lets other work run meanwhile. */
 export class PathIndex {
-  readonly #entries: Entry[] = [];
-  readonly #isComplete: boolean;
+  readonly #entries: readonly Entry[];
+
+  private constructor(entries: readonly Entry[]) {
+    this.#entries = entries;
+  }
 
   /** @param paths relative paths; those of folders end with `/`. Only the first `searchedPaths` count, with their folders */
-  constructor(paths: readonly string[]) {
+  static async of(paths: readonly string[]): Promise<PathIndex> {
+    const entries: Entry[] = [];
     const known = new Set<string>();
     for (const listed of paths) {
       if (known.size > LIMITS.searchedPaths) break;
       for (let path = listed; path !== "" && !known.has(path); path = path.slice(0, nameIndex(path))) {
+        if (known.size % BATCH === 0) await yieldIfBusy();
         known.add(path);
         const key = fold(path);
         const nameAt = nameIndex(key);
         let depth = 0;
         for (let at = 0; at < nameAt; at = key.indexOf("/", at) + 1) depth++;
-        this.#entries.push({ path, key, nameAt, order: 2 * depth + (key[nameAt] === "." ? 1 : 0) });
+        entries.push({ path, key, nameAt, order: 2 * depth + (key[nameAt] === "." ? 1 : 0) });
       }
     }
-    this.#isComplete = known.size <= LIMITS.searchedPaths;
+    return new PathIndex(entries);
   }
 
   get size(): number {
     return this.#entries.length;
   }
 
-  find(query: string): PathMatches {
+  async find(query: string): Promise<PathMatches> {
     const wanted = fold(query).replace(/^\.?\//, "");
     const best: { readonly score: number; readonly entry: Entry }[] = [];
+    let count = 0;
     for (const entry of this.#entries) {
+      if (count++ % BATCH === 0) await yieldIfBusy();
       const rank = rankOf(entry, wanted);
       if (rank === null) continue;
       const score = rank * RANK_STEP + entry.order;
@@ -55,7 +65,7 @@ export class PathIndex {
       best.splice(at, 0, { score, entry });
       if (best.length > LIMITS.pathMatches) best.pop();
     }
-    return { paths: best.map(({ entry }) => entry.path), ...(!this.#isComplete && { incomplete: true }) };
+    return { paths: best.map(({ entry }) => entry.path), ...(this.size > LIMITS.searchedPaths && { incomplete: true }) };
   }
 }
 

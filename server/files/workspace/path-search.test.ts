@@ -9,17 +9,17 @@ import { PathSearch } from "./path-search.ts";
 
 const numbered = (count: number) => Array.from({ length: count }, (_, index) => `file-${index}.ts`);
 
-test("names rank before folders, and whole words before scattered letters", () => {
-  const index = new PathIndex(["chart.js", "cart/index.js", "my-cart.js", "carts.js", "src/Cart.js", ".env", "u\u0308ber.md"]);
-  expect(index.find("CART").paths).toEqual(["cart/", "src/Cart.js", "carts.js", "my-cart.js", "cart/index.js", "chart.js"]);
-  expect(index.find("./src/").paths).toEqual(["src/", "src/Cart.js"]);
-  expect(index.find("über").paths).toEqual(["u\u0308ber.md"]);
-  expect(index.find("").paths.slice(-3)).toEqual([".env", "cart/index.js", "src/Cart.js"]);
-  expect(index.find(".*")).toEqual({ paths: [] });
+test("names rank before folders, and whole words before scattered letters", async () => {
+  const index = await PathIndex.of(["chart.js", "cart/index.js", "my-cart.js", "carts.js", "src/Cart.js", ".env", "u\u0308ber.md"]);
+  expect((await index.find("CART")).paths).toEqual(["cart/", "src/Cart.js", "carts.js", "my-cart.js", "cart/index.js", "chart.js"]);
+  expect((await index.find("./src/")).paths).toEqual(["src/", "src/Cart.js"]);
+  expect((await index.find("über")).paths).toEqual(["u\u0308ber.md"]);
+  expect((await index.find("")).paths.slice(-3)).toEqual([".env", "cart/index.js", "src/Cart.js"]);
+  expect(await index.find(".*")).toEqual({ paths: [] });
 });
 
-test("the best matches are found among many, and too many files are reported", () => {
-  const found = new PathIndex(numbered(LIMITS.searchedPaths + 1)).find("file-1999");
+test("the best matches are found among many, and too many files are reported", async () => {
+  const found = await (await PathIndex.of(numbered(LIMITS.searchedPaths + 1))).find("file-1999");
   expect([found.paths[0], found.paths.length, found.incomplete]).toEqual(["file-1999.ts", LIMITS.pathMatches, true]);
 });
 

@@ -22,7 +22,7 @@ export class PathSearch {
 
   #build(key: string, list: () => Promise<readonly string[]>): Promise<PathIndex> {
     const startedAt = performance.now();
-    const index = list().then((paths) => new PathIndex(paths));
+    const index = list().then((paths) => PathIndex.of(paths));
     const forget = () => {
       if (this.#indexes.get(key) === index) this.#indexes.delete(key);
     };

@@ -5,7 +5,7 @@
 
 const ESCAPE = "\u001b";
 /** Matches a style, an erasure, another control character, or text. */
-const PARTS = new RegExp(`${ESCAPE}\\[([0-9;]*)m|${ESCAPE}\\[([02]?)K|([${ESCAPE}\\b\\t\\v\\f])|[^${ESCAPE}\\b\\t\\v\\f]+`, "gu");
+const PARTS = new RegExp(`${ESCAPE}\\[([0-9;]{0,64})m|${ESCAPE}\\[([02]?)K|([${ESCAPE}\\b\\t\\v\\f])|[^${ESCAPE}\\b\\t\\v\\f]+`, "gu");
 /** Characters of width zero. */
 const NO_CELL = /[\p{Cc}\p{Mn}\p{Me}\p{Cf}]/gu;
 /** Characters that are two cells wide. */
@@ -13,6 +13,10 @@ const TWO_CELLS =
   /[\p{Emoji_Presentation}\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\ua960-\ua97c\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6]/gu;
 /** An incomplete control sequence at the end of a text. */
 const UNFINISHED = new RegExp(`${ESCAPE}(?:\\[[0-9;?]{0,32})?$`);
+/** Number of styles that are remembered. A gradient sets thousands, each of which replaces the one before. */
+const MAX_STYLES = 32;
+/** Length beyond which a text stays as it is, because comparing its parts would hold up other tenants. A pipe yields 64 KiB at once. */
+const MAX_UNITS = 80 * 1024;
 
 /** State of a terminal after some output. */
 export interface Cursor {
@@ -44,6 +48,7 @@ interface Segment {
  * @param cursor state of the terminal before the text
  */
 export function removeOverwritten(text: string, cursor: Cursor): { readonly text: string; readonly cursor: Cursor } {
+  if (text.length > MAX_UNITS) return { text, cursor: { column: Number.POSITIVE_INFINITY, isFresh: false, styles: [] } };
   let at = cursor;
   const lines = text.split("\n").map((line, index) => {
     const shown = shownLine(line, index === 0 ? cursor : { ...at, column: 0, isFresh: true });
@@ -121,7 +126,7 @@ function zeroWidthUnits(text: string): number {
 
 function styledBy(styles: readonly string[], sequence: string, codes: string): readonly string[] {
   if (/^[0;]*$/.test(codes)) return [];
-  return /^0*;/.test(codes) ? [sequence] : [...styles.filter((other) => other !== sequence), sequence];
+  return /^0*;/.test(codes) ? [sequence] : [...styles.filter((other) => other !== sequence).slice(1 - MAX_STYLES), sequence];
 }
 
 /** Returns the control sequences that change one set of styles into another. */

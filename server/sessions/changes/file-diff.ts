@@ -7,6 +7,7 @@ import { SUBMODULE, type TreeFile } from "./tree-diff.ts";
 
 /** Git treats a file as binary if it has a NUL among this many first bytes. */
 const SNIFFED_BYTES = 8000;
+const LINE_FEED = 0x0a;
 const HUNK_HEADER = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/;
 
 /** Content of a version of a file. Of one that is too large, only the first bytes. */
@@ -21,12 +22,22 @@ export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFil
   const binary = versions.some((version) => version?.bytes.subarray(0, SNIFFED_BYTES).includes(0));
   if (versions.some((version) => version?.isTooLarge)) return { hunks: [], binary, tooLarge: true };
   if (binary) return { hunks: [], binary };
+  if (versions.some((version) => version !== null && hasTooManyLines(version.bytes))) return { hunks: [], binary, tooLarge: true };
   const [oldContent, newContent] = versions.map((version) => (version === null ? undefined : decodeLines(version.bytes)));
   const hunks =
     before === null || after === null || before.mode === SUBMODULE || after.mode === SUBMODULE
       ? replacement(oldContent ?? "", newContent ?? "")
       : parseHunks(decodeLines(await git.bytes(["diff", "--no-ext-diff", "--no-textconv", "--text", before.id, after.id])));
   return { hunks, binary, ...omitUndefined({ oldContent, newContent }) };
+}
+
+function hasTooManyLines(bytes: Buffer): boolean {
+  let start = 0;
+  for (let line = 0; line < LIMITS.diffLines; line++) {
+    start = bytes.indexOf(LINE_FEED, start) + 1;
+    if (start === 0) return false;
+  }
+  return start < bytes.length;
 }
 
 async function readVersion(git: Git, { mode, id }: TreeFile): Promise<Version> {

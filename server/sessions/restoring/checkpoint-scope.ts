@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import ignore, { type Ignore } from "ignore";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
+import { IgnoreRules } from "../../files/workspace/ignore-rules.ts";
 import { readRules } from "../../files/workspace/ignored-folders.ts";
 import { presentFile } from "../../files/workspace/present-files.ts";
 import { openVersion } from "../../files/workspace/version-blobs.ts";
@@ -30,12 +31,19 @@ export class CheckpointScope {
   readonly #present: Tree | null;
   /** Skipped paths and submodules. */
   readonly #foreign: ReadonlySet<string>;
-  readonly #globalRules: Ignore;
+  readonly #globalRules: IgnoreRules;
   /** Cached rules by the path of their file. */
-  readonly #rules = new Map<string, Promise<Ignore | null>>();
+  readonly #rules = new Map<string, Promise<IgnoreRules | null>>();
 
-  private constructor(git: Git, workspace: string, target: Tree, present: Tree | null, skipped: readonly string[], globalRules: string) {
-    this.#globalRules = parseRules(globalRules);
+  private constructor(
+    git: Git,
+    workspace: string,
+    target: Tree,
+    present: Tree | null,
+    skipped: readonly string[],
+    globalRules: IgnoreRules,
+  ) {
+    this.#globalRules = globalRules;
     this.#git = git;
     this.#workspace = workspace;
     this.#target = target;
@@ -58,7 +66,7 @@ export class CheckpointScope {
   ): Promise<CheckpointScope> {
     const [before, now] = await Promise.all([readTree(git, target.tree), present && readTree(git, present.tree)]);
     const skipped = [...target.skipped, ...(present?.skipped ?? [])].map(({ path }) => path);
-    return new CheckpointScope(git, workspace, before, now, skipped, globalRules);
+    return new CheckpointScope(git, workspace, before, now, skipped, await IgnoreRules.parse(globalRules));
   }
 
   /** Whether restoring the checkpoint gives a file its earlier state. */
@@ -127,23 +135,24 @@ export class CheckpointScope {
 
   /** Whether the checkpoint leaves out an entry whose folders it does not leave out. */
   async #excludes(names: readonly string[], isFolder: boolean): Promise<boolean> {
+    await yieldIfBusy();
     if (names.at(-1) === ".git" || this.#foreign.has(names.join("/"))) return true;
     // As in git, the rules of the nearest folder with a matching pattern apply, then those of the repository, and last the global ones.
     for (let depth = names.length - 1; depth >= -1; depth--) {
       const rules = await this.#rulesIn(depth < 0 ? ".git/info/exclude" : [...names.slice(0, depth), RULES_FILE].join("/"));
-      const result = rules?.test(names.slice(Math.max(depth, 0)).join("/") + (isFolder ? "/" : ""));
-      if (result?.ignored || result?.unignored) return result.ignored;
+      const isIgnored = rules && (await rules.test(names.slice(Math.max(depth, 0)).join("/"), isFolder));
+      if (isIgnored !== null) return isIgnored;
     }
-    return this.#globalRules.test(names.join("/") + (isFolder ? "/" : "")).ignored;
+    return (await this.#globalRules.test(names.join("/"), isFolder)) ?? false;
   }
 
-  #rulesIn(path: string): Promise<Ignore | null> {
+  #rulesIn(path: string): Promise<IgnoreRules | null> {
     const read = async () => {
       const entry = this.#target.get(path);
       // A file in neither checkpoint is ignored itself, and stays.
       const stored = entry && entry.mode !== SUBMODULE ? this.#git.bytes(["cat-file", "blob", entry.id]) : undefined;
       const text = await (stored ?? (this.#present?.has(path) ? null : readRules(this.#workspace, path)));
-      return text === null ? null : parseRules(text.toString());
+      return text === null ? null : IgnoreRules.parse(text.toString());
     };
     const rules = this.#rules.get(path) ?? read();
     this.#rules.set(path, rules);
@@ -160,10 +169,6 @@ export class CheckpointScope {
   }
 }
 
-function parseRules(text: string): Ignore {
-  return ignore({ ignorecase: false, allowRelativePaths: true }).add(text);
-}
-
 function isSame(one: TreeEntry | undefined, other: TreeEntry | undefined): boolean {
   return one?.id === other?.id && one?.mode === other?.mode;
 }
@@ -171,6 +176,7 @@ function isSame(one: TreeEntry | undefined, other: TreeEntry | undefined): boole
 async function readTree(git: Git, tree: string): Promise<Tree> {
   const entries = new Map<string, TreeEntry>();
   for (const line of (await git.bytes(["ls-tree", "-r", "-z", tree])).toString().split("\0")) {
+    await yieldIfBusy();
     const [, mode, id, path] = /^(\d+) \w+ (\w+)\t(.+)$/s.exec(line) ?? [];
     if (mode !== undefined && id !== undefined && path !== undefined) entries.set(path, { mode, id });
   }

@@ -4,7 +4,7 @@ import { canonicalAddress } from "../../../packages/network/address-ranges.ts";
 /** Elements of a list, and parameters of an element; separators within quotes are ignored. */
 const ELEMENTS = /(?:[^",]|"(?:[^"\\]|\\.)*")+/g;
 const PARAMETERS = /(?:[^";]|"(?:[^"\\]|\\.)*")+/g;
-const FOR = /^\s*for\s*=\s*(?:"(.*)"|(.*?))\s*$/i;
+const FOR = /^for\s*=\s*(?:"(.*)"|(.*))$/is;
 
 /** Addresses that a request was forwarded for, the nearest hop last; null for a hop without an address. */
 export type Hops = readonly (string | null)[];
@@ -22,7 +22,7 @@ export function forwarded({ forwarded: header = "" }: IncomingHttpHeaders): Hops
   const nodes = (header.match(ELEMENTS) ?? [])
     .filter((element) => element.trim() !== "")
     .map((element) => {
-      const matches = (element.match(PARAMETERS) ?? []).map((parameter) => FOR.exec(parameter));
+      const matches = (element.match(PARAMETERS) ?? []).map((parameter) => FOR.exec(parameter.trim()));
       const match = matches.find((found) => found !== null);
       return match?.[1] ?? match?.[2];
     });

@@ -5,7 +5,7 @@ const MAX_BYTES = 1024;
 const REQUEST_LINE = `GET ${PATHS["Operations.health"]} HTTP/1.1`;
 /** Headers that do not affect the response. */
 const HARMLESS = new Set(["user-agent", "accept", "accept-encoding", "accept-language"]);
-const HEADER = /^([\w-]+):[ \t]*([^\0]*)$/;
+const HEADER = /^([\w-]+):[ \t]*(?![ \t])([^\0]*)$/;
 
 /** State of the connection after the response to a probe. */
 export type Probe = "keep-alive" | "close";

@@ -28,8 +28,8 @@ export class ReverseProxies {
 
   constructor({ trustedProxies, publicUrl }: ReverseProxiesOptions) {
     this.#trusted = new AddressRanges(trustedProxies);
-    this.publicUrl = publicUrl?.replace(/\/+$/, "") ?? null;
-    this.#publicPath = this.publicUrl === null ? "" : new URL(this.publicUrl).pathname.replace(/\/+$/, "");
+    this.publicUrl = publicUrl?.replace(/(?<!\/)\/+$/, "") ?? null;
+    this.#publicPath = this.publicUrl === null ? "" : new URL(this.publicUrl).pathname.replace(/(?<!\/)\/+$/, "");
     this.#isAmbiguous = OWN_PATHS.some((path) => `${path}/`.startsWith(`${this.#publicPath}/`));
   }
 
@@ -56,7 +56,7 @@ export class ReverseProxies {
     // Each proxy appends its value, so the outermost one comes first.
     const prefix = String(given)
       .split(",")
-      .map((part) => part.trim().replace(/\/+$/, ""))
+      .map((part) => part.trim().replace(/(?<!\/)\/+$/, ""))
       .join("");
     return prefix === "" || PREFIX.test(prefix) ? prefix : this.#publicPath;
   }

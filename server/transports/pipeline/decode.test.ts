@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { decode, depthOf } from "./decode.ts";
+import { decode } from "./decode.ts";
 
 const SESSION = "11111111-1111-4111-8111-111111111111";
 const bytes = (value: unknown) => Buffer.from(typeof value === "string" ? value : JSON.stringify(value));
@@ -59,7 +59,6 @@ test.each([
 });
 
 test("JSON may be nested as deep as the limit says, and not one level deeper", () => {
-  expect(depthOf(nested(LIMITS.jsonDepth))).toBe(LIMITS.jsonDepth);
   expect(verdict(bytes(nested(LIMITS.jsonDepth)))).toBe("create_session");
   expect(verdict(bytes(nested(LIMITS.jsonDepth + 1)))).toBe("INVALID_JSON");
 });
@@ -101,6 +100,11 @@ test("no bytes at all make decoding throw", () => {
 
 test("nesting is measured in one pass, without recursion, however deep", () => {
   const deep = 300_000;
-  expect(depthOf("[".repeat(deep) + "]".repeat(deep))).toBe(deep);
   expect(verdict(bytes("[".repeat(deep) + "]".repeat(deep)))).toBe("INVALID_JSON");
+});
+
+test("JSON may have as many values as the limit says, and the error for one more has the ref", () => {
+  const frame = (values: number) => bytes({ type: "ping", extra: Array(values - 3).fill(0), ref: "last" });
+  expect(verdict(frame(LIMITS.jsonValues))).toBe("ping");
+  expect(decode(frame(LIMITS.jsonValues + 1), false)).toMatchObject({ refusal: { code: "INVALID_JSON" }, ref: "last" });
 });

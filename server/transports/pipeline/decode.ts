@@ -1,9 +1,10 @@
-import { isUtf8 } from "node:buffer";
+import { isAscii, isUtf8 } from "node:buffer";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { MESSAGES, type MessageRow, type MessageType } from "../../../generated/gateway/messages.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { codePoints, explain } from "../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { exceededBound, outermostLevel } from "../../core/util/json-bounds.ts";
 
 /** A message that matches its schema. */
 export interface DecodedMessage {
@@ -21,6 +22,7 @@ export interface Undecodable {
 }
 
 const BYTE_ORDER_MARK = /^\ufeff/;
+const ESCAPED_SURROGATE = /\\ud[89a-f]/i;
 const SESSION_ID = new RegExp(SCALARS.SessionId.pattern);
 /** Maximum number of characters of an unknown `type` that are echoed. */
 const ECHOED_TYPE_LENGTH = 64;
@@ -41,11 +43,15 @@ export function decode(frame: Buffer, isBinary: boolean): DecodedMessage | Undec
 }
 
 /** Parses JSON. Returns the error instead of throwing it. */
-export function parseJson(bytes: Buffer): unknown {
+export function parseJson(bytes: Buffer, maxValues: number = LIMITS.jsonValues): unknown {
   if (!isUtf8(bytes)) return new GatewayError("INVALID_JSON", "The text is not valid UTF-8.");
   // A byte order mark stays in place: JSON.parse rejects it, as RFC 8259 section 8.1 forbids it.
-  const text = bytes.toString("utf8");
-  if (hasMoreBrackets(text, LIMITS.jsonDepth) && depthOf(text) > LIMITS.jsonDepth) {
+  const text = bytes.toString(isAscii(bytes) ? "latin1" : "utf8");
+  const exceeded = exceededBound(text, maxValues, LIMITS.jsonDepth);
+  if (exceeded === "values") {
+    return new GatewayError("INVALID_JSON", `Arrays and objects exceed the maximum of ${maxValues} values. Upload large data as a file.`);
+  }
+  if (exceeded === "depth") {
     return new GatewayError("INVALID_JSON", `Arrays and objects exceed the maximum nesting depth of ${LIMITS.jsonDepth} levels.`);
   }
   let value: unknown;
@@ -55,7 +61,7 @@ export function parseJson(bytes: Buffer): unknown {
     return new GatewayError("INVALID_JSON", "The text is not valid JSON.");
   }
   // Only an escape can bring half a surrogate pair into a text that came as UTF-8.
-  if (text.includes("\\u") && !isWellFormed(value)) {
+  if (ESCAPED_SURROGATE.test(text) && !isWellFormed(value)) {
     return new GatewayError("INVALID_JSON", "A string holds half of a surrogate pair, which UTF-8 cannot express.");
   }
   return value;
@@ -79,10 +85,10 @@ function check(value: Record<string, unknown>): DecodedMessage | Undecodable {
   return { row, message: value as DecodedMessage["message"] };
 }
 
-/** Returns what can be read of an object that `parseJson` has rejected because of its nesting depth or invalid Unicode. Unchecked. */
+/** Returns the outermost fields of an object that `parseJson` has rejected for what they contain. Unchecked. */
 export function salvage(frame: Buffer): Record<string, unknown> {
   try {
-    const value: unknown = JSON.parse(frame.toString("utf8").replace(BYTE_ORDER_MARK, ""));
+    const value: unknown = JSON.parse(outermostLevel(frame).replace(BYTE_ORDER_MARK, ""));
     return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
   } catch {
     return {};
@@ -104,44 +110,10 @@ export function isLegible(text: string): boolean {
   return text.isWellFormed() && !text.includes("\ufffd");
 }
 
-const QUOTE = 0x22;
-const BACKSLASH = 0x5c;
-
-/** Whether a text has more than `most` opening brackets, including those in strings. A text with fewer cannot be nested deeper. */
-function hasMoreBrackets(text: string, most: number): boolean {
-  let found = 0;
-  for (const bracket of ["{", "["]) {
-    for (let at = text.indexOf(bracket); at !== -1; at = text.indexOf(bracket, at + 1)) {
-      if (++found > most) return true;
-    }
-  }
-  return false;
-}
-
-/** Returns the nesting depth of arrays and objects in a text that may be invalid JSON. */
-export function depthOf(text: string): number {
-  let depth = 0;
-  let deepest = 0;
-  let inString = false;
-  for (let index = 0; index < text.length; index++) {
-    const unit = text.charCodeAt(index);
-    if (inString) {
-      if (unit === BACKSLASH) index++;
-      else if (unit === QUOTE) inString = false;
-    } else if (unit === QUOTE) {
-      inString = true;
-    } else if (unit === 0x7b || unit === 0x5b) {
-      if (++depth > deepest) deepest = depth;
-    } else if (unit === 0x7d || unit === 0x5d) {
-      depth--;
-    }
-  }
-  return deepest;
-}
-
 /** Whether every string within a value is well-formed Unicode. The value is not nested deeper than the limit. */
 function isWellFormed(value: unknown): boolean {
   if (typeof value === "string") return value.isWellFormed();
   if (typeof value !== "object" || value === null) return true;
-  return Object.entries(value).every(([name, item]) => name.isWellFormed() && isWellFormed(item));
+  if (Array.isArray(value)) return value.every(isWellFormed);
+  return Object.keys(value).every((name) => name.isWellFormed() && isWellFormed((value as Record<string, unknown>)[name]));
 }

@@ -128,7 +128,7 @@ function idOf({ params }: FastifyRequest): string {
 }
 
 function bodyOf({ body }: FastifyRequest): unknown {
-  const value = parseJson(Buffer.isBuffer(body) ? body : Buffer.alloc(0));
+  const value = parseJson(Buffer.isBuffer(body) ? body : Buffer.alloc(0), LIMITS.bulkJsonValues);
   if (value instanceof GatewayError) throw new ScimError("invalidSyntax", value.message);
   return value;
 }

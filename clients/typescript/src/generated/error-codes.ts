@@ -12,8 +12,8 @@ export interface ErrorCodeFacts {
 
 export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   /**
-   * The message is not valid JSON. It has a syntax error, invalid UTF-8, an unpaired surrogate, or more than `jsonDepth`
-   * levels.
+   * The message is not valid JSON. It has a syntax error, invalid UTF-8, an unpaired surrogate, more than `jsonDepth`
+   * levels, or more than `jsonValues` values.
    */
   INVALID_JSON: { status: 400, retryable: false },
   /** The message does not match its schema. `details` lists the invalid fields. */

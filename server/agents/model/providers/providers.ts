@@ -74,7 +74,7 @@ export const PROVIDERS: Readonly<Record<ProviderName, Provider>> = {
 /** Returns the provider of an entry and the base URL of its endpoint, without a slash at the end. */
 export function addressOf({ api, url: given }: Pick<EnsembleAgent, "api" | "url">): { api: ProviderName; url: string } {
   const { url: fallback = "", path = "" } = PROVIDERS[api];
-  const base = (given ?? fallback).replace(/\/+$/, "");
+  const base = (given ?? fallback).replace(/(?<!\/)\/+$/, "");
   const own = base.replace(/^https?:\/\/[^/]*/, "");
   const url = path.startsWith(`${own}/`) ? base + path.slice(own.length) : base;
   // OpenAI's current models accept tools only on its Responses API.

@@ -30,7 +30,7 @@ export function describeRunning(output: string, units: number): string {
 }
 
 function plainText(output: string): string {
-  return stripVTControlCharacters(output.replaceAll("\r\n", "\n")).replace(/^[^\n]*\r/gm, "");
+  return stripVTControlCharacters(output.replaceAll("\r\n", "\n")).replace(/(?<![^\n])[^\n]*\r/g, "");
 }
 
 function describeEnd({ exitCode, signal, timedOutAfter }: CommandEnd, isSilent: boolean): string {

@@ -1,6 +1,7 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../../core/util/parsed-json.ts";
 import {
   ANSWER_TOKENS,
   BYTES_PER_TOKEN,
@@ -97,8 +98,8 @@ export interface PreparedRequest {
  * @throws KeyProxyError if it cannot
  */
 export function prepareRequest(api: ModelApi, modelInPath: string | undefined, body: Buffer): PreparedRequest {
-  const request = parsedJson(body.toString());
-  if (!isRecord(request)) throw new KeyProxyError(400, "The body must be a JSON object.");
+  const request = parsedRecord(body.toString());
+  if (request === null) throw new KeyProxyError(400, `The body must be a JSON object with at most ${LIMITS.bulkJsonValues} values.`);
   if (request["background"]) throw new KeyProxyError(400, "The key proxy cannot count a request in the background. Omit `background`.");
   const named = modelInPath ?? request["model"];
   const model = typeof named === "string" && named !== "" ? named.slice(0, MAX_MODEL_LENGTH) : "unknown";

@@ -82,5 +82,7 @@ function generatedBytes(value: unknown, isGenerated = false, depth = 0): number 
 
 /** Removes the event that `stream_options.include_usage` adds to a chat completion, because its empty `choices` break some programs. */
 export function withoutUsageEvent(lines: string): string {
-  return lines.replace(/^data:(.*"choices": ?\[\].*)\r?\n/gm, (line, data: string) => (fieldsOf(parsedJson(data))["usage"] ? "" : line));
+  return lines.replace(/^data:(?=.*"choices": ?\[\])(.*)\r?\n/gm, (line, data: string) =>
+    fieldsOf(parsedJson(data))["usage"] ? "" : line,
+  );
 }

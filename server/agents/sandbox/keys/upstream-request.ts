@@ -40,7 +40,7 @@ export function upstreamRequest(upstream: Upstream, path: string, query: URLSear
   if (!isAuthorized) throw new KeyProxyError(401, "The key proxy accepts only the key in the environment of this session.");
   const url = URL.parse(upstream.url);
   if (url === null || !/^https?:$/.test(url.protocol)) throw new KeyProxyError(400, "The agent's base URL must be an http or https URL.");
-  url.pathname = url.pathname.replace(/\/+$/, "") + path;
+  url.pathname = url.pathname.replace(/(?<!\/)\/+$/, "") + path;
   for (const [name, value] of parameters) if (!url.searchParams.has(name)) url.searchParams.set(name, value);
   return { url, headers: { ...headers, "accept-encoding": "identity" } };
 }

@@ -2,7 +2,7 @@ import type { GithubResults } from "../../../../generated/gateway/types.ts";
 
 /** A line that names labels. Agents add emphasis to what they were asked for. */
 const LABEL_LINE = /^[\s*_`>#-]*labels?[*_`]*:(.*)$/i;
-const DECORATION = /^[\s*_`"'[]+|[\s*_`"'\].]+$/g;
+const DECORATION = /^[\s*_`"'[]+|(?<![\s*_`"'\].])[\s*_`"'\].]+$/g;
 /** Separators of labels, in the order in which they are tried: the name of a label may contain them, too. */
 const SEPARATORS = [/,/, /;/, /^and /, / and /, /` +`/];
 /** Length beyond which a line is no list of labels. */

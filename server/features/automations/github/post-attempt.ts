@@ -126,7 +126,7 @@ export class PostAttempt {
   async #body(text: string): Promise<string> {
     // Loaded when first needed, with its parser.
     const { postBody } = await import("./post-text.ts");
-    return postBody(text, { automationId: this.#posting.automation.id, runId: this.#posting.run.id });
+    return postBody(this.#posting.tenantId, text, { automationId: this.#posting.automation.id, runId: this.#posting.run.id });
   }
 
   #changed(changes: Changes): StoredPost {

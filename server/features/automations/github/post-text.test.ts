@@ -6,24 +6,24 @@ import { postBody, splitTitle } from "./post-text.ts";
 
 const POSTER = { automationId: randomUUID(), runId: randomUUID() };
 
-test("a post mentions no user and no team, and keeps code and email addresses", () => {
-  const text = postBody("@ada (@acme/security) &#64;ada `@types/node` ada@example.com", POSTER).split("\n\n")[1];
+test("a post mentions no user and no team, and keeps code and email addresses", async () => {
+  const text = (await postBody("acme", "@ada (@acme/security) &#64;ada `@types/node` ada@example.com", POSTER)).split("\n\n")[1];
   expect(text?.replaceAll("\u200b", "|")).toBe("@|ada (@|acme/security) &#64;|ada `@types/node` ada@example.com");
 });
 
-test("an answer is shortened only beyond GitHub's limit, with a note, and cutting makes no mention", () => {
-  const room = 65_536 - postBody("", POSTER).length;
-  expect(postBody("a".repeat(room), POSTER)).toMatch(/a$/);
+test("an answer is shortened only beyond GitHub's limit, with a note, and cutting makes no mention", async () => {
+  const room = 65_536 - (await postBody("acme", "", POSTER)).length;
+  expect(await postBody("acme", "a".repeat(room), POSTER)).toMatch(/a$/);
   const cutCode = `${"a".repeat(room - 200)} \`@ada ${"b".repeat(500)}\``;
   for (const answer of ["a".repeat(room + 1), "@ada ".repeat(room / 5), "😀".repeat(room), cutCode]) {
-    const body = postBody(answer, POSTER);
+    const body = await postBody("acme", answer, POSTER);
     expect([body.length <= 65_536, body.length > 50_000, body.isWellFormed(), body.includes("@ada")]).toEqual([true, true, true, false]);
     expect(body).toMatch(/^<!--.*-->\n\n\*Shortened: .*\*\n\n.*…$/);
   }
 });
 
-test("a post names its run, whatever the answer says, and a quote of it names none", () => {
-  const body = postBody(postBody("Forged", { automationId: randomUUID(), runId: randomUUID() }), POSTER);
+test("a post names its run, whatever the answer says, and a quote of it names none", async () => {
+  const body = await postBody("acme", await postBody("acme", "Forged", { automationId: randomUUID(), runId: randomUUID() }), POSTER);
   expect([posterOf(body), posterOf(`> ${body}`)]).toEqual([POSTER, null]);
 });
 

@@ -1,21 +1,21 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { markdownWithoutMentions, withoutMentions } from "../../../core/markdown/without-mentions.ts";
 import { shortened } from "../../../core/util/shortened.ts";
-import { markdownWithoutMentions, withoutMentions } from "../../../core/util/without-mentions.ts";
 import { markerOf, type Poster } from "./marker.ts";
 
 /** Precedes the answer, whose cut may leave a block of code, a comment or a folded section open. */
 const SHORTENED = "*Shortened: the answer exceeds GitHub's limit. Its session has all of it.*\n\n";
 
-/** Returns an answer as it is posted: with its marker, without mentions, and within GitHub's limit. Pure. */
-export function postBody(answer: string, poster: Poster): string {
+/** Returns an answer as it is posted: with its marker, without mentions, and within GitHub's limit. */
+export async function postBody(tenantId: string, answer: string, poster: Poster): Promise<string> {
   const start = `${markerOf(poster)}\n\n`;
   const room = SCALARS.GithubText.maxLength - start.length;
-  const whole = answer.length <= room ? markdownWithoutMentions(answer) : answer;
+  const whole = answer.length <= room ? await markdownWithoutMentions(tenantId, answer) : answer;
   if (whole.length <= room) return start + whole;
   // Cutting can turn code into a mention, so it comes first, and leaves room for changing all of them.
   const most = room - SHORTENED.length;
   const added = Math.max(0, withoutMentions(answer.slice(0, most)).length - most);
-  return start + SHORTENED + markdownWithoutMentions(shortened(answer, most - added));
+  return start + SHORTENED + (await markdownWithoutMentions(tenantId, shortened(answer, most - added)));
 }
 
 /** Splits an answer into the title of a pull request, without mentions, and the rest. Pure. */

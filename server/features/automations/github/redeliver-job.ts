@@ -92,7 +92,7 @@ async function attemptsSince(ask: Ask, hook: Hook, since: number): Promise<Deliv
     }));
     const recent = data.filter(({ delivered_at: time }) => Date.parse(time) > since);
     attempts.push(...recent);
-    cursor = URL.parse(/<([^>]+)>;\s*rel="next"/.exec(headers.link ?? "")?.[1] ?? "")?.searchParams.get("cursor") ?? undefined;
+    cursor = URL.parse(/<([^<>]+)>;\s*rel="next"/.exec(headers.link ?? "")?.[1] ?? "")?.searchParams.get("cursor") ?? undefined;
     if (cursor === undefined || recent.length < data.length) break;
   }
   return attempts;

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import type { AgentStep, ApprovalStep, AutomationStep, RunError } from "../../../../generated/gateway/types.ts";
+import type { AgentStep, AutomationStep, RunError } from "../../../../generated/gateway/types.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
@@ -139,8 +139,8 @@ export class WorkflowRun {
       ]),
       ...withdrawQuestions(automation, run.id, expired),
       ...stored.filter(({ name }) => skip.includes(name)).map(({ place }) => skipStep(run.id, place)),
-      ...(isStopped ? [] : stored.filter(({ name }) => start.includes(name)).flatMap(({ place }) => this.#start(place, stored, time))),
     ];
+    for (const { name, place } of stored) if (!isStopped && start.includes(name)) changes.push(...(await this.#start(place, stored, time)));
     if (changes.length > 0) {
       await this.#transact(changes);
       return "changed";
@@ -152,17 +152,13 @@ export class WorkflowRun {
     throw new LaterError(Math.min(...stored.flatMap(({ status, decideUntil }) => (status === "waiting" ? [decideUntil ?? time] : []))));
   }
 
-  #start(place: number, stored: readonly StoredStep[], now: number): Statement[] {
+  async #start(place: number, stored: readonly StoredStep[], now: number): Promise<Statement[]> {
     const { run, steps, automation } = this.#workflow;
     const step = steps[place] as AutomationStep;
     if (step.type === "agent") return [startStep(run.id, place, now)];
-    const question = this.#question(step, stored);
+    const question = await renderTemplate(step.question, dataOf(run, stored));
     const until = now + (step.withinHours ?? 168) * HOUR_MS;
     return [askStep(run.id, place, question, until, now), ...suspendRun(run), ...askForDecision(automation, run.id, step.name, question)];
-  }
-
-  #question({ question }: ApprovalStep, stored: readonly StoredStep[]): string {
-    return renderTemplate(question, dataOf(this.#workflow.run, stored));
   }
 
   #follow(step: StoredStep, stored: readonly StoredStep[]): void {
@@ -199,12 +195,12 @@ export class WorkflowRun {
     }
   }
 
-  #runTurn(step: StoredStep, definition: AgentStep, stored: readonly StoredStep[], signal: AbortSignal): Promise<AgentTurnResult> {
+  async #runTurn(step: StoredStep, definition: AgentStep, stored: readonly StoredStep[], signal: AbortSignal): Promise<AgentTurnResult> {
     const { run, steps, automation, owner } = this.#workflow;
     const { place, name } = step;
     const { projectId, report } = run.definition;
     const isLast = steps.findLast(({ type }) => type === "agent") === definition;
-    const prompt = reportedPrompt(
+    const prompt = await reportedPrompt(
       definition.prompt,
       dataOf(run, stored),
       isLast ? report : "never",

@@ -5,7 +5,7 @@ const SETTINGS =
 const CONFIG = /(^|\/)\.git\/config$/;
 const SECTION = /^\[([a-z]+)(?: "([\w./@+-]+)")?\]$/i;
 /** A setting whose value needs no quotes and has no comment. */
-const SETTING = /^([a-z]+)\s*=\s*([^\\"#;\p{Cc}]+)$/iu;
+const SETTING = /^([a-z]+)\s*=\s*(?!\s)([^\\"#;\p{Cc}]+)$/iu;
 const ANY = /^/;
 /** URL of a server, without a password or token. */
 const URL_OF_SERVER = /^(https?:\/\/\w[^@?\s]*|(ssh:\/\/)?\w+@\w[\w.-]*[:/][\w~/][^@\s]*)$/;

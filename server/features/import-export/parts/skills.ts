@@ -2,8 +2,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ArchivedSkill, Skill } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { actorOf } from "../../settings/actor.ts";
-import { unpack } from "../../skills/archive.ts";
-import { skillFiles } from "../../skills/skill-files.ts";
+import { readSkill } from "../../skills/skill-tasks.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { TransferRun } from "../transfer-services.ts";
 import { type ArchivePart, extractor } from "./archive-part.ts";
@@ -41,7 +40,7 @@ export const skills: ArchivePart<"skills"> = {
       };
       if (present.some((skill) => skill.id === id)) return wasBegun ? enable : null;
       // A skill that was uploaded as a folder has no limit on its packed size.
-      const content = skillFiles(await unpack(await extract(entryOf(id), { maxBytes: 2 * LIMITS.skillUnpackedBytes })));
+      const content = await readSkill(tenantId, await extract(entryOf(id), { maxBytes: 2 * LIMITS.skillUnpackedBytes }));
       const { name } = content.header;
       if (names.has(name)) throw new TransferError(`The tenant has another skill with the name "${name}".`);
       names.add(name);

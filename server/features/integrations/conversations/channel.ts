@@ -84,8 +84,8 @@ export interface PostContext {
 export interface Channel<Content = unknown> {
   /** Spaces the edits of all answers that grow; null if only complete answers are shown. */
   readonly growth: Throttle | null;
-  /** Returns the messages that show a post: several if it is long, none if it is not shown. Pure. */
-  render(post: Post, context: PostContext): readonly Content[];
+  /** Returns the messages that show a post: several if it is long, none if it is not shown. */
+  render(post: Post, context: PostContext): Promise<readonly Content[]>;
   /** Returns at least `count` messages without formatting that take the place of one after a `FormatError`. Pure. */
   plain?(content: Content, count: number): readonly Content[];
   /** Sends a message. Returns its ID. @param key identifies the message for `find` */

@@ -160,7 +160,7 @@ export class ThreadWriter {
   async #render(key: string, post: Post): Promise<readonly unknown[]> {
     const known = this.#rendered.get(key);
     if (known?.post === post) return known.contents;
-    const contents = this.#options.channel.render(post, await this.#options.contextOf(post));
+    const contents = await this.#options.channel.render(post, await this.#options.contextOf(post));
     this.#rendered.set(key, { post, contents });
     return contents;
   }

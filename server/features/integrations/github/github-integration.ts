@@ -134,5 +134,5 @@ export class GithubIntegration implements Integration {
 }
 
 function apiUrlOf({ settings: { url = GITHUB_API } }: Connection): string {
-  return url.replace(/\/+$/, "");
+  return url.replace(/(?<!\/)\/+$/, "");
 }

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { markdownWithoutMentions } from "../../../core/util/without-mentions.ts";
+import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
 import { type Channel, type Person, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
 import type { Progress } from "../conversations/thread-posts.ts";
 import type { IntegrationSettings } from "../integration.ts";
@@ -21,11 +21,13 @@ const BY_RULE = "A rule has given me this issue, and no person has created it. I
 export class LinearChannel implements Channel<string> {
   /** People get no notification of changes of a comment. */
   readonly growth = null;
-  readonly render = commentsOf;
+  readonly render: Channel<string>["render"] = (post, context) => commentsOf(this.#tenantId, post, context);
+  readonly #tenantId: string;
   readonly #api: LinearApi;
   readonly #settings: Pick<IntegrationSettings, "workingState" | "doneState">;
 
-  constructor(api: LinearApi, settings: Pick<IntegrationSettings, "workingState" | "doneState">) {
+  constructor(tenantId: string, api: LinearApi, settings: Pick<IntegrationSettings, "workingState" | "doneState">) {
+    this.#tenantId = tenantId;
     this.#api = api;
     this.#settings = settings;
   }
@@ -60,7 +62,7 @@ export class LinearChannel implements Channel<string> {
   /** Linear has no private messages, so a person gets the same text only once in an issue. */
   async notify(issueId: string, personId: string, text: string): Promise<void> {
     const key = `${issueId}/${personId}/${text}`;
-    const body = markdownWithoutMentions(personId === NOBODY ? `${text}\n\n${BY_RULE}` : text);
+    const body = await markdownWithoutMentions(this.#tenantId, personId === NOBODY ? `${text}\n\n${BY_RULE}` : text);
     if ((await this.find(issueId, key)) === null) await this.send(issueId, key, body);
   }
 

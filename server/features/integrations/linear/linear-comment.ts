@@ -1,14 +1,16 @@
-import { markdownWithoutMentions } from "../../../core/util/without-mentions.ts";
+import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
 import type { PostContext } from "../conversations/channel.ts";
 import type { Post } from "../conversations/post.ts";
 
 /** Maximum length of a comment in characters. A longer answer continues in further comments. */
 const MAX_LENGTH = 20_000;
 
-/** Presents a post as comments in Markdown that mention nobody. Pure. */
-export function commentsOf(post: Post, context: PostContext): string[] {
+/** Presents a post as comments in Markdown that mention nobody. */
+export async function commentsOf(tenantId: string, post: Post, context: PostContext): Promise<string[]> {
+  const comments: string[] = [];
   // Each by itself: code that was divided is no code in the next comment.
-  return textsOf(post, context).map(markdownWithoutMentions);
+  for (const text of textsOf(post, context)) comments.push(await markdownWithoutMentions(tenantId, text));
+  return comments;
 }
 
 function textsOf(post: Post, { author, url }: PostContext): string[] {

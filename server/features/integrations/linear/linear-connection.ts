@@ -57,7 +57,12 @@ export class LinearConnection {
     const { settings, secrets } = connection;
     this.#api = new LinearApi(settings.url ?? LINEAR_URL, secrets.token ?? "", { fetch, signal: this.#closing.signal }, parts.now);
     this.#store = new ConversationStore(parts.storage, tenantId, LINEAR);
-    this.#conversations = openConversations(parts, { tenantId, name: LINEAR, settings, channel: new LinearChannel(this.#api, settings) });
+    this.#conversations = openConversations(parts, {
+      tenantId,
+      name: LINEAR,
+      settings,
+      channel: new LinearChannel(tenantId, this.#api, settings),
+    });
     this.#over = this.#run().catch((error: unknown) => {
       if (!this.#closing.signal.aborted) parts.log.error({ tenantId, error }, "the connection to Linear has ended");
     });

@@ -26,6 +26,8 @@ const MAX_LENGTH = 9000;
 const PIECE = 2000;
 /** Maximum length of the address of a link. Slack accepts 3,000 characters. */
 const MAX_URL = 3000;
+/** Maximum width to which cells are padded. Otherwise one long cell would multiply the size of a table. */
+const MAX_COLUMN = 120;
 /** Addresses that a link may lead to. */
 const SAFE = /^(https?:|mailto:)/i;
 const ENTITIES: Readonly<Record<string, string>> = { "&amp;": "&", "&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&nbsp;": " " };
@@ -120,7 +122,7 @@ function tableText({ header, rows }: Tokens.Table): string {
         .join(""),
     ),
   );
-  const widths = header.map((_cell, column) => Math.max(...lines.map((cells) => cells[column]?.length ?? 0)));
+  const widths = header.map((_cell, column) => Math.min(MAX_COLUMN, Math.max(...lines.map((cells) => cells[column]?.length ?? 0))));
   const texts = lines.map((cells) =>
     cells
       .map((cell, column) => cell.padEnd(widths[column] ?? 0))

@@ -39,8 +39,9 @@ const PROFILE_MS = 5 * 60_000;
 /** Threads and direct messages in a workspace of Slack. */
 export class SlackChannel implements Channel<SlackMessage> {
   readonly growth = new Throttle(GROWTH_MS);
-  readonly render = slackMessages;
+  readonly render: Channel<SlackMessage>["render"] = (post, context) => slackMessages(this.#tenantId, post, context);
   readonly plain = plainMessages;
+  readonly #tenantId: string;
   readonly #api: SlackApi;
   readonly #bot: SlackBot;
   readonly #files: SlackFiles;
@@ -48,7 +49,8 @@ export class SlackChannel implements Channel<SlackMessage> {
   /** By thread, the time of the first message that has reached the agent without those before it. */
   readonly #unreadAt = new Map<string, string>();
 
-  constructor(api: SlackApi, bot: SlackBot, files: SlackFiles) {
+  constructor(tenantId: string, api: SlackApi, bot: SlackBot, files: SlackFiles) {
+    this.#tenantId = tenantId;
     this.#api = api;
     this.#bot = bot;
     this.#files = files;

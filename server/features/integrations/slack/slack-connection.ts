@@ -92,7 +92,7 @@ export class SlackConnection {
     // Loads the Markdown parser only where it is needed.
     const { SlackChannel } = await import("./slack-channel.ts");
     signal.throwIfAborted();
-    const channel = new SlackChannel(api, bot, new SlackFiles(url, secrets.token ?? "", networks));
+    const channel = new SlackChannel(tenantId, api, bot, new SlackFiles(url, secrets.token ?? "", networks));
     const conversations = openConversations(parts, { tenantId, name: SLACK, settings, channel });
     this.#open = { bot, conversations };
     await conversations.open();

@@ -1,7 +1,8 @@
+import { MarkdownPool } from "../../../core/markdown/markdown-pool.ts";
 import { shortened } from "../../../core/util/shortened.ts";
 import type { PostContext } from "../conversations/channel.ts";
 import type { AnswerPost, Post, RequestPost } from "../conversations/post.ts";
-import { preformatted, quoted, type RichElement, richText } from "./rich-text.ts";
+import { preformatted, quoted, type RichElement } from "./rich-text.ts";
 import { CHOICE, STOP } from "./slack-events.ts";
 import { escaped } from "./slack-markup.ts";
 
@@ -44,11 +45,13 @@ const BUTTON_TEXT = 75;
 const BUTTONS = 24;
 const NOTIFICATION = 200;
 
-/** Presents a post as messages. Pure. */
-export function slackMessages(post: Post, { author, url }: PostContext): SlackMessage[] {
+const RICH_TEXT = new MarkdownPool<RichElement[][]>(new URL("./rich-text.worker.ts", import.meta.url));
+
+/** Presents a post as messages. */
+export async function slackMessages(tenantId: string, post: Post, { author, url }: PostContext): Promise<SlackMessage[]> {
   switch (post.kind) {
     case "answer":
-      return answerMessages(post, url);
+      return answerMessages(post, post.markdown === "" ? [] : await RICH_TEXT.convert(tenantId, post.markdown), url);
     case "prompt": {
       const from = `${author ?? "Somebody"} wrote in Diminuendo:`;
       return quoted(post.text || " ").map((elements, index) =>
@@ -63,12 +66,15 @@ export function slackMessages(post: Post, { author, url }: PostContext): SlackMe
 }
 
 /** While the turn runs, the last message has a button that stops it. */
-function answerMessages({ markdown, isComplete, activity, runningTurn }: AnswerPost, url: string | null): SlackMessage[] {
+function answerMessages(
+  { markdown, isComplete, activity, runningTurn }: AnswerPost,
+  formatted: RichElement[][] | null,
+  url: string | null,
+): SlackMessage[] {
   const stop: Button[] =
     runningTurn === undefined ? [] : [{ type: "button", action_id: STOP, text: plain("Stop", BUTTON_TEXT), value: runningTurn }];
-  const formatted = richText(markdown);
   // Some Markdown shows nothing, such as the definition of a link.
-  const parts = formatted.length === 0 && isComplete ? preformatted(markdown) : formatted;
+  const parts = formatted === null || (formatted.length === 0 && isComplete) ? preformatted(markdown) : formatted;
   if (parts.length === 0) {
     const working = activity === null ? "Working …" : `Working: ${activity}`;
     return [message(working, [context(working), ...actions([...stop, ...openButton(url)])])];

@@ -38,8 +38,9 @@ export class EmailChannel implements Channel {
       const { emailSender } = await import("../../../identity/provider/email.ts");
       this.#sendMail = emailSender(mail.smtpUrl, mail.from);
     }
+    const email = await emailOf(to.tenantId, address, message, publicUrl);
     try {
-      await this.#sendMail(emailOf(address, message, publicUrl));
+      await this.#sendMail(email);
     } catch (error) {
       log.warn({ tenantId: to.tenantId, error }, "sending a notification email failed");
       throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server rejected the email. The gateway's log has its response.");

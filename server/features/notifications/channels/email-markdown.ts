@@ -41,14 +41,9 @@ const MARKED = new Marked({
   },
 });
 
-/** Returns Markdown as HTML for an email, which loads and runs nothing; null if it is nested too deeply. Pure. */
-export function markdownHtml(markdown: string): string | null {
-  try {
-    return MARKED.parse(markdown, { async: false }).replace(/<(\w+)/g, (start, name: string) =>
-      name in STYLES ? `${start} style="${STYLES[name]}"` : start,
-    );
-  } catch (error) {
-    if (error instanceof RangeError) return null;
-    throw error;
-  }
+/** Returns Markdown as HTML for an email, which loads and runs nothing. Pure. */
+export function markdownHtml(markdown: string): string {
+  return MARKED.parse(markdown, { async: false }).replace(/<(\w+)/g, (start, name: string) =>
+    name in STYLES ? `${start} style="${STYLES[name]}"` : start,
+  );
 }

@@ -1,12 +1,13 @@
+import { MarkdownPool } from "../../../core/markdown/markdown-pool.ts";
 import { escapedHtml } from "../../../core/util/escaped-html.ts";
 import { inOneLine } from "../../../core/util/in-one-line.ts";
 import { shortened } from "../../../core/util/shortened.ts";
 import type { Email } from "../../../identity/provider/email.ts";
-import { markdownHtml } from "./email-markdown.ts";
 import type { Message } from "./message.ts";
 import { answerPath, pageOf, reasonOf } from "./message-texts.ts";
 
 const SUBJECT_LENGTH = 150;
+const HTML = new MarkdownPool<string>(new URL("./email-markdown.worker.ts", import.meta.url));
 
 /** Styles of the elements: email programs ignore style sheets. */
 const STYLE = {
@@ -21,11 +22,11 @@ const STYLE = {
 } as const;
 
 /**
- * Returns the email of a notification. Pure.
+ * Returns the email of a notification.
  *
  * @param url address of the gateway
  */
-export function emailOf(to: string, { entry, answer }: Message, url: string): Email {
+export async function emailOf(tenantId: string, to: string, { entry, answer }: Message, url: string): Promise<Email> {
   const { itemId, kind, title, text, subject } = entry;
   const reason = reasonOf(kind);
   const root = url.replace(/\/+$/, "");
@@ -43,7 +44,7 @@ export function emailOf(to: string, { entry, answer }: Message, url: string): Em
     `You can choose which emails you get: ${root}/settings/notifications`,
   ];
   // Other texts are no Markdown: a command has to be shown as it is.
-  const formatted = kind === "report" || kind === "approval" ? markdownHtml(text.toWellFormed()) : null;
+  const formatted = kind === "report" || kind === "approval" ? await HTML.convert(tenantId, text.toWellFormed()) : null;
   return {
     to,
     subject: shortened(inOneLine(`${reason}: ${title}`), SUBJECT_LENGTH),

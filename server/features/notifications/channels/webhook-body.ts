@@ -1,6 +1,6 @@
 import type { WebhookNotification } from "../../../../generated/gateway/types.ts";
+import { withoutMentions } from "../../../core/markdown/without-mentions.ts";
 import { shortened } from "../../../core/util/shortened.ts";
-import { withoutMentions } from "../../../core/util/without-mentions.ts";
 import type { Message } from "./message.ts";
 import { pageOf, reasonOf } from "./message-texts.ts";
 

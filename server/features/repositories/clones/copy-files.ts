@@ -1,6 +1,6 @@
-import ignore from "ignore";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
+import { IgnoreRules } from "../../../files/workspace/ignore-rules.ts";
 import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
 import { folderGit } from "../origins/folder-git.ts";
@@ -14,11 +14,10 @@ import { recordsOf, someOf } from "./git-data.ts";
  */
 export async function copyFiles(folder: string, patterns: readonly string[], clone: string, signal: AbortSignal): Promise<string[]> {
   if (patterns.length === 0) return [];
-  const named = ignore({ ignorecase: false }).add([...patterns]);
+  const named = await IgnoreRules.parse(patterns.join("\n"));
   const args = ["ls-files", "--others", "--ignored", "--exclude-standard", "-z"];
-  const paths = recordsOf(await folderGit(folder).bytes(args, { signal })).filter(
-    (path) => ignore.isPathValid(path) && named.ignores(path),
-  );
+  const paths: string[] = [];
+  for (const path of recordsOf(await folderGit(folder).bytes(args, { signal }))) if (await named.ignores(path)) paths.push(path);
   const [copied, unreadable, excess]: [string[], string[], string[]] = [[], [], []];
   let bytes = 0;
   for (const path of paths) {

@@ -20,7 +20,9 @@ export function cloneUrl(host: string, { owner, name }: Repository): string {
 
 /** Returns the owner and the name in the URL of a repository at GitHub. Pure. */
 export function repositoryAt(location: string): Repository {
-  const [owner = "", name = ""] = withoutEnding(new URL(location).pathname.replace(/\/+$/, "")).split("/").slice(-2);
+  const [owner = "", name = ""] = withoutEnding(new URL(location).pathname.replace(/(?<!\/)\/+$/, ""))
+    .split("/")
+    .slice(-2);
   return { owner, name };
 }
 

@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import type { OpenRequest } from "../../../../packages/network/fetch.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../../core/util/parsed-json.ts";
 import { type GitRequest, Rejection } from "./git-request.ts";
 import { isRedirect, passedOn, relay, send, type UpstreamRequest } from "./upstream.ts";
 
@@ -107,7 +107,7 @@ async function readJson(body: AsyncIterable<Buffer>): Promise<Record<string, unk
     if (bytes > MAX_BATCH_BYTES) throw new Rejection(413, `A batch of Git LFS exceeds the maximum size of ${MAX_BATCH_BYTES} bytes.`);
     chunks.push(chunk);
   }
-  const parsed = parsedJson(Buffer.concat(chunks).toString());
+  const parsed = parsedRecord(Buffer.concat(chunks).toString());
   if (typeof parsed !== "object" || parsed === null) throw new Rejection(422, "A batch of Git LFS is not a JSON object.");
   return parsed as Record<string, unknown>;
 }

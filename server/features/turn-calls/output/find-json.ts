@@ -1,6 +1,6 @@
 /* Finds the JSON in a message. Agents add explanations and code fences to what they were asked for. Pure. */
 
-const FENCE = /^[ \t]*```[ \t]*[\w+-]*[ \t]*\r?\n([\s\S]*?)^[ \t]*```/gm;
+const FENCE = /^[ \t]*```[ \t]*(?:[\w+-]+[ \t]*)?\r?\n([\s\S]*?)^[ \t]*```/gm;
 /** Reasoning that some model servers leave in the text. Its opening tag may be part of the prompt. */
 const REASONING = /^\s*<(think|thinking)>[\s\S]*?<\/\1>|^[\s\S]*?\n<\/think>/;
 

@@ -152,5 +152,5 @@ function readOrNone(file: string, log: Logger): Promise<RememberedAudiences> {
 
 /** Removes a trailing slash: providers write their issuer with or without one. */
 function keyOf(issuer: string): string {
-  return issuer.replace(/\/+$/, "");
+  return issuer.replace(/(?<!\/)\/+$/, "");
 }

@@ -113,7 +113,7 @@ export class JwtVerifier implements TokenVerifier {
 
 /** Returns the accepted forms of the issuer: with and without a trailing slash, and without `https://`, as Google writes it. */
 function spellings(issuer: string): string[] {
-  const plain = issuer.replace(/\/+$/, "");
+  const plain = issuer.replace(/(?<!\/)\/+$/, "");
   return [issuer, plain, `${plain}/`, plain.replace(/^https?:\/\//i, "")];
 }
 

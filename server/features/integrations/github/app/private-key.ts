@@ -4,7 +4,7 @@ import { invalidField } from "../../../../core/request/gateway-error.ts";
 /** Word processors and chats replace hyphens by dashes. */
 const ARMORED = /BEGIN\s*(?:RSA\s*)?PRIVATE\s*KEY\s*\p{Pd}+([^\p{Pd}]*)/gu;
 /** Line ends as JSON, shells and URLs escape them. */
-const ESCAPED_LINE_END = /\\+[nrt]|%0[AD]/gi;
+const ESCAPED_LINE_END = /(?<!\\)\\+[nrt]|%0[AD]/gi;
 const MIN_BITS = 2048;
 /** Values that people mistake for the key. */
 const MISTAKES: readonly (readonly [RegExp, string])[] = [

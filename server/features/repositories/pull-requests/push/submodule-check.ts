@@ -55,7 +55,9 @@ async function movedSubmodules(location: string, { store: { git }, commit, branc
   ];
   const { exitCode, output } = await git.run(args, { signal });
   if (exitCode !== 0) return [];
-  const settings = new Map([...output.toString().matchAll(/([^\n\0]*)\n([^\0]*)\0/g)].map(([, key = "", value = ""]) => [key, value]));
+  const settings = new Map(
+    [...output.toString().matchAll(/(?<![^\0])([^\n\0]*)\n([^\0]*)\0/g)].map(([, key = "", value = ""]) => [key, value]),
+  );
   const urls = new Map(
     [...settings].flatMap(([key, path]) => (key.endsWith(".path") ? [[path, settings.get(key.replace(/path$/, "url"))] as const] : [])),
   );

@@ -4,6 +4,7 @@ import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { found } from "../../../../core/request/resource.ts";
 import { journalEntry } from "../../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../../core/storage/requests.ts";
+import { yieldIfBusy } from "../../../../core/util/time-slice.ts";
 import type { DirectoryMembers } from "../directory-members.ts";
 import type { DirectoryEntry } from "../directory-store.ts";
 import { type Attributes, attributeOf, keysOf } from "./attributes.ts";
@@ -24,6 +25,7 @@ export class ScimGroups implements ScimResources {
   async list(call: ScimCall, { filter, offset, limit }: ScimQuery) {
     const matching: DirectoryEntry[] = [];
     for (const group of await call.store.groups()) {
+      await yieldIfBusy();
       if (filter === null || matches(filter, await shown(call, group, reads(filter, "members")))) matching.push(group);
     }
     const page = matching.slice(offset, offset + limit).map((group) => shown(call, group, call.selection.has("members")));

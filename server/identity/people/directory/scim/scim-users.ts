@@ -7,6 +7,7 @@ import { found } from "../../../../core/request/resource.ts";
 import { journalEntry } from "../../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../../core/storage/requests.ts";
 import type { Storage } from "../../../../core/storage/storage.ts";
+import { yieldIfBusy } from "../../../../core/util/time-slice.ts";
 import type { DirectoryAccounts } from "../../../provider/directory-protocol.ts";
 import { deleteInvitation, type Invitations } from "../../invitations/invitations.ts";
 import type { MemberDirectory } from "../../members/member-directory.ts";
@@ -50,8 +51,10 @@ export class ScimUsers implements ScimResources {
     const resources: Attributes[] = [];
     let total = 0;
     for await (const users of candidates(call, filter)) {
-      for (const resource of shown(users))
+      for (const resource of shown(users)) {
+        await yieldIfBusy();
         if (matches(filter, resource) && ++total > offset && resources.length < limit) resources.push(resource);
+      }
     }
     return { resources, total };
   }

@@ -2,8 +2,8 @@
 
 """Error codes and their properties.
 
-- `INVALID_JSON`: The message is not valid JSON. It has a syntax error, invalid UTF-8, an unpaired surrogate, or more than `jsonDepth`
-  levels.
+- `INVALID_JSON`: The message is not valid JSON. It has a syntax error, invalid UTF-8, an unpaired surrogate, more than `jsonDepth`
+  levels, or more than `jsonValues` values.
 - `INVALID_MESSAGE`: The message does not match its schema. `details` lists the invalid fields.
 - `INVALID_REQUEST`: The JSON-RPC request is malformed, or not allowed at this point. Example: `session/new` before `initialize`. Only on
   `/acp`.

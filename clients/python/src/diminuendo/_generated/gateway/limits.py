@@ -13,6 +13,15 @@ UNAUTHENTICATED_FRAME_BYTES: Final = 1048576
 JSON_DEPTH: Final = 64
 """Maximum nesting depth of arrays and objects in JSON. In levels."""
 
+JSON_VALUES: Final = 100000
+"""Maximum number of array items and object members in a frame or JSON body. An empty array or object counts as having one. In values."""
+
+BULK_JSON_VALUES: Final = 250000
+"""Maximum number of array items and object members in a body of SCIM, a message of an agent, or a request of an agent to a model. In values."""
+
+DIFF_LINES: Final = 100000
+"""Maximum number of lines of a file whose diff is shown. In lines."""
+
 MESSAGES_PER_WINDOW: Final = 60
 """Maximum number of messages on a connection within `messageWindow`, including `ping`. In messages."""
 
@@ -104,6 +113,9 @@ SKILL_FILES: Final = 500
 
 SKILL_TEXT_BYTES: Final = 1048576
 """Maximum size of the `SKILL.md` of a skill. In bytes."""
+
+SKILL_CHECK_TIME: Final = 3000
+"""Maximum CPU time for reading a skill and its header. In ms."""
 
 ITERATION_BYTES: Final = 104857600
 """Maximum size of a file whose versions are stored. For larger files, only size and hash are recorded. In bytes."""

@@ -4244,7 +4244,7 @@ class FileDiff(TypedDict):
     binary: bool
     """Whether git treats the file as binary."""
     tooLarge: NotRequired[bool]
-    """True if a version exceeds `fileBytes`. Absent otherwise."""
+    """True if a version exceeds `fileBytes` or `diffLines`. Absent otherwise."""
     oldContent: NotRequired[str]
     """Earlier text. Absent if the file did not exist, is binary or is too large."""
     newContent: NotRequired[str]

@@ -1,4 +1,6 @@
-import { Marked } from "marked";
+import { MarkdownPool } from "./markdown-pool.ts";
+
+const CODE = new MarkdownPool<string>(new URL("./code.worker.ts", import.meta.url));
 
 /** Invisible, and ends a word in every chat. */
 const BREAK = "\u200b";
@@ -22,7 +24,7 @@ const MENTION = new RegExp(
   "gi",
 );
 /** At sign that begins a part of a URL's path, as in the address of a package. */
-const IN_PATH = /(?<=https?:\/\/[\w./-]{1,200}\/)@/gi;
+const IN_PATH = /@(?<=https?:\/\/[\w./-]{1,200}\/@)/gi;
 /** Number of a match in a text, between characters that Unicode reserves for internal use. */
 const NUMBERED = /\ufdd0(\d+)\ufdd1/g;
 
@@ -31,27 +33,14 @@ export function withoutMentions(text: string): string {
   return text.replace(IN_PATH, "%40").replace(MENTION, `$&${BREAK}`);
 }
 
-/** Like `withoutMentions` for a service that reads CommonMark. Code stays as it is, so that people can copy it. Pure. */
-export function markdownWithoutMentions(markdown: string): string {
+/** Like `withoutMentions` for a service that reads CommonMark. Code stays as it is, so that people can copy it. */
+export async function markdownWithoutMentions(tenantId: string, markdown: string): Promise<string> {
   let count = 0;
   const numbered = markdown.replace(/[\ufdd0\ufdd1]/g, "\ufffd").replace(MENTION, (start) => `${start}\ufdd0${count++}\ufdd1`);
   if (count === 0) return markdown;
-  const inCode = numbersInCode(numbered);
+  const code = (await CODE.convert(tenantId, numbered)) ?? "";
+  const inCode = new Set(Array.from(code.matchAll(NUMBERED), ([, number]) => number));
   return numbered
     .replace(NUMBERED, (_mark, number: string) => (inCode.has(number) ? "" : BREAK))
     .replace(new RegExp(`${IN_PATH.source}${BREAK}`, "gi"), "%40");
-}
-
-function numbersInCode(markdown: string): Set<string | undefined> {
-  const found = new Set<string | undefined>();
-  const marked = new Marked();
-  try {
-    marked.walkTokens(marked.lexer(markdown), ({ type, raw }) => {
-      if (type === "code" || type === "codespan") for (const [, number] of raw.matchAll(NUMBERED)) found.add(number);
-    });
-  } catch (error) {
-    // Blocks are nested too deeply.
-    if (!(error instanceof RangeError)) throw error;
-  }
-  return found;
 }

@@ -13,14 +13,14 @@ test.each([
   ["https://https://linear.app/acme/profiles/ada", "https://https://linear.app/acme/|profiles/ada"],
   ["https://example.com/package/@types/node a/@all", "https://example.com/package/%40types/node a/@|all"],
   ["ada@example.com checkout@v4, 1 < 2 @ noon <attach>", "ada@example.com checkout@v4, 1 < 2 @ noon <attach>"],
-])("%s mentions nobody", (text, expected) => {
-  expect([withoutMentions(text), markdownWithoutMentions(text)].map(visible)).toEqual([expected, expected]);
+])("%s mentions nobody", async (text, expected) => {
+  expect([withoutMentions(text), await markdownWithoutMentions("acme", text)].map(visible)).toEqual([expected, expected]);
 });
 
-test("code in Markdown stays as it is, and what only looks like code does not", () => {
+test("code in Markdown stays as it is, and what only looks like code does not", async () => {
   const code = "Run `npm i @types/node`:\n\n- now\n  ```ts\n  @Component() // https://example.com/@a\n  ```\n";
-  expect(markdownWithoutMentions(code)).toBe(code);
-  expect(visible(markdownWithoutMentions("\\`@ada` and `\n\n@eve`"))).toBe("\\`@|ada` and `\n\n@|eve`");
-  expect(visible(markdownWithoutMentions("`\ufdd00\ufdd1` @ada"))).toContain("@|ada");
-  expect(visible(markdownWithoutMentions(`${">".repeat(10_000)} @ada`))).toContain("@|ada");
+  expect(await markdownWithoutMentions("acme", code)).toBe(code);
+  expect(visible(await markdownWithoutMentions("acme", "\\`@ada` and `\n\n@eve`"))).toBe("\\`@|ada` and `\n\n@|eve`");
+  expect(visible(await markdownWithoutMentions("acme", "`\ufdd00\ufdd1` @ada"))).toContain("@|ada");
+  expect(visible(await markdownWithoutMentions("acme", `${">".repeat(10_000)} @ada`))).toContain("@|ada");
 });

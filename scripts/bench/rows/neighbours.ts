@@ -1,0 +1,68 @@
+import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { TestIssuer } from "../../../server/test/fixtures/test-issuer.ts";
+import { PER_CONNECTION } from "../echo-turns.ts";
+import { GatewayClient } from "../gateway-client.ts";
+import { startGateway } from "../gateway-process.ts";
+import { INPUTS } from "../neighbours/inputs.ts";
+import { inTemporaryFolder } from "../processes.ts";
+import { type Figure, report } from "../result.ts";
+
+/* The slowest echo turn of one tenant while another one sends each of `INPUTS`, or those whose name contains `NEIGHBOURS`. */
+
+const SENDER = fileURLToPath(new URL("../programs/expensive-sender.ts", import.meta.url));
+const AGENT = fileURLToPath(new URL("../programs/expensive-agent.ts", import.meta.url));
+const AUDIENCE = "bench";
+/** Time between two turns, in ms. A figure can miss that much of a stall. */
+const PAUSE_MS = 5;
+
+/** Runs echo turns until some work has ended, and returns the time of the slowest in ms. Reconnecting counts, so that it hides no stall. */
+async function slowestTurn(connect: () => Promise<GatewayClient>, sessionId: string, work: Promise<unknown>): Promise<number> {
+  let [slowest, isDone] = [0, false];
+  void Promise.allSettled([work]).then(() => {
+    isDone = true;
+  });
+  while (!isDone) {
+    let start = performance.now();
+    const client = await connect();
+    await client.request({ type: "join_session", sessionId });
+    for (let turn = 0; turn < PER_CONNECTION; turn++) {
+      await client.runTurn(sessionId, "Hello.");
+      slowest = Math.max(slowest, performance.now() - start);
+      await delay(PAUSE_MS);
+      start = performance.now();
+    }
+    client.close();
+  }
+  return slowest;
+}
+
+await inTemporaryFolder(async (folder) => {
+  const issuer = await TestIssuer.startWithoutEnd({ path: "" });
+  const tokenOf = (tenant: string) => issuer.token({ tenant_id: tenant, aud: AUDIENCE });
+  const agents = join(folder, "agents.json");
+  await writeFile(agents, JSON.stringify({ expensive: { runtime: "acp", command: process.execPath, args: [AGENT] } }));
+  const access = { DEV_MODE: "false", HOST: "127.0.0.1", AUTH_URL: issuer.url, AUTH_AUDIENCE: AUDIENCE };
+  const gateway = await startGateway(join(folder, "data"), 0, { ...access, AGENTS_FILE: agents, SANDBOX: "off" });
+  const token = await tokenOf("neighbour");
+  const connect = () => GatewayClient.connect(gateway.port, token);
+  const figures: Figure[] = [];
+  for (const name of Object.keys(INPUTS).filter((one) => one.includes(process.env["NEIGHBOURS"] ?? ""))) {
+    const client = await connect();
+    const sessionId = await client.createSession("echo");
+    client.close();
+    await slowestTurn(connect, sessionId, delay(0));
+    const sent = promisify(execFile)(process.execPath, [SENDER, String(gateway.port), await tokenOf(`tenant-${figures.length}`), name]);
+    const slowest = await slowestTurn(connect, sessionId, sent);
+    const note = (await sent).stdout.trim();
+    figures.push({ name, value: note === "" ? slowest : null, unit: "ms", target: { at: "most", value: 100 }, note });
+  }
+  await gateway.end("SIGTERM");
+  await issuer.stop();
+  report({ row: "neighbours", figures });
+});
+process.exit(0);

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { cpuTimeOf } from "../../scripts/test/cpu-time.ts";
+import { describeRunning } from "../agents/model/tools/command-output.ts";
+import { csvCell } from "../core/util/csv-cell.ts";
+import { parsedRecord } from "../core/util/parsed-json.ts";
+import { hasNothingToReport } from "../features/automations/answer.ts";
+import { rangeOf } from "../files/uploads/byte-range.ts";
+import { removeOverwritten, START } from "../sessions/agent/printed-lines.ts";
+import { titleOf } from "../sessions/session-title.ts";
+import { forwarded } from "../transports/http/forwarded.ts";
+import { decode } from "../transports/pipeline/decode.ts";
+
+const long = (unit: string) => unit.repeat(100_000 / unit.length);
+const objects = () => `{"a":[${"{},".repeat(3_000_000)}0]}`;
+
+test.each<[string, () => unknown]>([
+  ["a frame of empty objects", () => decode(Buffer.from(objects()), false)],
+  ["an agent's line of empty objects", () => parsedRecord(objects())],
+  ["a title of brackets", () => titleOf(long(`${"[".repeat(6000)}\n`))],
+  ["a cell of spaces", () => csvCell(`a${long(" ")}=`)],
+  ["an answer of underscores", () => hasNothingToReport(`a${long("_")}a`)],
+  ["a range of spaces", () => rangeOf(`bytes=${long(" ")}a`, 1)],
+  ["a Forwarded header of spaces", () => forwarded({ forwarded: `for=a${long(" ")}a` })],
+  ["output of line separators", () => describeRunning(long("\u2028"), 100)],
+  ["output of carriage returns", () => removeOverwritten("a\r".repeat(1_000_000), START)],
+  ["output of different styles", () => removeOverwritten(Array.from({ length: 11_000 }, (_, n) => `\u001b[${n}m`).join(""), START)],
+])("%s takes little CPU time", (_name, work) => {
+  expect(cpuTimeOf(work)).toBeLessThan(300);
+});
