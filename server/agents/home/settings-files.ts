@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
-import { parseJsonWithComments } from "../../../packages/text-files/json-with-comments.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import { readHomeFile, writeHomeFile } from "./home-files.ts";
 import type { SignInFields } from "./home-plan.ts";
+import { parseSettings } from "./parse-settings.ts";
 
 type Fields = Record<string, unknown>;
 
@@ -31,10 +31,5 @@ function withField(record: Fields, original: unknown, [name = "", ...deeper]: re
 }
 
 function recordIn(text: string | null): Fields {
-  try {
-    const value = parseJsonWithComments(text ?? "{}");
-    return isRecord(value) ? value : {};
-  } catch {
-    return {};
-  }
+  return parseSettings(text ?? "") ?? {};
 }

@@ -1,14 +1,14 @@
 import { parseEnv } from "node:util";
-import { parseJsonWithComments } from "../../../../packages/text-files/json-with-comments.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
+import { parseSettings } from "../../home/parse-settings.ts";
 import { type Fields, fieldsOf } from "./model-apis.ts";
 
 /** Parses TOML, variables or JSON, by the file's name. Returns null for invalid text, which the agent reports itself. */
 export async function parseConfig(text: string, path = ""): Promise<Fields | null> {
   // Few sessions need this parser.
-  const parse = path.endsWith(".toml") ? (await import("smol-toml")).parse : path.endsWith(".env") ? parseEnv : parseJsonWithComments;
+  const parse = path.endsWith(".toml") ? (await import("smol-toml")).parse : path.endsWith(".env") ? parseEnv : parseSettings;
   try {
-    return fieldsOf(parse(text));
+    return parse(text);
   } catch {
     return null;
   }

@@ -1,6 +1,6 @@
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson, parsedRecord } from "../../../core/util/parsed-json.ts";
 import { BYTES_PER_TOKEN, MAX_MODEL_LENGTH } from "../../runtime/token-counts.ts";
 import { type Fields, fieldsOf, type ModelApi } from "./model-apis.ts";
 
@@ -30,19 +30,26 @@ export class ResponseCounter {
   /** Reads whole lines of the body. */
   read(lines: string): void {
     for (const line of lines.replace(/\r?\n$/, "").split(/\r?\n/)) {
-      if (line === "") this.#data = "";
+      if (line === "") this.#readEvent(true);
       else if (!STREAM_LINE.test(line)) this.#document += line;
       else if (line.startsWith("data:")) {
+        const isFirst = this.#data === "";
         this.#data += line.slice("data:".length);
-        const event = parsedJson(this.#data);
-        if (event !== undefined) this.#data = "";
-        if (isRecord(event)) this.#add(event);
+        // Parsing after each further line would take quadratic time.
+        if (isFirst) this.#readEvent(false);
       }
     }
   }
 
+  #readEvent(hasEnded: boolean): void {
+    const event = this.#data === "" ? null : parsedRecord(this.#data);
+    if (hasEnded || event !== null) this.#data = "";
+    if (event !== null) this.#add(event);
+  }
+
   /** Returns the usage of what was read. Call it once. */
   end(): ModelUsage {
+    this.#readEvent(true);
     const document = parsedJson(this.#document);
     if (document === undefined) this.#generatedTokens += Math.ceil(this.#document.length / BYTES_PER_TOKEN);
     // Without `alt=sse`, Gemini streams an array.
@@ -82,7 +89,5 @@ function generatedBytes(value: unknown, isGenerated = false, depth = 0): number 
 
 /** Removes the event that `stream_options.include_usage` adds to a chat completion, because its empty `choices` break some programs. */
 export function withoutUsageEvent(lines: string): string {
-  return lines.replace(/^data:(?=.*"choices": ?\[\])(.*)\r?\n/gm, (line, data: string) =>
-    fieldsOf(parsedJson(data))["usage"] ? "" : line,
-  );
+  return lines.replace(/^data:(?=.*"choices": ?\[\])(.*)\r?\n/gm, (line, data: string) => (parsedRecord(data)?.["usage"] ? "" : line));
 }
