@@ -129,6 +129,7 @@ import "./requirements/activity.tsp";
 import "./requirements/queue.tsp";
 import "./requirements/turn-calls.tsp";
 import "./requirements/settings.tsp";
+import "./requirements/json-values.tsp";
 import "./requirements/names.tsp";
 import "./requirements/rewinds.tsp";
 import "./requirements/search.tsp";

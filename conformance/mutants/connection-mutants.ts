@@ -112,6 +112,9 @@ export const CONNECTION_MUTANTS: readonly Mutant[] = [
       return null;
     },
   })),
+  onSocket({ name: "no-limit-on-values", rule: "WS-VALUES-1", about: "Accepts JSON with any number of values." }, () => ({
+    toServer: (frame) => (Array.isArray(frame["pad"]) && frame["pad"].length > 1 ? changed(frame, { pad: [] }) : frame),
+  })),
   onServerFrame({ name: "undocumented-field-type", rule: "WS-FRAME-7", about: "The time in `turn_started` is a string." }, (frame) =>
     frame["type"] === "turn_started" ? changed(frame, { ts: String(frame["ts"]) }) : frame,
   ),

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { exceededBound, outermostLevel } from "./json-bounds.ts";
+import { exceededBound, outerFields } from "./json-bounds.ts";
 
 const VALUE = fc.jsonValue({ stringUnit: fc.constantFrom(...'"\\[]{},ü') });
 
@@ -23,12 +23,11 @@ test.each(['["\\"\\', '["\\"', '["abc', "]]]]]"])("measuring ends for the invali
   expect(exceededBound(text, 2)).toBeNull();
 });
 
-test("the outermost level keeps the fields around nested values", () => {
+test("the fields around nested values are read", () => {
   fc.assert(
     fc.property(VALUE, (value) => {
-      const json = Buffer.from(JSON.stringify({ id: 1, nested: [value], ref: '"]ü' }));
-      expect(JSON.parse(outermostLevel(json))).toEqual({ id: 1, nested: null, ref: '"]ü' });
+      const json = Buffer.from(JSON.stringify({ id: 1, nested: { value, id: 2 }, ref: '"]ü' }));
+      expect(JSON.parse(outerFields(json))).toEqual({ id: 1, ref: '"]ü' });
     }),
   );
-  expect(outermostLevel(Buffer.from(JSON.stringify(Array(2000).fill(0))))).toBe("");
 });

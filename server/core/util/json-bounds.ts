@@ -7,8 +7,13 @@ const BACKSLASH = 0x5c;
 const CONTENT = /[^"\\]*(?:\\.[^"\\]*){0,1000}/sy;
 /** Numbers, literals, colons and white space. */
 const FILLER = /[^"[\]{},]*/y;
-/** Maximum number of commas and nested values that `outermostLevel` reads. */
-const MAX_PARTS = 1000;
+const STRING = String.raw`"(?:[^"\\]|\\.)*"`;
+/** A field whose value is not an array or object. */
+const FIELD = String.raw`\s*${STRING}\s*:\s*(?:${STRING}|[\w.+-]+)\s*`;
+const FIRST_FIELDS = new RegExp(String.raw`^\s*\{((?:${FIELD},)+)`);
+const LAST_FIELDS = new RegExp(String.raw`((?:,${FIELD})+)\}\s*$`);
+/** Size that `outerFields` reads at each end. */
+const END_BYTES = 4096;
 
 /**
  * Returns the first limit that a text exceeds; null if there is none. The text may be invalid JSON.
@@ -36,25 +41,11 @@ export function exceededBound(text: string, maxValues: number, maxDepth = maxVal
   return null;
 }
 
-/** Returns JSON in which nested arrays and objects are null; an empty text if the outermost level alone is too large. */
-export function outermostLevel(json: Buffer): string {
-  const kept: string[] = [];
-  const { length } = json;
-  let depth = 0;
-  let from = 0;
-  let parts = 0;
-  for (let at = 0; at < length; at++) {
-    const byte = json[at] as number;
-    if (byte === QUOTE) {
-      for (at++; at < length && json[at] !== QUOTE; at++) if (json[at] === BACKSLASH) at++;
-    } else if (isClosing(byte)) {
-      if (--depth === 1) from = at + 1;
-    } else if (isOpening(byte) ? ++depth === 2 : depth === 1 && byte === COMMA) {
-      if (++parts > MAX_PARTS) return "";
-      if (depth === 2) kept.push(json.toString("utf8", from, at));
-    }
-  }
-  return depth === 0 ? [...kept, json.toString("utf8", from)].join("null") : "";
+/** Returns a JSON object with the short fields at the start and end of a large one, where clients put the type and ID of a message. */
+export function outerFields(json: Buffer): string {
+  const first = FIRST_FIELDS.exec(json.subarray(0, END_BYTES).toString())?.[1]?.slice(0, -1);
+  const last = LAST_FIELDS.exec(json.subarray(-END_BYTES).toString())?.[1]?.slice(1);
+  return `{${[first, last].filter((fields) => fields !== undefined).join(",")}}`;
 }
 
 function isOpening(unit: number): boolean {

@@ -4,7 +4,7 @@ import { MESSAGES, type MessageRow, type MessageType } from "../../../generated/
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { codePoints, explain } from "../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { exceededBound, outermostLevel } from "../../core/util/json-bounds.ts";
+import { exceededBound, outerFields } from "../../core/util/json-bounds.ts";
 
 /** A message that matches its schema. */
 export interface DecodedMessage {
@@ -26,6 +26,8 @@ const ESCAPED_SURROGATE = /\\ud[89a-f]/i;
 const SESSION_ID = new RegExp(SCALARS.SessionId.pattern);
 /** Maximum number of characters of an unknown `type` that are echoed. */
 const ECHOED_TYPE_LENGTH = 64;
+/** Size up to which a rejected frame is parsed as a whole. */
+const SALVAGED_BYTES = 128 * 1024;
 
 /**
  * Decodes a frame: checks UTF-8, JSON, nesting depth, message type and fields. Pure.
@@ -85,10 +87,10 @@ function check(value: Record<string, unknown>): DecodedMessage | Undecodable {
   return { row, message: value as DecodedMessage["message"] };
 }
 
-/** Returns the outermost fields of an object that `parseJson` has rejected for what they contain. Unchecked. */
+/** Returns what can be read of an object that `parseJson` has rejected because of a limit or invalid Unicode. Unchecked. */
 export function salvage(frame: Buffer): Record<string, unknown> {
   try {
-    const value: unknown = JSON.parse(outermostLevel(frame).replace(BYTE_ORDER_MARK, ""));
+    const value: unknown = JSON.parse((frame.length > SALVAGED_BYTES ? outerFields(frame) : frame.toString()).replace(BYTE_ORDER_MARK, ""));
     return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
   } catch {
     return {};
