@@ -1,4 +1,4 @@
-import { rejects } from "node:assert/strict";
+import { match, rejects } from "node:assert/strict";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { Tenant } from "./tenant.ts";
@@ -39,7 +39,8 @@ export const INPUTS: Readonly<Record<string, (tenant: Tenant) => Promise<unknown
     }),
   "agent: message of 16 MiB of empty objects": (tenant) => rejects(tenant.turn("expensive", "objects"), /values/),
   "agent: tool call with most values": (tenant) => tenant.turn("expensive", "values"),
-  "agent: text of 16 MiB": (tenant) => tenant.turn("expensive", "text"),
+  // The events can exceed the send buffer of the sender's own connection.
+  "agent: text of 16 MiB": (tenant) => tenant.turn("expensive", "text").catch(({ message }: Error) => match(message, /reads too slowly/)),
   "agent: colours and overwritten lines": (tenant) => tenant.turn("expensive", "terminal"),
   "agent: .gitignore with wildcards, then a path search": async (tenant) =>
     tenant.request(200, `sessions/${await tenant.turn("expensive", "gitignore")}/files/matches?query=a`),

@@ -45,7 +45,11 @@ await inTemporaryFolder(async (folder) => {
   const issuer = await TestIssuer.startWithoutEnd({ path: "" });
   const tokenOf = (tenant: string) => issuer.token({ tenant_id: tenant, aud: AUDIENCE });
   const agents = join(folder, "agents.json");
-  await writeFile(agents, JSON.stringify({ expensive: { runtime: "acp", command: process.execPath, args: [AGENT] } }));
+  // Tenants also share the agent host, but echo turns would not show its stalls. So the gateway reads this agent's output itself.
+  await writeFile(
+    agents,
+    JSON.stringify({ expensive: { runtime: "acp", command: process.execPath, args: [AGENT], outlivesGateway: false } }),
+  );
   const access = { DEV_MODE: "false", HOST: "127.0.0.1", AUTH_URL: issuer.url, AUTH_AUDIENCE: AUDIENCE };
   const gateway = await startGateway(join(folder, "data"), 0, { ...access, AGENTS_FILE: agents, SANDBOX: "off" });
   const token = await tokenOf("neighbour");
