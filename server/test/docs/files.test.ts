@@ -16,5 +16,5 @@ test("the program and the shell commands run as written", async () => {
 
 test("the URLs of buckets are valid", () => {
   const urls = [...PAGE.text.matchAll(/`(s3:\/\/\S+)`/g)].map(([, url = ""]) => url);
-  expect(urls.map((OBJECTS_URL) => readConfig({ OBJECTS_URL }).bucket?.prefix)).toEqual(["prefix/", "prefix/"]);
+  expect(urls.map((OBJECTS_URL) => readConfig({ OBJECTS_URL }).bucket?.prefix)).toEqual(["prefix/", "prefix/", "prefix/"]);
 });
