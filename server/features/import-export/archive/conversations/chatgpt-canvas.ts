@@ -1,4 +1,5 @@
-import { type Diff, type Json, listIn, recordIn, textIn } from "./conversation.ts";
+import { resolveMarks } from "./chatgpt-marks.ts";
+import { type Diff, type DocumentVersion, type Json, listIn, type OmitParts, recordIn, textIn } from "./conversation.ts";
 import { type Documents, documentName } from "./documents.ts";
 import type { PythonPatterns } from "./python-patterns.ts";
 
@@ -36,6 +37,11 @@ export class Canvas {
     const name = documentName(textIn(canvas["title"]), textIn(canvas["textdoc_type"]));
     const [first, ...later] = listIn(input["updates"]).flatMap((update) => this.#update(recordIn(update), name));
     return first === undefined ? [] : [{ ...first, newText: (later.at(-1) ?? first).newText }];
+  }
+
+  /** Returns the documents that have changed since the last call, without ChatGPT's marks. */
+  takeChanged(omit: OmitParts): DocumentVersion[] {
+    return this.#documents.takeChanged().map(([path, text]) => [path, path.endsWith(".md") ? resolveMarks(text, {}, omit) : text]);
   }
 
   #create(id: string, { name, title, type, content }: Json): Diff[] {

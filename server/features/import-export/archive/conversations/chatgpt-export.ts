@@ -1,5 +1,4 @@
 import { Canvas } from "./chatgpt-canvas.ts";
-import { resolveMarks } from "./chatgpt-marks.ts";
 import { chatGptMessages } from "./chatgpt-messages.ts";
 import { branchTo, type Conversation, type Json, OMITTED, type OmitParts, recordIn, textIn, timeOf } from "./conversation.ts";
 import { Documents } from "./documents.ts";
@@ -13,8 +12,6 @@ export function chatGptConversation(json: Json, omit: OmitParts, patterns = new 
   const hasMessage = (node: Json) => node["message"] !== null && node["message"] !== undefined;
   const shown = branch.filter(hasMessage).map((node) => recordIn(node["message"]));
   omit(OMITTED.branches, [...nodes.values()].filter(hasMessage).length - shown.length);
-  const documents = new Documents(omit);
-  const messages = chatGptMessages(shown, new Canvas(documents, patterns), omit);
   return {
     product: "chatgpt",
     id: textIn(json["conversation_id"]) || textIn(json["id"]) || null,
@@ -22,8 +19,7 @@ export function chatGptConversation(json: Json, omit: OmitParts, patterns = new 
     createdAt: timeOf(json["create_time"]),
     updatedAt: timeOf(json["update_time"]),
     isArchived: json["is_archived"] === true,
-    messages,
-    documents: new Map([...documents.texts].map(([path, text]) => [path, path.endsWith(".md") ? resolveMarks(text, {}, omit) : text])),
+    messages: chatGptMessages(shown, new Canvas(new Documents(omit), patterns), omit),
   };
 }
 

@@ -40,7 +40,8 @@ export function chatGptMessages(branch: readonly Json[], canvas: Canvas, omit: O
   return stepsOf(branch).flatMap((step) => {
     const { message, tool } = step;
     const parts = tool === "" ? messageParts(message, canvas, omit) : toolParts(step, canvas, omit);
-    return parts.length === 0 ? [] : { side: roleOf(message) === "user" ? "user" : "agent", parts, time: timeOf(message["create_time"]) };
+    const side = roleOf(message) === "user" ? "user" : "agent";
+    return parts.length === 0 ? [] : { side, parts, documents: canvas.takeChanged(omit), time: timeOf(message["create_time"]) };
   });
 }
 

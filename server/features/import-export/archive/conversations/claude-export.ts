@@ -35,7 +35,6 @@ export function claudeConversation(json: Json, omit: OmitParts): Conversation {
     updatedAt: timeOf(json["updated_at"]),
     isArchived: false,
     messages: shown.flatMap((message) => messageOf(message, documents, omit) ?? []),
-    documents: documents.texts,
   };
 }
 
@@ -48,7 +47,7 @@ function messageOf(message: Json, documents: Documents, omit: OmitParts): Messag
   if (!hasContent) blocks.push({ type: "text", text: textIn(message["text"]) || message["content"] });
   const isAnswer = sender === "assistant";
   const parts = [...claudeParts(isAnswer ? blocks.flatMap(untagged) : blocks, documents, omit), ...attachedFiles(message)];
-  return { side: isAnswer ? "agent" : "user", parts, time: timeOf(message["created_at"]) };
+  return { side: isAnswer ? "agent" : "user", parts, documents: documents.takeChanged(), time: timeOf(message["created_at"]) };
 }
 
 /** Reads `attachments`, which have a text, and `files`, which have only a name and may repeat them. */

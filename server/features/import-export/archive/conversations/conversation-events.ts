@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../../../generated/gateway/serializers.ts";
 import type { Media, ToolContent } from "../../../../../generated/gateway/types.ts";
@@ -55,6 +56,8 @@ function turnsOf(messages: readonly Message[]): Turn[] {
 class EventWriter {
   readonly events: TimedEvent[] = [];
   readonly #options: EventOptions;
+  /** Latest version of each document. */
+  readonly #iterations = new Map<string, number>();
   #ts: number;
   #calls = 0;
   /** Text of the open turn's answer. */
@@ -78,6 +81,7 @@ class EventWriter {
       this.#advance(message.time);
       for (const part of message.parts) if (!isBlank(part)) this.#part(turnId, part);
     }
+    for (const [path, written] of [...prompt, ...answer].flatMap(({ documents = [] }) => documents)) this.#version(turnId, path, written);
     const whole = limitTurnText(this.#answer);
     if (answer.length === 0 || answer.at(-1)?.isStopped) this.#add({ type: "turn_stopped", turnId, partialText: whole, usage: NO_USAGE });
     else this.#add({ type: "turn_complete", turnId, finalText: whole, stopReason: "end_turn", usage: NO_USAGE });
@@ -119,6 +123,15 @@ class EventWriter {
       if (content.length > 0) this.#addLimited({ type: "tool_call_update", ...call, content });
       this.#add({ type: "tool_error", ...call, message: truncate(text, LIMITS.errorMessageLength) || "The tool call failed." });
     } else this.#addLimited({ type: "tool_result", ...call, output: text, ...(diffs.length + files.length > 0 && { content }) });
+  }
+
+  /** Records a version of a document, from which forks and rewinds restore it. */
+  #version(turnId: string, path: string, text: string): void {
+    const iteration = (this.#iterations.get(path) ?? 0) + 1;
+    const content = { size: Buffer.byteLength(text), hash: createHash("sha256").update(text).digest("hex") };
+    const change = iteration === 1 ? ({ change: "created", earlier: "absent" } as const) : ({ change: "modified" } as const);
+    this.#iterations.set(path, iteration);
+    this.#add({ type: "file_changed", turnId, path, iteration, ...content, ...change });
   }
 
   #shown(file: FilePart): { text: string; media: Media } {

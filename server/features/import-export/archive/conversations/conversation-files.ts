@@ -15,7 +15,7 @@ const NAME_LENGTH = 255;
 
 /** Stores the files and documents of a conversation for its session. Returns a function that describes each file for an event. */
 export async function storeFiles(
-  { messages, documents }: Conversation,
+  { messages }: Conversation,
   sessionId: string,
   context: ImportContext,
   assets?: ExportAssets,
@@ -34,7 +34,12 @@ export async function storeFiles(
       stored.set(file.id || file, { name: shownName(file.name + extension), mimeType, size: bytes.length, url });
     } else if (asset === undefined) tally.omit(OMITTED.files);
   }
-  for (const [path, text] of documents ?? []) await writeDocument(join(staging.workspace(sessionId), path), text, context);
+  const versions = messages.flatMap(({ documents = [] }) => documents);
+  for (const [, text] of versions) {
+    checkAborted();
+    await writeKeptFile(staging, sessionId, Buffer.from(text));
+  }
+  for (const [path, text] of new Map(versions)) await writeDocument(join(staging.workspace(sessionId), path), text, context);
   return (file) => stored.get(file.id || file) ?? { name: shownName(file.name), mimeType: "application/octet-stream" };
 }
 

@@ -141,7 +141,7 @@ function valuesOf(element: JsonElement): Parsed[] {
 function hashOf(conversation: Conversation): string {
   const messages = conversation.messages.map(({ side, parts, time }) => ({ side, text: textOf(parts), time }));
   return createHash("sha256")
-    .update(JSON.stringify({ ...conversation, messages, documents: undefined }))
+    .update(JSON.stringify({ ...conversation, messages }))
     .digest("hex");
 }
 

@@ -13,8 +13,6 @@ export interface Conversation {
   readonly isArchived: boolean;
   /** The messages that the product shows, oldest first. */
   readonly messages: readonly Message[];
-  /** Texts of the workspace's files, by their safe paths. */
-  readonly documents?: ReadonlyMap<string, string>;
 }
 
 export interface Message {
@@ -22,9 +20,14 @@ export interface Message {
   /** Content in its order. A user's message has only texts and files. */
   readonly parts: readonly Part[];
   readonly time: number | null;
+  /** Files of the workspace that the message changes, with their new texts. */
+  readonly documents?: readonly DocumentVersion[];
   /** Whether the user interrupted the agent here. */
   readonly isStopped?: boolean;
 }
+
+/** Text of a document, with a path that is safe to write to. */
+export type DocumentVersion = readonly [path: string, text: string];
 
 export type Part = TextPart | ToolPart | FilePart;
 

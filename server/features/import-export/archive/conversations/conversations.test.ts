@@ -93,6 +93,8 @@ test("the archive of the privacy portal brings uploads, generated images and doc
   expect(events[0]).toMatchObject({ attachments: [{ name: "notes.txt", size: 5, url: expect.stringContaining(session) }] });
   expect(events[4]).toMatchObject({ media: { name: "loaf.gif", mimeType: "image/gif" } });
   expect(await ada.items(`${session}/files`)).toMatchObject([{ path: "Plan.md", size: 3 }]);
+  const fork = await ada.call("POST", `${session}/fork`, {});
+  expect(await ada.items(`sessions/${fork.id}/files`)).toMatchObject([{ path: "Plan.md", size: 3 }]);
   const tooDeep = await ada.import(await zipOf({ "a.zip": await zipOf({ "b.zip": portal }) }));
   expect(JSON.stringify(tooDeep)).toMatch(/Conversations__1.zip cannot be used.*import this file/);
   expect(JSON.stringify(await ada.import(lines({ data_files: [] })))).toContain("Download conversations-000.zip");

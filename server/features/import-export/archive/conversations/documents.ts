@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { fileName } from "../../../../agents/runtime/store-attachment.ts";
-import { type Diff, OMITTED, type OmitParts } from "./conversation.ts";
+import { type Diff, type DocumentVersion, OMITTED, type OmitParts } from "./conversation.ts";
 
 /** File extensions of the languages and formats whose name is not their extension. */
 const EXTENSIONS: ReadonlyMap<string, string> = new Map(
@@ -18,6 +18,7 @@ const [PATH_LENGTH, PATH_DEPTH] = [500, 10];
 export class Documents {
   /** Latest texts by path. */
   readonly texts = new Map<string, string>();
+  readonly #changed = new Map<string, string>();
   readonly #paths = new Map<string, string>();
   /** Number of documents that asked for a path, in lower case. */
   readonly #uses = new Map<string, number>();
@@ -39,6 +40,7 @@ export class Documents {
     const oldText = this.texts.get(path) ?? null;
     this.#paths.set(key, path);
     this.texts.set(path, newText);
+    if (newText !== oldText) this.#changed.set(path, newText);
     return [{ path, oldText, newText }];
   }
 
@@ -50,6 +52,13 @@ export class Documents {
     if (newText !== null) return this.write(key, "", newText);
     this.#omit(OMITTED.edits);
     return [];
+  }
+
+  /** Returns the documents that have changed since the last call. */
+  takeChanged(): DocumentVersion[] {
+    const changed = [...this.#changed];
+    this.#changed.clear();
+    return changed;
   }
 
   #freePath(wanted: string): string {

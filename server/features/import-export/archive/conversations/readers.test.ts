@@ -3,7 +3,7 @@ import { chatGptOf } from "../../testing/conversations.ts";
 import { chatGptConversation } from "./chatgpt-export.ts";
 import { resolveMarks } from "./chatgpt-marks.ts";
 import { claudeConversation } from "./claude-export.ts";
-import { OMITTED } from "./conversation.ts";
+import { type Message, OMITTED } from "./conversation.ts";
 import { PythonPatterns } from "./python-patterns.ts";
 
 let omitted: string[];
@@ -15,6 +15,7 @@ const page = { title: "Mill", url: "https://mill.example/a" };
 const link = "([Mill](https://mill.example/a))";
 const cite = "\ue200cite\ue202turn0search1\ue201";
 const use = (name: string, input: object, id?: string) => ({ type: "tool_use", name, input, id });
+const lastTexts = (messages: readonly Message[]) => Object.fromEntries(messages.flatMap(({ documents = [] }) => documents));
 const answerOfClaude = (...content: object[]) => claudeConversation({ chat_messages: [{ sender: "assistant", content }] }, omit);
 
 test.each([
@@ -47,7 +48,7 @@ test("canvas updates reach the document that the reply names, unless they failed
     ...update(".*", "lost", { textdoc_id: "1", is_failure: true }),
     ...update("absent", "", { textdoc_id: "1" }),
   );
-  expect(Object.fromEntries(chatGptConversation(json, omit).documents ?? [])).toEqual({
+  expect(lastTexts(chatGptConversation(json, omit).messages)).toEqual({
     "oven.py": "a = $1\nb = $2",
     "Oven (2).py": 'print("\\n")',
   });
@@ -61,7 +62,7 @@ test("a pattern that is invalid, endless or inflating changes nothing", () => {
 });
 
 test("artifacts and files of Claude have their last text, at safe paths", () => {
-  const { documents, messages } = answerOfClaude(
+  const { messages } = answerOfClaude(
     {
       type: "text",
       text: '<antThinking>Hm</antThinking>See <antArtifact identifier="p" type="text/markdown" title="Poem">\nred</antArtifact>',
@@ -73,7 +74,7 @@ test("artifacts and files of Claude have their last text, at safe paths", () => 
     use("Edit", { file_path: "/mnt/user-data/outputs/src/a.py", old_string: "1", new_string: "2", replace_all: true }),
     use("Write", { file_path: "../.git/config", content: "x" }),
   );
-  expect(Object.fromEntries(documents ?? [])).toEqual({ "Poem.md": "$& blue", "src/a.py": "2 2", "file/git/config": "x" });
+  expect(lastTexts(messages)).toEqual({ "Poem.md": "$& blue", "src/a.py": "2 2", "file/git/config": "x" });
   expect(messages[0]?.parts).toContainEqual({ type: "reasoning", text: "Hm" });
   expect(omitted).toEqual([]);
 });
