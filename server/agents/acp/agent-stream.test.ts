@@ -1,6 +1,7 @@
 import { PassThrough } from "node:stream";
 import type { AnyMessage } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { AgentLog } from "./agent-log.ts";
 import { AgentStream, type SentRequest } from "./agent-stream.ts";
 import { isSlowRequest } from "./slow-requests.ts";
@@ -218,4 +219,10 @@ test("an agent's error is told without secrets, wherever they stand in it", asyn
   await ask(1);
   say({ id: 1, error: { code: -32603, message: "hunter2 is wrong", data: { causes: ["no hunter2"] } } });
   expect(await next()).toMatchObject({ error: { message: "[redacted] is wrong", data: { causes: ["no [redacted]"] } } });
+});
+
+test("a message with too many values fails the agent with the limit", async () => {
+  const { say, finished } = connect();
+  say({ method: "session/update", params: Array(LIMITS.bulkJsonValues).fill(0) });
+  expect((await finished)?.message).toContain(`${LIMITS.bulkJsonValues} values`);
 });

@@ -6,7 +6,7 @@ import { toGatewayError } from "../../core/request/report-error.ts";
 import { found } from "../../core/request/resource.ts";
 import { hashOfToken } from "../../core/security/random-token.ts";
 import type { Scim } from "../../identity/people/directory/directory-parts.ts";
-import { type Attributes, storedAttributes } from "../../identity/people/directory/scim/attributes.ts";
+import { type Attributes, checkAttributeCount, storedAttributes } from "../../identity/people/directory/scim/attributes.ts";
 import { resourceTypes, schemas, serviceProviderConfig } from "../../identity/people/directory/scim/discovery.ts";
 import { parseFilter } from "../../identity/people/directory/scim/filter.ts";
 import { errorMessage, listMessage, SCIM_PATH, ScimError } from "../../identity/people/directory/scim/messages.ts";
@@ -130,6 +130,7 @@ function idOf({ params }: FastifyRequest): string {
 function bodyOf({ body }: FastifyRequest): unknown {
   const value = parseJson(Buffer.isBuffer(body) ? body : Buffer.alloc(0), LIMITS.bulkJsonValues);
   if (value instanceof GatewayError) throw new ScimError("invalidSyntax", value.message);
+  checkAttributeCount(value);
   return value;
 }
 

@@ -45,6 +45,15 @@ export function booleanOf(value: unknown): boolean | undefined {
   return text === "true" || text === "false" ? text === "true" : undefined;
 }
 
+/** Rejects a body with an object that has more attributes than can be stored, because each lookup passes over all. @throws ScimError */
+export function checkAttributeCount(value: unknown): void {
+  if (typeof value !== "object" || value === null) return;
+  if (isRecord(value) && Object.keys(value).length > LIMITS.directoryEntryBytes / '"a":0'.length) {
+    throw new ScimError("invalidValue", `The attributes exceed ${LIMITS.directoryEntryBytes} bytes.`);
+  }
+  for (const item of Object.values(value)) checkAttributeCount(item);
+}
+
 /** Returns the attributes of a request that are stored. @throws ScimError */
 export function storedAttributes(body: unknown): Attributes {
   if (!isRecord(body)) throw new ScimError("invalidSyntax", "The body must be a JSON object.");

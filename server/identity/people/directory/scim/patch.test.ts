@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { storedAttributes } from "./attributes.ts";
+import { checkAttributeCount, storedAttributes } from "./attributes.ts";
 import { matches, parseFilter } from "./filter.ts";
 import { applyPatch } from "./patch.ts";
 import { Selection } from "./selection.ts";
@@ -83,6 +83,7 @@ const MANY_EMAILS = { emails: times(50_000, () => WORK) };
 
 test.each([
   ["a long filter", MANY_EMAILS, [{ op: "remove", path: `emails[${LONG_FILTER}]` }]],
+  ["many long filters", {}, times(1000, () => ({ op: "remove", path: `emails[${LONG_FILTER}]` }))],
   ["a long value for each item", MANY_EMAILS, [{ op: "replace", path: "emails.display", value: "x".repeat(10_000) }]],
   ["a large attribute", { name: { a: times(100_000, () => 0) } }, times(30, () => ({ op: "remove", path: "name.b" }))],
 ])("operations with %s cannot hold up the gateway", (_, attributes, Operations) => {
@@ -94,4 +95,10 @@ test("a large group loses and gains many members in one request", () => {
   const removals = members.slice(0, 20).map(({ value }) => ({ op: "remove", path: `members[value eq "${value}"]` }));
   const Operations = [...removals, { op: "add", path: "members", value: members.slice(10_000) }];
   expect(applyPatch({ members: members.slice(0, 10_000) }, { Operations })["members"]).toHaveLength(19_980);
+});
+
+test("a body may have long lists, but no object with more attributes than can be stored", () => {
+  const list = times(5000, () => 0);
+  expect(() => checkAttributeCount({ Operations: [{ value: list }] })).not.toThrow();
+  expect(() => checkAttributeCount({ Operations: [{ value: { ...list } }] })).toThrow("attributes exceed");
 });

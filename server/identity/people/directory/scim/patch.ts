@@ -40,7 +40,9 @@ export function applyPatch(attributes: Attributes, body: unknown): Attributes {
 function workOf(attributes: Attributes, path: string, value: unknown): number {
   const text = JSON.stringify(attributes);
   const copied = /[[.]/.test(path) ? JSON.stringify(value ?? null).length : 0;
-  return (text.split(",").length + text.length / 256) * Math.ceil((path.length + copied) / 64);
+  // Parsing a filter takes time also if there are no values.
+  const parsing = 16 * Math.max(0, path.length - 100);
+  return parsing + (text.split(",").length + text.length / 256) * Math.ceil((path.length + copied) / 64);
 }
 
 /** Without a path, each key of the value is one. */
