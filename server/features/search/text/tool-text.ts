@@ -26,7 +26,8 @@ const MAX_DEPTH = 8;
 export function linesOfTool(tool: ToolState): string[] {
   const { toolName = "", title = "", kind, input, content = [], output, printed = "", message } = tool;
   const given = CHANGING.includes(kind) ? [] : textsIn(input);
-  const call = withoutRepeated([toolName === (kind ?? "other") ? "" : toolName, title, ...given, ...pathsOf(tool)]);
+  const name = toolName === (kind ?? "other") || title.includes(toolName) ? "" : toolName;
+  const call = withoutRepeated([name, title, ...given, ...pathsOf(tool)]);
   const shown = content.flatMap((block) => (block.type === "text" ? block.text : []));
   const returned = message === undefined && QUOTING.includes(kind) ? [] : [...shown, ...textsIn(output)];
   return [...linesOf(call.replace(ENCODED, "")), ...digestOf([printed, ...returned, message ?? ""].join("\n").replace(ENCODED, ""))];
