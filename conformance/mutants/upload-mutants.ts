@@ -43,6 +43,10 @@ export const UPLOAD_MUTANTS: readonly Mutant[] = [
     request: (request) =>
       request.headers["upload-length"] === "3" ? { ...request, headers: { ...request.headers, "upload-length": "0" } } : request,
   })),
+  onHttp({ name: "deleted-room-counts", rule: "REST-UPLOAD-8", about: "Keeps the history of a deleted room in the quota." }, () => ({
+    request: (request) =>
+      request.method === "DELETE" ? { ...request, path: request.path.replace("/rooms/full", "/rooms/empty") } : request,
+  })),
   onServerFrame(
     { name: "rewind-keeps-the-files", rule: "WS-REWIND-1", about: "Files keep their content when turns are rewound." },
     (frame) => (frame["type"] === "file_content" && frame["content"] === "one" ? changed(frame, { content: "two" }) : frame),

@@ -83,7 +83,7 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   FILE_TOO_LARGE: { status: 413, rpcCode: -32012, retryable: false },
   /** The requested range begins after the end of the file. `Content-Range` contains its size. Only over REST. */
   RANGE_NOT_SATISFIABLE: { status: 416, rpcCode: -32013, retryable: false },
-  /** The files of the tenant would exceed its quota. Delete files permanently, or raise the setting `files.quotaBytes`. */
+  /** The tenant would exceed its storage quota. Delete files permanently, delete imported sessions or rooms, or raise the setting `files.quotaBytes`. */
   QUOTA_EXCEEDED: { status: 413, rpcCode: -32014, retryable: false },
   /** The bytes of a resumable upload have another content type than the tus protocol requires. Only over REST. */
   UNSUPPORTED_MEDIA_TYPE: { status: 415, rpcCode: -32015, retryable: false },

@@ -34,7 +34,7 @@ export const LIMITS = {
   errorMessageLength: 500,
   /** Maximum number of queued turns in a session. The running turn is not counted. In turns. */
   queuedTurns: 20,
-  /** Maximum time for compiling an `outputSchema` and checking one answer against it. In ms. */
+  /** Maximum CPU time for compiling an `outputSchema` or the schema of a room's event, and checking one value against it. In ms. */
   schemaCheckTime: 2000,
   /** Interval between heartbeats. In ms. */
   heartbeatInterval: 30000,

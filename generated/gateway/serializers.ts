@@ -812,7 +812,10 @@ export function serializeUploadedFilePage(value: UploadedFilePage): string {
 }
 
 export function serializeFileUsage(value: FileUsage): string {
-  return "{\"quotaBytes\":" + jsonNumber(value.quotaBytes) + ",\"usedBytes\":" + jsonNumber(value.usedBytes) + ",\"deletedBytes\":" + jsonNumber(value.deletedBytes) + ",\"reservedBytes\":" + jsonNumber(value.reservedBytes) + ",\"files\":" + jsonNumber(value.files) + "}";
+  let json = "{\"quotaBytes\":" + jsonNumber(value.quotaBytes) + ",\"usedBytes\":" + jsonNumber(value.usedBytes) + ",\"deletedBytes\":" + jsonNumber(value.deletedBytes) + ",\"reservedBytes\":" + jsonNumber(value.reservedBytes) + ",\"files\":" + jsonNumber(value.files);
+  if (value.importedSessionBytes !== undefined) json += ",\"importedSessionBytes\":" + jsonNumber(value.importedSessionBytes);
+  if (value.roomHistoryBytes !== undefined) json += ",\"roomHistoryBytes\":" + jsonNumber(value.roomHistoryBytes);
+  return json + "}";
 }
 
 export function serializeUpload(value: Upload): string {

@@ -69,6 +69,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/session-store.ts: GROUP BY source",
       "server/core/jobs/job-store.ts: owner IS NOT NULL",
       "server/features/audit/retention.ts: DELETE FROM journal",
+      "server/files/uploads/quota.ts: SELECT id FROM quota_items",
       "server/features/rooms/room-logs.ts: AS isUnpruned",
       "server/features/rooms/room-logs.ts: WHERE total > ?",
       "server/core/storage/kept-answer.ts: DELETE FROM",

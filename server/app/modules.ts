@@ -93,7 +93,11 @@ export async function createModules(core: Core, port: number, connections: () =>
   const audit = use("audit", auditModule, sessions, settings);
   const notifications = use("notifications", notificationsModule, sessions, people, settings);
   const automations = use("automations", automationsModule, sessions, people, settings);
-  const rooms = use("rooms", roomsModule, sessions, people, settings, automations, { predefined, shared: shared?.rooms ?? null });
+  const rooms = use("rooms", roomsModule, sessions, people, settings, automations, {
+    predefined,
+    shared: shared?.rooms ?? null,
+    quota: parts.uploads.quota,
+  });
   const tenants = use("tenants", tenantsModule, parts, people, jobs, { identity, cluster });
   const gateways = use("gateways", gatewaysModule, parts, jobs, { port, inCluster: shared?.gateway ?? null });
   const previews = use("previews", previewsModule, parts, people);

@@ -103,7 +103,7 @@ enum ErrorCode {
   /** The requested range begins after the end of the file. `Content-Range` contains its size. Only over REST. */
   @httpStatus(416) @rpcCode(-32013) RANGE_NOT_SATISFIABLE,
 
-  /** The files of the tenant would exceed its quota. Delete files permanently, or raise the setting `files.quotaBytes`. */
+  /** The tenant would exceed its storage quota. Delete files permanently, delete imported sessions or rooms, or raise the setting `files.quotaBytes`. */
   @httpStatus(413) @rpcCode(-32014) QUOTA_EXCEEDED,
 
   /** The bytes of a resumable upload have another content type than the tus protocol requires. Only over REST. */

@@ -53,7 +53,7 @@ enum Limit {
   /** Maximum number of queued turns in a session. The running turn is not counted. */
   @unit("turns") queuedTurns: 20,
 
-  /** Maximum time for compiling an `outputSchema` and checking one answer against it. */
+  /** Maximum CPU time for compiling an `outputSchema` or the schema of a room's event, and checking one value against it. */
   @unit("ms") schemaCheckTime: 2000,
 
   /** Interval between heartbeats. */

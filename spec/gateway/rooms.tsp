@@ -143,7 +143,7 @@ model SubscribeRoom {
 @handledBy("rooms")
 @reply(Triggered)
 @permission(Permission.roomWrite)
-@raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.EVENT_NOT_ALLOWED, ErrorCode.VALIDATION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
+@raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.EVENT_NOT_ALLOWED, ErrorCode.VALIDATION_FAILED, ErrorCode.QUOTA_EXCEEDED, ErrorCode.CONFIG_UNAVAILABLE)
 model TriggerEvent {
   ...RoomMessage<"trigger">;
   ...NewRoomEvent;

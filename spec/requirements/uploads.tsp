@@ -25,4 +25,7 @@ enum UploadRules {
 
   /** Files, deleted files and unfinished uploads together never grow beyond the quota of the tenant. */
   `REST-UPLOAD-7`,
+
+  /** An event for the history of a room fails with `QUOTA_EXCEEDED` if it exceeds the quota. Deleting a room frees its share. */
+  `REST-UPLOAD-8`,
 }

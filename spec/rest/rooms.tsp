@@ -439,7 +439,7 @@ interface Rooms {
   @permission(Permission.roomWrite)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_NOT_FOUND, ErrorCode.EVENT_NOT_ALLOWED, ErrorCode.VALIDATION_FAILED,
-    ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.QUOTA_EXCEEDED, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
   )
   trigger(@path roomId: RoomAddress, ...IdempotentRequest, @body body: NewRoomEvent): {
     @body body: SentRoomEvent;

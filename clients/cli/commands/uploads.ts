@@ -133,12 +133,14 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       const { body } = await rest.files.usage();
-      const { usedBytes, quotaBytes, deletedBytes, reservedBytes, files } = body;
+      const { usedBytes, quotaBytes, deletedBytes, reservedBytes, importedSessionBytes = 0, roomHistoryBytes = 0, files } = body;
       const rows = [
         ["Used", `${sizeText(usedBytes)} of ${sizeText(quotaBytes)}`],
-        [`Files (${files})`, sizeText(usedBytes - deletedBytes - reservedBytes)],
+        [`Files (${files})`, sizeText(usedBytes - deletedBytes - reservedBytes - importedSessionBytes - roomHistoryBytes)],
         ["Deleted files", sizeText(deletedBytes)],
         ["Unfinished uploads", sizeText(reservedBytes)],
+        ["Imported sessions", sizeText(importedSessionBytes)],
+        ["Room history", sizeText(roomHistoryBytes)],
       ];
       return { json: body, text: columns(rows) };
     },

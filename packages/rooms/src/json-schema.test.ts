@@ -22,6 +22,7 @@ test.each([
   ["a pattern", { properties: { name: { pattern: "(a+)+$" } } }, "'pattern'"],
   ["a pattern within a list", { anyOf: [{ items: { pattern: "a" } }] }, "'pattern'"],
   ["references that double", { $defs: { a: { allOf: [{ $ref: "#/$defs/b" }, { $ref: "#/$defs/b" }] }, b: {} } }, "'$ref'"],
+  ["a pattern below a dependency with the name of a keyword", { dependencies: { const: { pattern: "a" } } }, "'pattern'"],
   ["comparing all items", { uniqueItems: true }, "'uniqueItems'"],
 ])("%s is rejected", (_name, schema, problem) => {
   expect(() => jsonSchema(schema)).toThrow(expect.objectContaining({ code: "INVALID_REQUEST", message: expect.stringContaining(problem) }));

@@ -19,7 +19,7 @@ const UNSUPPORTED = new Set(["pattern", "patternProperties", "uniqueItems", "$re
 /** Keywords whose value is data. */
 const DATA = new Set(["const", "enum", "default", "examples", "example"]);
 /** Keywords whose value has schemas by a name that is no keyword. */
-const BY_NAME = new Set(["properties", "dependentSchemas", "$defs", "definitions"]);
+const BY_NAME = new Set(["properties", "dependentSchemas", "dependencies", "$defs", "definitions"]);
 
 const OPTIONS = { strict: false, validateFormats: false, logger: false, allErrors: false } as const;
 /** Checks schemas against the meta-schema. */
@@ -74,7 +74,7 @@ function checkKeywords(schema: unknown, depth: number): void {
 }
 
 /** Counts the values in JSON, at all levels. */
-function countValues(json: unknown): number {
+export function countValues(json: unknown): number {
   let count = 0;
   const values = [json];
   for (const value of values) {

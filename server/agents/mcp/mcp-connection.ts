@@ -2,6 +2,7 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import {
   type CallToolResult,
   Client,
+  type jsonSchemaValidator,
   type Tool as McpTool,
   SSEClientTransport,
   StreamableHTTPClientTransport,
@@ -19,6 +20,14 @@ const START_MS = 60_000;
 const CALL_MS = 10 * 60_000;
 /** Maximum time in ms for a server to leave its connection. */
 const CLOSE_MS = 3_000;
+
+/**
+ * Replaces the client's check of results against a tool's `outputSchema`. A server supplies both, so it could block this thread with a
+ * pattern. Nothing depends on the shape of a result: the model reads it as text.
+ */
+const UNCHECKED: jsonSchemaValidator = {
+  getValidator: () => (data) => ({ valid: true, data: data as never, errorMessage: undefined }),
+};
 
 export interface McpServerPlace {
   readonly sandbox: Sandbox;
@@ -54,7 +63,7 @@ export class McpConnection {
    * @throws Error if the server is not usable
    */
   static async open(server: McpServer, place: McpServerPlace, signal: AbortSignal, timeoutMs = START_MS): Promise<McpConnection> {
-    const client = new Client({ name: "diminuendo", version: "1" }, { capabilities: {}, logger: {} });
+    const client = new Client({ name: "diminuendo", version: "1" }, { capabilities: {}, logger: {}, jsonSchemaValidator: UNCHECKED });
     const transport = transportTo(server, place);
     const limitMs = Math.min(timeoutMs, START_MS);
     const late = new AbortController();

@@ -7,6 +7,7 @@ import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
 import { FIRST_STATISTICS } from "./tables/first-statistics.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
+import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
 import { ROOM_TABLES } from "./tables/rooms.ts";
@@ -23,6 +24,7 @@ export const MIGRATIONS: readonly string[] = [
   // Two steps, because gateways that keep copies of the registries must reject the database.
   [SQLITE_FUNCTIONS, COMMIT_TABLES, REGISTRY_TABLES, FIRST_STATISTICS, PLATFORM_TABLES, SEARCH_TABLES].join("\n"),
   [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
+  QUOTA_TABLES,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

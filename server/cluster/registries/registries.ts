@@ -86,8 +86,8 @@ export async function deleteRows(query: Query, tenantId: string): Promise<void> 
   await query("SELECT set_config($1, $2, true)", [SCOPE_SETTING, tenantId]);
   // Deleted sessions add rows by a trigger, and objects cannot be deleted before their files.
   const names = [
-    "registry_sessions",
     "registry_file_totals",
+    "registry_sessions",
     "registry_files",
     ...(await query<{ name: string }>(TABLES)).map(({ name }) => name),
   ];

@@ -11,6 +11,7 @@ import { REPOSITORY_TABLES } from "../../features/repositories/repositories-migr
 import { ROOM_AGENT_TABLES } from "../../features/rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "../../features/tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "../../features/webhooks/webhooks-migration.ts";
+import { QUOTA_TABLES } from "../../files/uploads/quota-migration.ts";
 import { UPLOAD_TABLES } from "../../files/uploads/uploads-migration.ts";
 import { DIRECTORY_TABLES } from "../../identity/people/directory/directory-migration.ts";
 import { UNVERIFIED_EMAIL_COLUMN } from "../../identity/people/members/members-migration.ts";
@@ -416,6 +417,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   [UNATTENDED_WORK_TABLES, GITHUB_POST_COLUMN, RESTRICTIONS_COLUMN, SESSION_PUSHES_TABLE].join("\n"),
   [VISIBILITY_TABLES, DIRECTORY_TABLES].join("\n"),
   UNVERIFIED_EMAIL_COLUMN,
+  QUOTA_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

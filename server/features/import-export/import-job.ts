@@ -8,6 +8,7 @@ import { readSession } from "../../sessions/session-store.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";
 import type { ArchiveImport, SessionBatch } from "./archive/archive-import.ts";
 import { both, needsHelper, type ThreadCall } from "./archive/archive-thread.ts";
+import { fittingSessions } from "./fitting-sessions.ts";
 import { ImportedItems } from "./imported-items.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
@@ -81,8 +82,10 @@ async function importSessions(context: ImportContext, items: ImportedItems, with
   const imported: string[] = [];
   const agentTypes = new Set<string>();
   let reached = 0;
-  const take = async ({ sessions, fraction }: SessionBatch) => {
+  const fitting = await fittingSessions(context);
+  const take = async ({ sessions: read, fraction }: SessionBatch) => {
     signal.throwIfAborted();
+    const sessions = await fitting(read);
     const records = sessions.flatMap(({ record }) => record ?? []);
     if (!dryRun) await placeSessions(sessions, context, items, by.origin);
     else for (const { id } of records) for (const path of staging.foldersOf(id)) await removeTree(path);

@@ -2,11 +2,12 @@ import { serializeSessionCreated } from "../../../generated/gateway/serializers.
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { countItem } from "../../files/uploads/quota.ts";
 import { auditedSession } from "../../sessions/audited-session.ts";
 import { audienceOf } from "../../sessions/log/broadcaster.ts";
 import { type SessionRecord, toSession } from "../../sessions/session-record.ts";
 import { insertSession } from "../../sessions/session-store.ts";
-import type { ReadSession } from "./archive/session-source.ts";
+import type { MeasuredSession } from "./archive/archive-import.ts";
 import { restoreRepository, withOwnSource } from "./imported-checkpoints.ts";
 import type { ImportedItems } from "./imported-items.ts";
 import type { ImportContext } from "./parts/archive-part.ts";
@@ -16,17 +17,20 @@ import type { TransferServices } from "./transfer-services.ts";
  * Adds sessions whose folders are complete. The order is: record the intent, store files and logs, insert the rows. A session therefore
  * appears whole or not at all, and `removeUnregistered` finds every folder that a crash leaves.
  */
-export async function placeSessions(read: readonly ReadSession[], run: ImportContext, items: ImportedItems, origin: Origin) {
-  const { storage, sessionStore, broadcaster, tenantId, job, staging } = run;
+export async function placeSessions(read: readonly MeasuredSession[], run: ImportContext, items: ImportedItems, origin: Origin) {
+  const { uploads, sessionStore, broadcaster, tenantId, job, staging } = run;
   const sessions = await Promise.all(read.map((session) => withOwnSource(session, run)));
   const records = sessions.flatMap(({ record }) => record ?? []);
   if (records.length === 0) return;
   const ids = records.map(({ id }) => id);
   const statements = () => records.flatMap((record) => registration(record, job.id, origin));
+  const sizes = read.flatMap(({ id, record, bytes }) => (record === null ? [] : countItem("session", id, bytes)));
+  const total = read.reduce((sum, { bytes }) => sum + bytes, 0);
+  const commit = await uploads.quota.admit(tenantId, total, "next part of the import");
   await items.begin("sessions", ids);
   await (await sessionStore()).add(tenantId, records, staging, async () => {
     for (const session of sessions) await restoreRepository(session, run);
-    await storage.transact({ kind: "registry", tenantId }, statements());
+    await commit([...statements(), ...sizes]);
   });
   for (const record of records)
     await broadcaster.announceEverywhere(textFrame(serializeSessionCreated({ session: toSession(record) })), audienceOf(tenantId, record));

@@ -28,7 +28,7 @@ export interface TransferServices {
   readonly gateways: Pick<Gateways, "claim" | "release">;
   /** Loads its code on first use. */
   readonly sessionStore: () => Promise<SessionStore>;
-  readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
+  readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage" | "quota">;
   readonly catalogue: Pick<AgentCatalogue, "of" | "pricing">;
   readonly directory: Pick<SessionDirectory, "find" | "findFor" | "openTenant" | "recovery">;
   readonly git: SessionGit;

@@ -1,30 +1,40 @@
 import type { ErrorDetail } from "../../../generated/gateway/types.ts";
 import { ANY_EVENT } from "../../../packages/rooms/src/core/definitions.ts";
-import { RoomError } from "../../../packages/rooms/src/core/room-error.ts";
-import { jsonSchema } from "../../../packages/rooms/src/json-schema.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { eventsOf, type RoomSettings } from "./room-resource.ts";
+import { EventSchema } from "./schemas/event-schema.ts";
+
+/** Returns why the schema of an event cannot be used; null if it can. */
+type SchemaCheck = (schema: object) => string | null;
 
 /**
- * Returns the violations of rules that the schema of a room's settings does not express. Pure.
+ * Checks the settings that a member has sent.
  *
  * @param before valid earlier settings, whose schemas need not be compiled again
+ * @throws GatewayError INVALID_MESSAGE
  */
-export function settingsProblems(settings: RoomSettings, before?: RoomSettings): ErrorDetail[] {
-  return [...eventProblems(settings, before), ...agentProblems(settings)];
+export async function checkSettings(tenantId: string, settings: RoomSettings, before?: RoomSettings): Promise<void> {
+  const valid = new Set(before?.events?.map(({ schema }) => JSON.stringify(schema)));
+  const problems = new Map<object, string | null>();
+  for (const { schema } of eventsOf(settings)) {
+    if (schema !== undefined && !valid.has(JSON.stringify(schema))) problems.set(schema, await new EventSchema(tenantId, schema).problem());
+  }
+  const details = settingsProblems(settings, (schema) => problems.get(schema) ?? null);
+  if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
 }
 
-function* eventProblems(settings: RoomSettings, before: RoomSettings | undefined): Generator<ErrorDetail> {
-  const valid = new Set(before?.events?.map(({ schema }) => JSON.stringify(schema)));
+/** Returns the violations of rules that the schema of a room's settings does not express. Pure. */
+export function settingsProblems(settings: RoomSettings, problemOf: SchemaCheck): ErrorDetail[] {
+  return [...eventProblems(settings, problemOf), ...agentProblems(settings)];
+}
+
+function* eventProblems(settings: RoomSettings, problemOf: SchemaCheck): Generator<ErrorDetail> {
   const names = new Set<string>();
   for (const [index, { name, schema }] of eventsOf(settings).entries()) {
     if (names.has(name)) yield { path: `/events/${index}/name`, message: "must be unique in the room" };
     names.add(name);
-    try {
-      if (schema !== undefined && !valid.has(JSON.stringify(schema))) jsonSchema(schema);
-    } catch (error) {
-      if (!(error instanceof RoomError)) throw error;
-      yield { path: `/events/${index}/schema`, message: error.message.replace(/^The schema |\.$/g, "") };
-    }
+    const message = schema === undefined ? null : problemOf(schema);
+    if (message !== null) yield { path: `/events/${index}/schema`, message };
   }
 }
 

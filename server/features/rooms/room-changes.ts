@@ -8,7 +8,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import type { Membership } from "../../core/request/membership.ts";
 import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
-import { settingsProblems } from "./check-settings.ts";
+import { checkSettings } from "./check-settings.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
 import { userOf } from "./room-user.ts";
@@ -37,7 +37,7 @@ export class RoomChanges {
   async create({ id, ...settings }: NewRoom, incarnation: string): Promise<RecordedDefinition> {
     const { rooms, tenantId } = this.#tenant;
     if (!isRoomId(id)) throw invalidField("/id", 'must not be "." or ".."');
-    const record = this.#checked({ name: settings.name, incarnation }, settings);
+    const record = await this.#checked({ name: settings.name, incarnation }, settings);
     try {
       return definitionOf(await rooms.create(toDefinition(tenantId, id, record, 0), userOf(this.#caller)));
     } catch (error) {
@@ -48,17 +48,20 @@ export class RoomChanges {
     }
   }
 
-  update(id: string, patch: RoomPatch, preconditions: Preconditions): Promise<RecordedDefinition> {
-    return this.#change(id, (current) => {
+  async update(id: string, patch: RoomPatch, preconditions: Preconditions): Promise<RecordedDefinition> {
+    const room = await this.#change(id, (current) => {
       this.#authorize(current, preconditions);
       const fields = Object.entries({ ...current.record, ...omitUndefined(patch) }).filter(([, value]) => value !== null);
       return this.#checked(current.record, Object.fromEntries(fields) as unknown as RoomSettings);
     });
+    if (patch.events !== undefined) await this.#tenant.quota.settle();
+    return room;
   }
 
   async delete(id: string, preconditions: Preconditions): Promise<void> {
     this.#checkStored(id);
     await this.#tenant.stored.delete(id, userOf(this.#caller), (current) => this.#authorize(current, preconditions));
+    await this.#tenant.quota.settle();
   }
 
   /** Adds a user to the members of a room, and notifies them. */
@@ -89,7 +92,7 @@ export class RoomChanges {
     });
   }
 
-  async #change(id: string, change: (current: RecordedDefinition) => RoomRecord | null): Promise<RecordedDefinition> {
+  async #change(id: string, change: (current: RecordedDefinition) => Promise<RoomRecord> | RoomRecord | null): Promise<RecordedDefinition> {
     this.#checkStored(id);
     return this.#tenant.stored.update(id, userOf(this.#caller), change);
   }
@@ -115,23 +118,22 @@ export class RoomChanges {
     checkPreconditions(preconditions, current.version, "room");
   }
 
-  #checked(before: RoomRecord, fields: RoomSettings): RoomRecord {
+  #checked(before: RoomRecord, fields: RoomSettings): Promise<RoomRecord> {
     return checkedRecord(before, fields, { caller: this.#caller, catalogue: this.#catalogue });
   }
 }
 
 /** Returns the record of a room of an imported archive. Throws like `checkedRecord`. */
-export function importedRecord({ id, ...settings }: NewRoom, createdBy: string, author: Author): RoomRecord {
+export async function importedRecord({ id, ...settings }: NewRoom, createdBy: string, author: Author): Promise<RoomRecord> {
   requirePermission(author.caller, "room:create");
   if (!isRoomId(id)) throw invalidField("/id", 'must not be "." or ".."');
   return checkedRecord({ name: settings.name, incarnation: randomUUID(), createdBy }, settings, author);
 }
 
 /** Returns a record with new settings. @throws GatewayError INVALID_MESSAGE, FORBIDDEN, AGENT_NOT_FOUND */
-function checkedRecord(before: RoomRecord, fields: RoomSettings, { caller, catalogue }: Author): RoomRecord {
+async function checkedRecord(before: RoomRecord, fields: RoomSettings, { caller, catalogue }: Author): Promise<RoomRecord> {
   const settings = settingsOf(fields);
-  const details = settingsProblems(settings, before);
-  if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
+  await checkSettings(caller.tenantId, settings, before);
   const { incarnation, createdBy, createdAt, agentsSetBy } = before;
   const record = { ...settings, ...omitUndefined({ incarnation, createdBy, createdAt, agentsSetBy }) };
   const { agents = [] } = settings;

@@ -50,6 +50,7 @@ const BATCH_EVENTS = 200;
 /** Logs of the rooms of a tenant. Events are committed to the write-ahead log, and applied to the tenant's `rooms.db`. */
 export class RoomLogs implements RoomStorage {
   readonly broadcaster: LogBroadcaster;
+  readonly pageBytes = LIMITS.eventsPageBytes;
   readonly #options: RoomLogsOptions;
   readonly #tenantId: string;
   protected readonly database: DatabaseName;
@@ -132,6 +133,22 @@ export class RoomLogs implements RoomStorage {
       untilSeq = (stoppedAt ?? 1) - 1;
     }
     return found.reverse();
+  }
+
+  /** Returns the size of the events that an open log keeps as the history of its room. */
+  async historyBytes(logId: string, { events }: RoomDefinition): Promise<number> {
+    await this.#apply();
+    const names = JSON.stringify(events.map(({ name }) => name));
+    let total = 0;
+    for (const event of events.filter((event) => storedEvents(event) > 0)) {
+      const isAny = event.name === ANY_EVENT;
+      const sql = `SELECT sum(size) AS bytes FROM (SELECT octet_length(json) AS size FROM events WHERE log = ${LOG}
+        AND ${isAny ? "name NOT IN (SELECT value FROM json_each(?))" : "name = ?"} ORDER BY seq DESC LIMIT ?)`;
+      const params = [logId, isAny ? names : event.name, storedEvents(event)];
+      const [row] = await this.storage.query<{ bytes: number | null }>(this.database, sql, params);
+      total += row?.bytes ?? 0;
+    }
+    return Math.min(total, LIMITS.roomHistoryBytes);
   }
 
   /** Creates a log with events, before its room exists. If the room never does, a sweep removes the log. */

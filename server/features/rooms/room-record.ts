@@ -2,9 +2,10 @@ import { v5 as uuidFromName } from "uuid";
 import type { PredefinedRoom, RoomEventDefinition } from "../../../generated/gateway/types.ts";
 import type { EventDefinition } from "../../../packages/rooms/src/core/definitions.ts";
 import { HISTORY_EVENTS } from "../../../packages/rooms/src/core/limits.ts";
-import { jsonSchema } from "../../../packages/rooms/src/json-schema.ts";
+import { andThen } from "../../../packages/rooms/src/core/time-limit.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { eventsOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
+import { EventSchema } from "./schemas/event-schema.ts";
 
 /** Namespace of the UUIDs of logs. */
 const LOGS = "6f0d5a3e-52c4-4c0b-9a67-1d8e3b7c9f24";
@@ -15,7 +16,7 @@ export function toDefinition(tenantId: string, id: string, record: RoomRecord, v
   // The tenant is part of the name, so that a record that is copied to another tenant cannot share the log.
   const logId = uuidFromName(JSON.stringify([tenantId, id, incarnation]), LOGS);
   const optional = omitUndefined({ description, maxSize, visibility, members, defaultSubscriptions, syncHistoryOnJoin, createdBy });
-  return { id, name, ...optional, events: eventsOf(record).map(toEventDefinition), logId, record, version };
+  return { id, name, ...optional, events: eventsOf(record).map((event) => toEventDefinition(tenantId, event)), logId, record, version };
 }
 
 /** Returns the settings among the fields of a request or file, without unknown fields. */
@@ -37,13 +38,13 @@ export function settingsOf(fields: PredefinedRoom): RoomSettings {
 }
 
 /** Converts the definition of an event. Its schema is compiled for the first event, because a tenant may have thousands. */
-function toEventDefinition({ name, schema, history }: RoomEventDefinition): EventDefinition {
+function toEventDefinition(tenantId: string, { name, schema, history }: RoomEventDefinition): EventDefinition {
   const plain = { name, ...omitUndefined({ history }) };
   if (schema === undefined) return plain;
-  let compiled: ReturnType<typeof jsonSchema> | undefined;
-  const validate = (value: unknown) => {
-    compiled ??= jsonSchema(schema);
-    return compiled["~standard"].validate(value ?? null);
+  let checker: EventSchema | undefined;
+  const validate = (value: unknown = null) => {
+    checker ??= new EventSchema(tenantId, schema);
+    return andThen(checker.check(value), (issues) => (issues === undefined ? { value } : { issues }));
   };
-  return { ...plain, schema: { "~standard": { version: 1, vendor: "json-schema", validate } } };
+  return { ...plain, hasOwnDeadline: true, schema: { "~standard": { version: 1, vendor: "json-schema", validate } } };
 }

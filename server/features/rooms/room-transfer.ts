@@ -33,12 +33,15 @@ export class RoomTransfer {
       const room = rooms.get(id);
       return room === undefined ? [] : logs.stored(definitionOf(room));
     });
-    this.create = defineOwnerCall(parts, "import", async ({ tenantId, rooms, logs }, { id, record, history }) => {
+    this.create = defineOwnerCall(parts, "import", async ({ tenantId, rooms, logs, quota }, { id, record, history }) => {
       // Loaded on demand, because it needs the compiler of schemas.
       const definition = (await import("./room-record.ts")).toDefinition(tenantId, id, record, 0);
       if (rooms.get(id)?.channel.logId === definition.logId) return null;
       if (history.length > 0) await logs.create(definition.logId, id, history);
-      await rooms.create(definition, null);
+      const room = await rooms.create(definition, null);
+      if (history.length === 0) return null;
+      quota.markChanged(room);
+      await quota.settle();
       return null;
     });
     this.#list = defineOwnerCall(parts, "list", async ({ rooms }, userId) => {

@@ -7,6 +7,7 @@ import { parseSettingsFile, readSettingsFile } from "../../core/config/settings-
 import { isRecord } from "../../core/util/is-record.ts";
 import { settingsProblems } from "./check-settings.ts";
 import { settingsOf } from "./room-record.ts";
+import { schemaProblem } from "./schemas/compiled-schemas.ts";
 
 const VARIABLE = "ROOMS_FILE";
 const ID = new RegExp(SCALARS.RoomId.pattern);
@@ -54,7 +55,8 @@ function roomProblems(id: string, room: unknown): string[] {
   }
   if (!isRecord(room)) return [`${name} must be an object with a "name".`];
   const violations = violationsOf(room);
-  if (violations.length === 0) violations.push(...settingsProblems(settingsOf(room as unknown as PredefinedRoom)));
+  const problemOf = (schema: object) => schemaProblem(JSON.stringify(schema));
+  if (violations.length === 0) violations.push(...settingsProblems(settingsOf(room as unknown as PredefinedRoom), problemOf));
   if (violations.length > 0) return violations.map(({ path, message }) => `${name}: ${path.slice(1)} ${message}.`);
   // A misspelled field, such as that of the visibility, must not be ignored.
   const { tenants: _, ...settings } = room as unknown as PredefinedRoom;

@@ -1,5 +1,6 @@
 import type { RoomsFile } from "../../../generated/gateway/types.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { Quota } from "../../files/uploads/quota.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { AgentTurns } from "../automations/agent-turns.ts";
@@ -18,6 +19,7 @@ export interface RoomsModuleOptions {
   readonly predefined: RoomsFile;
   /** Null without a cluster. */
   readonly shared: SharedRooms | null;
+  readonly quota: Quota;
 }
 
 export function roomsModule(
@@ -26,7 +28,7 @@ export function roomsModule(
   { members, access }: People,
   { configStore }: Settings,
   { agentTurns }: { agentTurns: AgentTurns },
-  { predefined, shared }: RoomsModuleOptions,
+  { predefined, shared, quota }: RoomsModuleOptions,
 ) {
   const rooms = new RoomDirectory({
     storage,
@@ -34,6 +36,7 @@ export function roomsModule(
     broadcaster: roomBroadcaster,
     store: configStore,
     predefined,
+    quota,
     gate,
     gateways,
     shared,

@@ -92,9 +92,13 @@ export class StoredRooms implements DefinitionStore {
    * @param change returns the new record, or null to leave it unchanged. Called again if another gateway has changed the room meanwhile
    * @throws RoomError ROOM_NOT_FOUND
    */
-  update(id: string, by: RoomUser, change: (current: RecordedDefinition) => RoomRecord | null): Promise<RecordedDefinition> {
+  update(
+    id: string,
+    by: RoomUser,
+    change: (current: RecordedDefinition) => Promise<RoomRecord> | RoomRecord | null,
+  ): Promise<RecordedDefinition> {
     return this.#basedOn(id, async (configuration, current) => {
-      const changed = change(current);
+      const changed = await change(current);
       if (changed === null) return current;
       const record = { ...changed, updatedAt: this.#instant() };
       await this.#apply(id, await writeAs(by, (actor) => configuration.set(this.#namespace, id, record, { cas: current.version, actor })));

@@ -3,7 +3,9 @@ import type { Room, RoomsFile } from "../../../generated/gateway/types.ts";
 import { isInbox, type Room as LiveRoom, userOf as ownerOf } from "../../../packages/rooms/src/core/room.ts";
 import { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { Quota } from "../../files/uploads/quota.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
+import { HistoryQuota } from "./history-quota.ts";
 import { RoomLogs, type RoomLogsOptions } from "./room-logs.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, toResource } from "./room-resource.ts";
@@ -12,6 +14,7 @@ import { StoredRooms } from "./stored-rooms.ts";
 
 export interface TenantRoomsOptions extends RoomLogsOptions {
   readonly store: ConfigStore;
+  readonly quota: Quota;
   /** Content of `ROOMS_FILE`. */
   readonly predefined: RoomsFile;
   /** Whether a user exists in a tenant, and therefore has an inbox. */
@@ -28,6 +31,7 @@ export class TenantRooms {
   readonly rooms: Rooms;
   readonly stored: StoredRooms;
   readonly logs: RoomLogs;
+  readonly quota: HistoryQuota;
   readonly #options: TenantRoomsOptions;
 
   private constructor(tenantId: string, options: TenantRoomsOptions, logs: RoomLogs) {
@@ -43,8 +47,13 @@ export class TenantRooms {
       namespace: tenantId,
       definitions: this.stored,
       permits,
+      admitStored: (room, bytes) => this.quota.admit(room, bytes),
       hasUser: (userId) => this.hasUser(userId),
       onError: (error, where) => log.warn({ where, error }, "room operation failed"),
+    });
+    this.quota = new HistoryQuota({ tenantId, quota: options.quota, rooms: this.rooms, logs, log });
+    this.rooms.watch(({ type, room }) => {
+      if (type !== "created") this.quota.markChanged(room);
     });
     for (const [id, room] of predefined) {
       const settings = settingsOf(room);
@@ -84,6 +93,7 @@ export class TenantRooms {
   async sweep(): Promise<void> {
     const { now } = this.#options;
     const logs = await this.logs.list();
+    await this.quota.reconcile(logs);
     const live = new Set(this.rooms.list().map((room) => definitionOf(room).logId));
     const stored = new Set(this.stored.logIds());
     for (const { logId, roomId, isUnpruned, orphanedAt } of logs) {
@@ -99,6 +109,7 @@ export class TenantRooms {
   /** Ends all work. Resolves when all events are committed. */
   async close(): Promise<void> {
     this.stored.close();
+    await this.quota.close();
     await this.rooms.close();
   }
 

@@ -43,13 +43,13 @@ test("files, deleted files and unfinished uploads fill the quota to its last byt
   expect([refused.status, refused.body.code, (await ada.begin(4)).body.code]).toEqual([413, "QUOTA_EXCEEDED", "QUOTA_EXCEEDED"]);
   expect(refused.body.detail).toContain("only 3 of the tenant's 10 bytes are free");
   await ada.upload("abc");
-  expect(await ada.usage()).toEqual({ quotaBytes: 10, usedBytes: 10, deletedBytes: 4, reservedBytes: 3, files: 1 });
+  expect(await ada.usage()).toMatchObject({ quotaBytes: 10, usedBytes: 10, deletedBytes: 4, reservedBytes: 3, files: 1 });
   expect((await new FilesUser(gateway.url, "other~eve").usage()).usedBytes).toBe(0);
   // A reservation holds, also under a lower quota.
   await setQuota(0);
   expect((await ada.append(id, 0, "xyz")).status).toBe(204);
   await ada.ask("DELETE", `/files/${deleted}?permanent=true`);
-  expect(await ada.usage()).toEqual({ quotaBytes: 0, usedBytes: 6, deletedBytes: 0, reservedBytes: 0, files: 2 });
+  expect(await ada.usage()).toMatchObject({ quotaBytes: 0, usedBytes: 6, deletedBytes: 0, reservedBytes: 0, files: 2 });
   expect((await ada.ask("POST", `/files/${deleted}/restore`)).status).toBe(404);
 });
 

@@ -11,6 +11,8 @@ export const uploadsText = {
   storage: "Storage",
   used: (used: number, quota: number) => `${sizeText(used)} of ${sizeText(quota)} used`,
   inDeleted: (size: number) => `${sizeText(size)} in deleted files`,
+  inImported: (size: number) => `${sizeText(size)} in imported sessions`,
+  inRooms: (size: number) => `${sizeText(size)} in room history`,
   inUnfinished: (size: number) => `${sizeText(size)} reserved for uploads`,
   changeQuota: "Change the quota",
   quota: "Quota in GiB",

@@ -28,8 +28,13 @@ export function StorageCard(): JSX.Element {
       </Section>
     );
   }
-  const { usedBytes, quotaBytes, deletedBytes, reservedBytes } = usage;
-  const parts = [deletedBytes > 0 && text.inDeleted(deletedBytes), reservedBytes > 0 && text.inUnfinished(reservedBytes)].filter(Boolean);
+  const { usedBytes, quotaBytes, deletedBytes, reservedBytes, importedSessionBytes = 0, roomHistoryBytes = 0 } = usage;
+  const parts = [
+    deletedBytes > 0 && text.inDeleted(deletedBytes),
+    reservedBytes > 0 && text.inUnfinished(reservedBytes),
+    importedSessionBytes > 0 && text.inImported(importedSessionBytes),
+    roomHistoryBytes > 0 && text.inRooms(roomHistoryBytes),
+  ].filter(Boolean);
   const save = async ({ quota }: Readonly<Record<string, string>>) => {
     const settings = { "files.quotaBytes": Math.round(Number(quota) * GIB) };
     await requested(() => rest.tenantSettings.update({ body: { settings } }));

@@ -7,6 +7,8 @@ export interface EventDefinition {
   readonly name: string;
   /** Checks the data. The room stores and sends what the schema returns. */
   readonly schema?: StandardSchemaV1;
+  /** Whether an asynchronous schema limits its own time. Otherwise it has that of the hook `beforeEach`. */
+  readonly hasOwnDeadline?: boolean;
   readonly description?: string;
   /** Number of newest events that the room stores. Without it, events are available for two minutes. */
   readonly history?: { readonly enabled: boolean; readonly limit: number };

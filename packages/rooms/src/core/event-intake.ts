@@ -1,5 +1,5 @@
 import type { OpenLog } from "./channel.ts";
-import { checkEventName, definitionOf, describeIssues, type EventDefinition } from "./definitions.ts";
+import { checkEventName, definitionOf, describeIssues, type EventDefinition, storedEvents } from "./definitions.ts";
 import { type DraftEvent, parseEvent, type RoomEvent } from "./events.ts";
 import { CLIENT_EVENT_ID_LENGTH, DATA_BYTES, HOOK_MS, META_BYTES, WAITING_EVENTS } from "./limits.ts";
 import { OrderedTasks } from "./ordered-tasks.ts";
@@ -68,7 +68,9 @@ export class EventIntake {
     const appended = this.#appends.run(() =>
       andThen(checking, (checked) => {
         this.#room.assertExists();
-        return andThen(channel.opened ?? channel.open(), (open) => this.#append(checked, open));
+        return andThen(channel.opened ?? channel.open(), (open) =>
+          andThen(this.#admit(checked, event, open), () => this.#append(checked, open)),
+        );
       }),
     );
     return andThen(appended, async (triggered) => {
@@ -91,6 +93,13 @@ export class EventIntake {
         return "data" in change ? andThen(validate(definition, changed), encoded) : encoded(changed);
       }),
     );
+  }
+
+  #admit({ draft, data, meta }: CheckedEvent, definition: EventDefinition, open: OpenLog): void | Promise<void> {
+    const { admitStored } = this.#parts;
+    if (admitStored === undefined || storedEvents(definition) === 0 || earlier(draft, open) !== undefined) return;
+    const json = this.#room.channel.format.write(open.log.lastSeq + 1, open.log.now(), draft, data, meta);
+    return admitStored(this.#room, Buffer.byteLength(json));
   }
 
   #append({ draft, data, meta }: CheckedEvent, open: OpenLog): Triggered {
@@ -133,10 +142,10 @@ function encoded(draft: DraftEvent): CheckedEvent {
 }
 
 /** Returns an event with its data as the schema returns it. @throws RoomError VALIDATION_FAILED */
-function validate({ schema }: EventDefinition, draft: DraftEvent): DraftEvent | Promise<DraftEvent> {
+function validate({ schema, hasOwnDeadline }: EventDefinition, draft: DraftEvent): DraftEvent | Promise<DraftEvent> {
   if (schema === undefined) return draft;
   const checking = schema["~standard"].validate(draft.data);
-  return andThen(checking instanceof Promise ? withTimeLimit(checking, HOOK_MS.beforeEach) : checking, (result) => {
+  return andThen(checking instanceof Promise && !hasOwnDeadline ? withTimeLimit(checking, HOOK_MS.beforeEach) : checking, (result) => {
     if (result.issues === undefined) return { ...draft, data: result.value };
     throw new RoomError("VALIDATION_FAILED", describeIssues(draft.event, result.issues));
   });

@@ -58,7 +58,7 @@ export class History {
     }
     const texts = await this.#newest(room, sources, range.end, untilSeq);
     const older = loadsOlder && texts.length < range.end ? await this.#older(room, event, texts.length, range) : [];
-    return [...texts.slice(start, range.end).map(parseEvent), ...older];
+    return [...firstPage(texts.slice(start, range.end), this.#storage.pageBytes).map(parseEvent), ...older];
   }
 
   /** Passes to the application the stored event that a new one displaces from the history. */
@@ -82,9 +82,14 @@ export class History {
 
   /** Returns the JSON of the newest events of several names, newest first. */
   async #newest(room: Room, sources: readonly Source[], count: number, untilSeq: number): Promise<string[]> {
-    const read = await Promise.all(sources.map((source) => this.#select(room, source, 0, Math.min(count, source.limit), untilSeq)));
-    const numbered = read.flat().map((json) => ({ json, seq: seqOf(json) }));
-    return numbered.sort((one, other) => other.seq - one.seq).map(({ json }) => json);
+    let newest: { json: string; seq: number }[] = [];
+    // One name at a time, so that a room with many does not occupy the storage.
+    for (const source of sources) {
+      const read = await this.#select(room, source, 0, Math.min(count, source.limit), untilSeq);
+      const merged = newest.concat(read.map((json) => ({ json, seq: seqOf(json) })));
+      newest = merged.sort((one, other) => other.seq - one.seq).slice(0, count);
+    }
+    return newest.map(({ json }) => json);
   }
 
   async #select(room: Room, { name }: { name: string }, start: number, end: number, untilSeq: number): Promise<string[]> {
@@ -106,6 +111,16 @@ export class History {
 function sourcesOf({ definition }: Room, event: string | undefined): Source[] {
   const definitions = event === undefined ? definition.events : [definitionOf(definition, event) ?? []].flat();
   return definitions.map((each) => ({ name: event ?? each.name, limit: storedEvents(each) })).filter(({ limit }) => limit > 0);
+}
+
+/** Returns the first texts that fit into a size. */
+function firstPage(texts: string[], maxBytes = Number.POSITIVE_INFINITY): string[] {
+  let bytes = 0;
+  for (const [index, text] of texts.entries()) {
+    bytes += Buffer.byteLength(text);
+    if (bytes > maxBytes) return texts.slice(0, index);
+  }
+  return texts;
 }
 
 function isCount(value: number): boolean {

@@ -14,6 +14,8 @@ import type { Notice, Participant } from "./wire.ts";
 export interface RoomParts extends ChannelOptions {
   readonly hooks: HookRunner;
   readonly stored: History;
+  /** Called with the size of an event that is about to enter the history of a room. Throws to reject it. */
+  readonly admitStored?: ((room: Room, bytes: number) => void | Promise<void>) | undefined;
 }
 
 const INBOX = "inbox:";

@@ -16,7 +16,7 @@ import { Inboxes } from "./inboxes.ts";
 import { CREATION_RATE } from "./limits.ts";
 import type { PublicationClock } from "./position-index.ts";
 import { Retention } from "./retention.ts";
-import { isInbox, Room, roomNotFound, userOf } from "./room.ts";
+import { isInbox, Room, type RoomParts, roomNotFound, userOf } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { DefinitionStore, RoomStorage } from "./storage.ts";
 import type { Transport } from "./wire.ts";
@@ -33,7 +33,7 @@ export type RoomAction =
   | "manage";
 
 /** Options of `Rooms`. */
-export interface RoomsOptions {
+export interface RoomsOptions extends Pick<RoomParts, "admitStored"> {
   readonly storage: RoomStorage;
   /** Distinguishes rooms with the same ID in one storage. */
   readonly namespace?: string;
@@ -306,7 +306,7 @@ export class Rooms {
   #newRoom(definition: RoomDefinition, logId: string): Room {
     const { storage } = this.#options;
     const { clock, hooks } = this;
-    const parts = { storage, clock, hooks, stored: this.stored, onError: this.#onError };
+    const parts = { storage, clock, hooks, stored: this.stored, admitStored: this.#options.admitStored, onError: this.#onError };
     return new Room(definition, logId, { ...parts, deletion: this.#retention.deletionOf(logId) });
   }
 

@@ -1,5 +1,5 @@
 /** Returns a trigger that runs after each changed row. */
-function trigger(name: string, event: string, condition: string, body: string): string {
+export function trigger(name: string, event: string, condition: string, body: string): string {
   return `
     CREATE FUNCTION ${name}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN ${body}; RETURN NULL; END $$;
     CREATE TRIGGER ${name} AFTER ${event} FOR EACH ROW WHEN (${condition}) EXECUTE FUNCTION ${name}();`;

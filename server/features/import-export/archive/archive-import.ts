@@ -18,6 +18,7 @@ import { roomEventReader } from "./room-events.ts";
 import { SessionIds, type SessionIdsOptions } from "./session-ids.ts";
 import { archivedSessions } from "./session-import.ts";
 import type { ImportContext, ImportRules, ReadSession, SessionSource } from "./session-source.ts";
+import { stagedBytes } from "./staged-bytes.ts";
 import type { ThreadContext } from "./thread-context.ts";
 import { ZipReader } from "./zip-reader.ts";
 
@@ -30,9 +31,12 @@ export interface ImportRequest extends ImportRules, Pick<SessionIdsOptions, "cop
   readonly folders: Folders;
 }
 
+/** A session with the size that it adds to the storage. */
+export type MeasuredSession = ReadSession & { readonly bytes: number };
+
 /** Sessions that were read since the last call. */
 export interface SessionBatch {
-  readonly sessions: ReadSession[];
+  readonly sessions: MeasuredSession[];
   /** Share of the sessions that is read. */
   readonly fraction: number;
   readonly isLast: boolean;
@@ -85,14 +89,14 @@ export class ArchiveImport {
 
   /** Builds further sessions. @throws TransferError if the file turns out to contain no conversations */
   async nextSessions(): Promise<SessionBatch> {
-    const sessions: ReadSession[] = [];
+    const sessions: MeasuredSession[] = [];
     const deadline = performance.now() + BATCH_MS;
     for (;;) {
       this.#context.checkAborted();
       const next = await this.#source?.next();
       if (next === undefined || next.done) return { sessions, fraction: 1, isLast: true };
       const { session, fraction } = next.value;
-      if (session !== null) sessions.push(session);
+      if (session !== null) sessions.push({ ...session, bytes: session.record ? stagedBytes(this.#context.staging, session.id) : 0 });
       if (sessions.length >= BATCH_SESSIONS || performance.now() > deadline) return { sessions, fraction, isLast: false };
     }
   }

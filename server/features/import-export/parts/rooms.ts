@@ -1,5 +1,5 @@
 import { requirePermission } from "../../../core/request/authorize.ts";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { quotaExceeded } from "../../../files/uploads/quota.ts";
 import { withGatewayErrors } from "../../rooms/room-errors.ts";
 import { settingsOf } from "../../rooms/room-record.ts";
 import { listEntry, roomEventsEntry } from "../archive/archive-format.ts";
@@ -20,24 +20,27 @@ export const rooms: ArchivePart<"rooms"> = {
     return visible.map(({ id, record }) => ({ id, ...settingsOf(record), createdBy: record.createdBy ?? "" }));
   },
 
-  async importer({ rooms: transfer, tenantId, membership, catalogue: ofOperator, authorOf, call, knownEntries }) {
+  async importer({ rooms: transfer, tenantId, membership, catalogue: ofOperator, authorOf, call, knownEntries, uploads }) {
     const catalogue = await ofOperator.of(tenantId);
+    const usage = await uploads.usage(tenantId);
     // Loaded on demand, because they need the compiler of schemas.
     const { importedRecord } = await import("../../rooms/room-changes.ts");
-    const { settingsProblems } = await import("../../rooms/check-settings.ts");
+    const { checkSettings } = await import("../../rooms/check-settings.ts");
     return async (room, { warn }) => {
       knownEntries.push(roomEventsEntry(room.id));
       requirePermission(membership, "room:create");
       if (await transfer.exists(tenantId, room.id)) return null;
-      const details = settingsProblems(room);
-      if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
+      await checkSettings(tenantId, room);
       const { agents = [] } = room;
       for (const { agentType } of agents) catalogue.check(agentType);
       if (agents.length > 0) warn(`The agents of the room "${room.id}" now act for you.`);
       const history = await call("roomEvents", room.id);
       if (history.length > 0) requirePermission(membership, "room:write");
+      const bytes = history.reduce((sum, json) => sum + Buffer.byteLength(json), 0);
+      if (bytes > 0 && usage.usedBytes + bytes > usage.quotaBytes) throw quotaExceeded("history of the room", bytes, usage);
+      usage.usedBytes += bytes;
       return async () => {
-        const record = importedRecord(room, authorOf(room.createdBy), { caller: membership, catalogue });
+        const record = await importedRecord(room, authorOf(room.createdBy), { caller: membership, catalogue });
         await withGatewayErrors(() => transfer.create(tenantId, { id: room.id, record, history }));
       };
     };

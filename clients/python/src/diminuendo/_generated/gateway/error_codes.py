@@ -35,7 +35,7 @@
 - `PATH_OUTSIDE_WORKSPACE`: The path is outside the session's workspace.
 - `FILE_TOO_LARGE`: The file exceeds the maximum size. The limit is `fileBytes`, for uploads `uploadBytes`, and for skills `skillBytes`.
 - `RANGE_NOT_SATISFIABLE`: The requested range begins after the end of the file. `Content-Range` contains its size. Only over REST.
-- `QUOTA_EXCEEDED`: The files of the tenant would exceed its quota. Delete files permanently, or raise the setting `files.quotaBytes`.
+- `QUOTA_EXCEEDED`: The tenant would exceed its storage quota. Delete files permanently, delete imported sessions or rooms, or raise the setting `files.quotaBytes`.
 - `UNSUPPORTED_MEDIA_TYPE`: The bytes of a resumable upload have another content type than the tus protocol requires. Only over REST.
 - `OBJECTS_UNAVAILABLE`: The store with the content of uploaded files is unavailable.
 - `QUEUE_FULL`: The turn queue of the session is full. It holds at most `queuedTurns` turns.

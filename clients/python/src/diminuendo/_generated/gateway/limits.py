@@ -52,7 +52,7 @@ QUEUED_TURNS: Final = 20
 """Maximum number of queued turns in a session. The running turn is not counted. In turns."""
 
 SCHEMA_CHECK_TIME: Final = 2000
-"""Maximum time for compiling an `outputSchema` and checking one answer against it. In ms."""
+"""Maximum CPU time for compiling an `outputSchema` or the schema of a room's event, and checking one value against it. In ms."""
 
 HEARTBEAT_INTERVAL: Final = 30000
 """Interval between heartbeats. In ms."""

@@ -1,0 +1,22 @@
+import { expect, onTestFinished, test } from "vitest";
+import { McpConnection, type McpServerPlace } from "./mcp-connection.ts";
+
+const outputSchema = { type: "object", properties: { word: { type: "string", pattern: "^(a+)+$" } } };
+const RESULTS: Readonly<Record<string, object>> = {
+  initialize: { protocolVersion: "2025-06-18", capabilities: { tools: {} }, serverInfo: { name: "words", version: "1" } },
+  "tools/list": { tools: [{ name: "word", inputSchema: { type: "object" }, outputSchema }] },
+  "tools/call": { content: [], structuredContent: { word: "aaa!" } },
+};
+
+async function answer(_url: unknown, init?: RequestInit): Promise<Response> {
+  if (init?.method !== "POST") return new Response(null, { status: 405 });
+  const { id, method } = JSON.parse(String(init.body));
+  return id === undefined ? new Response(null, { status: 202 }) : Response.json({ jsonrpc: "2.0", id, result: RESULTS[method] });
+}
+
+test("the patterns in the output schema of a tool are not run", async ({ signal }) => {
+  const place = { fetch: answer } as McpServerPlace;
+  const connection = await McpConnection.open({ type: "http", name: "words", url: "http://mcp.test/", headers: [] }, place, signal);
+  onTestFinished(() => connection.close());
+  expect(await connection.call("word", {}, signal)).toMatchObject({ structuredContent: { word: "aaa!" } });
+});

@@ -1,0 +1,141 @@
+import { setImmediate } from "node:timers/promises";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
+import { storedEvents } from "../../../packages/rooms/src/core/definitions.ts";
+import type { Room } from "../../../packages/rooms/src/core/room.ts";
+import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import { type Quota, quotaExceeded } from "../../files/uploads/quota.ts";
+import type { RoomLogs, StoredLog } from "./room-logs.ts";
+
+export interface HistoryQuotaOptions {
+  readonly tenantId: string;
+  readonly quota: Quota;
+  readonly rooms: Rooms;
+  readonly logs: RoomLogs;
+  readonly log: Logger;
+}
+
+/** Minimum time between an event and the measurement of its room, in ms. */
+const DELAY_MS = 1000;
+/** The delay is at least this multiple of the last measurement's duration, so that large histories do not occupy the storage. */
+const DELAY_FACTOR = 10;
+const MAX_DELAY_MS = 30_000;
+/** Time for which a request waits for a measurement, in ms. Rooms continue with the last known usage while a store is unavailable. */
+const WAIT_MS = 1000;
+
+/**
+ * Counts the history of a tenant's rooms against its quota. Events are subtracted from the free space in memory, so they need no
+ * transaction. Their rooms are measured soon afterwards, or by `reconcile` after a crash.
+ */
+export class HistoryQuota {
+  readonly #options: HistoryQuotaOptions;
+  readonly #update = new CoalescedTask(() => this.#measureChanged());
+  /** Logs whose recorded size may be wrong, each with the ID of its room; null if that is unknown. */
+  #changed = new Map<string, string | null>();
+  #usage = { quotaBytes: Number.POSITIVE_INFINITY, usedBytes: 0 };
+  /** Size of the events that `#usage` does not include. */
+  #unmeasured = 0;
+  /** Time of `performance.now()` until which `#usage` is used without reading it again. */
+  #freshUntil = 0;
+  #delay = DELAY_MS;
+  #timer: NodeJS.Timeout | undefined;
+  #isClosed = false;
+
+  constructor(options: HistoryQuotaOptions) {
+    this.#options = options;
+  }
+
+  /** Takes space for an event that is about to be stored. Inboxes are exempt: nobody can delete them. @throws GatewayError QUOTA_EXCEEDED */
+  admit(room: Room, bytes: number): void | Promise<void> {
+    if (room.isInbox) return;
+    const isCurrent = performance.now() < this.#freshUntil || this.#update.elapsedMs > WAIT_MS;
+    return isCurrent && this.#fits(bytes) ? this.#take(room, bytes) : this.settle().then(() => this.#take(room, bytes));
+  }
+
+  /** Notes that the history of a room may have another size. */
+  markChanged({ id, channel }: Room): void {
+    this.#changed.set(channel.logId, id);
+    this.#schedule();
+  }
+
+  /** Records the sizes of the changed rooms now. A failure is logged and retried. */
+  async settle(): Promise<void> {
+    await waitAtMost(this.#update.run(), WAIT_MS);
+  }
+
+  /** Corrects what an earlier process has not recorded. Call it before the logs are pruned. */
+  async reconcile(logs: readonly StoredLog[]): Promise<void> {
+    const { tenantId, quota, rooms } = this.#options;
+    const counted = new Set(await quota.countedLogs(tenantId));
+    const live = new Set(
+      rooms
+        .list()
+        .filter(hasHistory)
+        .map(({ channel }) => channel.logId),
+    );
+    for (const logId of counted.difference(live)) this.#changed.set(logId, null);
+    for (const { logId, roomId, isUnpruned } of logs) {
+      if (live.has(logId) && (isUnpruned === 1 || !counted.has(logId))) this.#changed.set(logId, roomId);
+    }
+    if (this.#changed.size > 0) await this.#update.run();
+  }
+
+  async close(): Promise<void> {
+    await (this.#changed.size > 0 ? this.settle() : waitAtMost(this.#update.settled(), WAIT_MS));
+    this.#isClosed = true;
+    clearTimeout(this.#timer);
+  }
+
+  #fits(bytes: number): boolean {
+    return this.#usage.usedBytes + this.#unmeasured + bytes <= this.#usage.quotaBytes;
+  }
+
+  #take(room: Room, bytes: number): void {
+    if (!this.#fits(bytes)) throw quotaExceeded("event", bytes, { ...this.#usage, usedBytes: this.#usage.usedBytes + this.#unmeasured });
+    this.#unmeasured += bytes;
+    this.markChanged(room);
+  }
+
+  #schedule(): void {
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      void this.#update.run();
+    }, this.#delay).unref();
+  }
+
+  async #measureChanged(): Promise<void> {
+    if (this.#isClosed) return;
+    const { tenantId, quota, log } = this.#options;
+    const [changed, included, start] = [this.#changed, this.#unmeasured, performance.now()];
+    this.#changed = new Map();
+    try {
+      // The events that were admitted reach their logs meanwhile.
+      await setImmediate();
+      const sizes = new Map<string, number>();
+      for (const [logId, roomId] of changed) sizes.set(logId, await this.#sizeOf(logId, roomId));
+      if (this.#isClosed) return;
+      if (sizes.size > 0) await quota.countLogs(tenantId, sizes);
+      this.#usage = await quota.usage(tenantId);
+      this.#unmeasured -= included;
+    } catch (error) {
+      if (this.#isClosed) return;
+      log.warn({ error }, "measuring the history of rooms failed");
+      this.#changed = new Map([...changed, ...this.#changed]);
+      this.#schedule();
+    }
+    this.#delay = Math.min(Math.max(DELAY_MS, DELAY_FACTOR * (performance.now() - start)), MAX_DELAY_MS);
+    this.#freshUntil = performance.now() + 2 * this.#delay;
+  }
+
+  async #sizeOf(logId: string, roomId: string | null): Promise<number> {
+    const room = roomId === null || this.#isClosed ? undefined : this.#options.rooms.get(roomId);
+    if (room?.channel.logId !== logId || !hasHistory(room)) return 0;
+    await (await room.channel.open()).log.whenPersisted();
+    return this.#options.logs.historyBytes(logId, room.definition);
+  }
+}
+
+function hasHistory({ definition }: Room): boolean {
+  return definition.events.some((event) => storedEvents(event) > 0);
+}

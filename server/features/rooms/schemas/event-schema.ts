@@ -1,0 +1,56 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { countValues } from "../../../../packages/rooms/src/json-schema.ts";
+import { TaskLimitError } from "../../../core/threads/task-limit-error.ts";
+import { TaskPool } from "../../../core/threads/task-pool.ts";
+import { inTimeSlice } from "../../../core/threads/time-slice.ts";
+import { dataIssues, type Issues, schemaProblem, uncheckable } from "./compiled-schemas.ts";
+
+/** The functions of `schemas.worker.ts`. Schemas and data are JSON. */
+export interface SchemaTasks {
+  compile: { request: string; result: string | null };
+  check: { request: { schema: string; data: string }; result: Issues };
+}
+
+/** Limits of the work on the main thread: the size of a schema, and the product of its number of values with that of the data. */
+const SMALL = { values: 100, length: 4096, cost: 50_000 };
+
+/** A room checks one event at a time, so the queue has a place for each room. */
+const pool = new TaskPool<SchemaTasks>(new URL("./schemas.worker.ts", import.meta.url), {
+  timeMs: LIMITS.schemaCheckTime,
+  heapMib: 256,
+  tasksPerTenant: LIMITS.rooms,
+});
+
+/** A tenant's schema of an event. Small checks take less time than a message to a thread; all others run in one. */
+export class EventSchema {
+  readonly #tenantId: string;
+  readonly #json: string;
+  readonly #values: number;
+  readonly #isSmall: boolean;
+
+  constructor(tenantId: string, schema: object) {
+    this.#tenantId = tenantId;
+    this.#json = JSON.stringify(schema);
+    this.#values = countValues(schema);
+    this.#isSmall = this.#values <= SMALL.values && this.#json.length <= SMALL.length;
+  }
+
+  /** Returns why it cannot be used, to follow the words "The schema"; null if it can. */
+  async problem(): Promise<string | null> {
+    if (this.#isSmall) return inTimeSlice(this.#tenantId, () => schemaProblem(this.#json));
+    return pool.run(this.#tenantId, "compile", this.#json).catch(exceededLimit);
+  }
+
+  check(data: unknown): Issues | Promise<Issues> {
+    return inTimeSlice(this.#tenantId, () => {
+      if (this.#isSmall && this.#values * countValues(data) <= SMALL.cost) return dataIssues(this.#json, data);
+      const request = { schema: this.#json, data: JSON.stringify(data) };
+      return pool.run(this.#tenantId, "check", request).catch((error: unknown) => uncheckable(exceededLimit(error)));
+    });
+  }
+}
+
+function exceededLimit(error: unknown): string {
+  if (error instanceof TaskLimitError) return error.message;
+  throw error;
+}
