@@ -6,7 +6,7 @@ import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import { type Quota, quotaExceeded } from "../../files/uploads/quota.ts";
-import type { RoomLogs, StoredLog } from "./room-logs.ts";
+import type { RoomLogs } from "./room-logs.ts";
 
 export interface HistoryQuotaOptions {
   readonly tenantId: string;
@@ -26,7 +26,7 @@ const WAIT_MS = 1000;
 
 /**
  * Counts the history of a tenant's rooms against its quota. Events are subtracted from the free space in memory, so they need no
- * transaction. Their rooms are measured soon afterwards, or by `reconcile` after a crash.
+ * transaction. Their rooms are measured soon afterwards, or after a crash by the first measurement.
  */
 export class HistoryQuota {
   readonly #options: HistoryQuotaOptions;
@@ -40,6 +40,7 @@ export class HistoryQuota {
   #freshUntil = 0;
   #delay = DELAY_MS;
   #timer: NodeJS.Timeout | undefined;
+  #isReconciled = false;
   #isClosed = false;
 
   constructor(options: HistoryQuotaOptions) {
@@ -65,20 +66,9 @@ export class HistoryQuota {
   }
 
   /** Corrects what an earlier process has not recorded. Call it before the logs are pruned. */
-  async reconcile(logs: readonly StoredLog[]): Promise<void> {
-    const { tenantId, quota, rooms } = this.#options;
-    const counted = new Set(await quota.countedLogs(tenantId));
-    const live = new Set(
-      rooms
-        .list()
-        .filter(hasHistory)
-        .map(({ channel }) => channel.logId),
-    );
-    for (const logId of counted.difference(live)) this.#changed.set(logId, null);
-    for (const { logId, roomId, isUnpruned } of logs) {
-      if (live.has(logId) && (isUnpruned === 1 || !counted.has(logId))) this.#changed.set(logId, roomId);
-    }
-    if (this.#changed.size > 0) await this.#update.run();
+  reconcile(): Promise<void> {
+    this.#isReconciled = false;
+    return this.#update.run();
   }
 
   async close(): Promise<void> {
@@ -112,6 +102,7 @@ export class HistoryQuota {
     try {
       // The events that were admitted reach their logs meanwhile.
       await setImmediate();
+      if (!this.#isReconciled) await this.#addUnrecorded(changed);
       const sizes = new Map<string, number>();
       for (const [logId, roomId] of changed) sizes.set(logId, await this.#sizeOf(logId, roomId));
       if (this.#isClosed) return;
@@ -126,6 +117,17 @@ export class HistoryQuota {
     }
     this.#delay = Math.min(Math.max(DELAY_MS, DELAY_FACTOR * (performance.now() - start)), MAX_DELAY_MS);
     this.#freshUntil = performance.now() + 2 * this.#delay;
+  }
+
+  async #addUnrecorded(changed: Map<string, string | null>): Promise<void> {
+    const { tenantId, quota, rooms, logs } = this.#options;
+    const counted = new Set(await quota.countedLogs(tenantId));
+    const live = new Set(rooms.list().flatMap((room) => (hasHistory(room) ? room.channel.logId : [])));
+    for (const logId of counted.difference(live)) changed.set(logId, null);
+    for (const { logId, roomId, isUnpruned } of live.size === 0 ? [] : await logs.list()) {
+      if (live.has(logId) && (isUnpruned === 1 || !counted.has(logId))) changed.set(logId, roomId);
+    }
+    this.#isReconciled = true;
   }
 
   async #sizeOf(logId: string, roomId: string | null): Promise<number> {

@@ -92,8 +92,8 @@ export class TenantRooms {
   /** Removes the old events that an earlier process has left, and the logs that have had no room for some days. */
   async sweep(): Promise<void> {
     const { now } = this.#options;
+    await this.quota.reconcile();
     const logs = await this.logs.list();
-    await this.quota.reconcile(logs);
     const live = new Set(this.rooms.list().map((room) => definitionOf(room).logId));
     const stored = new Set(this.stored.logIds());
     for (const { logId, roomId, isUnpruned, orphanedAt } of logs) {

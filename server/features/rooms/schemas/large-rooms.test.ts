@@ -17,8 +17,8 @@ test("a large schema is enforced, and its events keep their order among others",
   const gateway = await startRoomsGateway();
   await gateway.create(OWNER, { id: "forms", name: "Forms", events: [{ name: "form", schema: FORM }, { name: "note" }] });
   const invalid = await gateway.call(OWNER, "PATCH", "/forms", { events: [{ name: "form", schema: { ...FORM, type: "text" } }] });
-  expect(invalid.body).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/events/0/schema" }] });
-  const socket = openSocket(gateway.url, { auth: { token: gateway.tokenOf(OWNER) } });
+  expect(invalid.body).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/events/0/schema" }] });
+  const socket = openSocket(gateway.url, { auth: { token: OWNER } });
   await socket.emitWithAck("dialogue:join", { roomId: "forms" });
   const send = (event: string, p1: unknown) => socket.emitWithAck("dialogue:trigger", { roomId: "forms", event, data: { p1 } });
   const replies = await Promise.all([send("form", "a"), send("form", 1), send("note", 1)]);
@@ -31,7 +31,7 @@ test("the history of all names together fits into one page", async () => {
   await gateway.create(OWNER, { id: "wide", name: "Wide", events });
   await joinRoom(gateway.owner, "wide", { events: [] });
   for (let index = 0; index < 70; index++) await trigger(gateway.owner, "wide", index % 2 ? "a" : "b", "x".repeat(65_000));
-  const socket = openSocket(gateway.url, { auth: { token: gateway.tokenOf(OWNER) } });
+  const socket = openSocket(gateway.url, { auth: { token: OWNER } });
   await socket.emitWithAck("dialogue:join", { roomId: "wide" });
   const count = async (start: number) =>
     (await socket.emitWithAck("dialogue:getHistory", { roomId: "wide", start, end: 100 })).events.length;
