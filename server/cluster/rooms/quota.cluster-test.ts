@@ -8,6 +8,7 @@ test("imported sessions and room history count against the quota, also after the
   const killed = await cluster.spawn();
   await fillAndFreeQuota(new TransferClient(killed), async () => {
     await killed.kill();
+    await cluster.declareGone(killed);
     return new TransferClient(await cluster.start());
   });
 });

@@ -79,7 +79,7 @@ test("schemas as Pydantic and Zod write them are enforced", () => {
 });
 
 test("a schema that needs too much time or memory fails alone, while the event loop runs", async () => {
-  const checker = new OutputChecker();
+  const checker = new OutputChecker(300);
   onTestFinished(() => checker.close());
   const levels = Array.from({ length: 40 }, (_, level) => [level, { anyOf: Array(2).fill({ $ref: `#/$defs/${level + 1}` }) }]);
   const doubling = JSON.stringify({ $defs: { ...Object.fromEntries(levels), 40: { type: "string" } }, $ref: "#/$defs/0" });

@@ -17,14 +17,16 @@ export interface OutputCalls {
 
 /** Maximum size of the thread's heap, in MiB. */
 const HEAP_MIB = 128;
+/** Maximum number of unfinished checks of a tenant. It is high because rejecting an answer wastes its turn. */
+const MAX_WAITING = 4096;
 
 /** Checks schemas of users, and answers against them, in a thread with limited time and memory. Tenants take turns. */
 export class OutputChecker {
-  readonly #pool = new TaskPool<OutputCalls>(new URL("./output.worker.ts", import.meta.url), {
-    timeMs: LIMITS.schemaCheckTime,
-    heapMib: HEAP_MIB,
-    tasksPerTenant: 4096,
-  });
+  readonly #pool: TaskPool<OutputCalls>;
+
+  constructor(timeMs: number = LIMITS.schemaCheckTime) {
+    this.#pool = new TaskPool(new URL("./output.worker.ts", import.meta.url), { timeMs, heapMib: HEAP_MIB, tasksPerTenant: MAX_WAITING });
+  }
 
   /** @throws GatewayError INVALID_MESSAGE if the schema cannot be used */
   async checkSchema(tenantId: string, schema: string): Promise<void> {
