@@ -1,6 +1,7 @@
 import { match, rejects } from "node:assert/strict";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import { ROOM_INPUTS } from "./room-inputs.ts";
 import type { Tenant } from "./tenant.ts";
 
 const FRAME = LIMITS.frameBytes - 1024;
@@ -44,4 +45,5 @@ export const INPUTS: Readonly<Record<string, (tenant: Tenant) => Promise<unknown
   "agent: colours and overwritten lines": (tenant) => tenant.turn("expensive", "terminal"),
   "agent: .gitignore with wildcards, then a path search": async (tenant) =>
     tenant.request(200, `sessions/${await tenant.turn("expensive", "gitignore")}/files/matches?query=a`),
+  ...ROOM_INPUTS,
 };

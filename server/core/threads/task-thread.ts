@@ -71,7 +71,9 @@ export class TaskThread {
     let isRunning = true;
     const timer = setInterval(async () => {
       elapsed += CHECK_MS;
-      void this.#isHeapFull().then((isFull) => isFull && isRunning && this.end(new TaskLimitError("memory", this.#heapMib)));
+      void this.#isHeapFull().then(async (isFull) => {
+        if (isFull && isRunning) await this.end(new TaskLimitError("memory", this.#heapMib));
+      });
       if (elapsed < timeMs) return;
       // Node.js has `cpuUsage` since version 24.6.
       const isMeasured = elapsed < timeMs + MAX_WAIT_MS && typeof this.#worker.cpuUsage === "function";

@@ -24,6 +24,7 @@ export async function readEventPage(logs: RoomLogs, { channel }: Room, request: 
     maxCount: limit,
     maxBytes: LIMITS.eventsPageBytes,
   });
-  const items = texts.map((json) => JSON.parse(json) as RoomEvent);
-  return { items, nextCursor: stoppedAt === null ? null : encodeCursor([stoppedAt]), lastSeq, epoch };
+  const items = texts.slice(0, logs.pageLength(texts)).map((json) => JSON.parse(json) as RoomEvent);
+  const next = items.length < texts.length ? (items.at(-1)?.seq ?? null) : stoppedAt;
+  return { items, nextCursor: next === null ? null : encodeCursor([next]), lastSeq, epoch };
 }

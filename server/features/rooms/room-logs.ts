@@ -13,6 +13,7 @@ import type { DatabaseName } from "../../core/storage/database-pool.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { RoomSelection, SelectedEvents } from "../../core/storage/room-database.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { pageLength } from "./page-length.ts";
 
 export interface RoomLogsOptions {
   readonly storage: Storage;
@@ -50,7 +51,7 @@ const BATCH_EVENTS = 200;
 /** Logs of the rooms of a tenant. Events are committed to the write-ahead log, and applied to the tenant's `rooms.db`. */
 export class RoomLogs implements RoomStorage {
   readonly broadcaster: LogBroadcaster;
-  readonly pageBytes = LIMITS.eventsPageBytes;
+  readonly pageLength = pageLength;
   readonly #options: RoomLogsOptions;
   readonly #tenantId: string;
   protected readonly database: DatabaseName;

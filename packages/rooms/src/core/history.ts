@@ -50,7 +50,7 @@ export class History {
     const [only] = sources;
     const loadsOlder = event !== undefined && this.#hooks.hooks.loadOlder !== undefined;
     if (only !== undefined && sources.length === 1 && !loadsOlder) {
-      return (await this.#select(room, only, start, Math.min(range.end, only.limit), untilSeq)).map(parseEvent);
+      return this.#page(await this.#select(room, only, start, Math.min(range.end, only.limit), untilSeq));
     }
     if (sources.length > 1 && range.end > HISTORY_EVENTS) {
       if (start >= HISTORY_EVENTS) throw new RoomError("INVALID_REQUEST", `Name an event to read beyond the newest ${HISTORY_EVENTS}.`);
@@ -58,7 +58,7 @@ export class History {
     }
     const texts = await this.#newest(room, sources, range.end, untilSeq);
     const older = loadsOlder && texts.length < range.end ? await this.#older(room, event, texts.length, range) : [];
-    return [...firstPage(texts.slice(start, range.end), this.#storage.pageBytes).map(parseEvent), ...older];
+    return [...this.#page(texts.slice(start, range.end)), ...older];
   }
 
   /** Passes to the application the stored event that a new one displaces from the history. */
@@ -73,6 +73,10 @@ export class History {
     if (this.#hooks.hooks.onEvicted === undefined) return;
     await room.channel.open();
     this.#evict(room, await this.#newest(room, sourcesOf(room, undefined), Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER));
+  }
+
+  #page(texts: readonly string[]): RoomEvent[] {
+    return texts.slice(0, this.#storage.pageLength?.(texts)).map(parseEvent);
   }
 
   #evict(room: Room, texts: readonly string[]): void {
@@ -111,16 +115,6 @@ export class History {
 function sourcesOf({ definition }: Room, event: string | undefined): Source[] {
   const definitions = event === undefined ? definition.events : [definitionOf(definition, event) ?? []].flat();
   return definitions.map((each) => ({ name: event ?? each.name, limit: storedEvents(each) })).filter(({ limit }) => limit > 0);
-}
-
-/** Returns the first texts that fit into a size. */
-function firstPage(texts: string[], maxBytes = Number.POSITIVE_INFINITY): string[] {
-  let bytes = 0;
-  for (const [index, text] of texts.entries()) {
-    bytes += Buffer.byteLength(text);
-    if (bytes > maxBytes) return texts.slice(0, index);
-  }
-  return texts;
 }
 
 function isCount(value: number): boolean {

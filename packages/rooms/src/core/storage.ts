@@ -58,8 +58,8 @@ export interface RoomStorage {
   readonly events: EventSource;
   /** Stores rooms that are made at run time, if the storage can do that. */
   readonly definitions?: DefinitionStore;
-  /** Maximum size of the events in a page of history, in bytes. Default: no limit. */
-  readonly pageBytes?: number;
+  /** Returns how many of the first events, given as JSON, fit into a page of history. Default: all. */
+  pageLength?(events: readonly string[]): number;
   /** Opens a log, and creates it if it is missing. */
   open(logId: string, roomId: string): Promise<OpenedLog>;
   /** Returns the JSON of committed events. */

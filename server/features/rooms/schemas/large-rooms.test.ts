@@ -38,3 +38,13 @@ test("the history of all names together fits into one page", async () => {
   const fitting = Math.floor(LIMITS.eventsPageBytes / 65_100);
   expect([await count(0), await count(fitting)]).toEqual([fitting, 70 - fitting]);
 });
+
+test("a page ends early if its events have many values, and the next one continues", async () => {
+  const gateway = await startRoomsGateway();
+  await gateway.create(OWNER, { id: "dense", name: "Dense" });
+  for (let count = 0; count < 4; count++) await gateway.call(OWNER, "POST", "/dense/events", { event: "a", data: Array(30_000).fill(0) });
+  const first = await gateway.page(OWNER, "dense");
+  const second = await gateway.page(OWNER, "dense", `?cursor=${first.nextCursor}`);
+  expect([first, second].map(({ items }) => items.map(({ seq }) => seq).join())).toEqual(["1,2", "3,4"]);
+  expect(second.nextCursor).toBeNull();
+});
