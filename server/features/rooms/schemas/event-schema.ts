@@ -2,7 +2,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { countValues } from "../../../../packages/rooms/src/json-schema.ts";
 import { TaskLimitError } from "../../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
-import { inTimeSlice } from "../../../core/threads/time-slice.ts";
+import { inTenantSlice } from "../../../core/threads/tenant-slice.ts";
 import { dataIssues, type Issues, schemaProblem, uncheckable } from "./compiled-schemas.ts";
 
 /** The functions of `schemas.worker.ts`. Schemas and data are JSON. */
@@ -37,12 +37,12 @@ export class EventSchema {
 
   /** Returns why it cannot be used, to follow the words "The schema"; null if it can. */
   async problem(): Promise<string | null> {
-    if (this.#isSmall) return inTimeSlice(this.#tenantId, () => schemaProblem(this.#json));
+    if (this.#isSmall) return inTenantSlice(this.#tenantId, () => schemaProblem(this.#json));
     return pool.run(this.#tenantId, "compile", this.#json).catch(exceededLimit);
   }
 
   check(data: unknown): Issues | Promise<Issues> {
-    return inTimeSlice(this.#tenantId, () => {
+    return inTenantSlice(this.#tenantId, () => {
       if (this.#isSmall && this.#values * countValues(data) <= SMALL.cost) return dataIssues(this.#json, data);
       const request = { schema: this.#json, data: JSON.stringify(data) };
       return pool.run(this.#tenantId, "check", request).catch((error: unknown) => uncheckable(exceededLimit(error)));

@@ -6,10 +6,13 @@ const SLICE_MS = 5;
 const spent = new Map<string, number>();
 let nextIteration: Promise<void> = Promise.resolve();
 
-/** Runs a short function on this thread: at once, or later if the tenant has used its time. Many calls then hold up no other tenant. */
-export function inTimeSlice<T>(tenantId: string, run: () => T | Promise<T>): T | Promise<T> {
+/**
+ * Runs a short function on this thread: at once, or later if the tenant has used its time. Unlike `yieldIfBusy`, it counts only the time of
+ * these functions, so cheap calls stay synchronous on a busy gateway and never queue behind those of another tenant.
+ */
+export function inTenantSlice<T>(tenantId: string, run: () => T | Promise<T>): T | Promise<T> {
   const before = spent.get(tenantId) ?? 0;
-  if (before >= SLICE_MS) return nextIteration.then(() => inTimeSlice(tenantId, run));
+  if (before >= SLICE_MS) return nextIteration.then(() => inTenantSlice(tenantId, run));
   if (spent.size === 0) nextIteration = setImmediate().then(() => spent.clear());
   const start = performance.now();
   try {
