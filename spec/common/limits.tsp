@@ -83,6 +83,18 @@ enum Limit {
   /** Maximum size of a file whose content can be read. Encoded as base64, such a file still fits into `sendBufferBytes`. */
   @unit("bytes") fileBytes: 4194304,
 
+  /** Maximum size of a PDF, Word or Excel file whose text is extracted for model agents and search. */
+  @unit("bytes") documentBytes: 33554432,
+
+  /** Maximum length of the text that is extracted from a document. */
+  @unit("characters") documentTextLength: 2000000,
+
+  /** Maximum CPU time for extracting the text of a document. */
+  @unit("ms") documentTime: 15000,
+
+  /** Maximum memory for extracting the text of a document. */
+  @unit("bytes") documentMemory: 268435456,
+
   /** Maximum size of an uploaded file. */
   @unit("bytes") uploadBytes: 1073741824,
 

@@ -1,0 +1,45 @@
+import { serveTasks } from "../../core/threads/serve-tasks.ts";
+import { cutTo, type ExtractedText } from "./extracted-text.ts";
+import { TextCollector } from "./text-collector.ts";
+import type { TextDocument } from "./text-document.ts";
+
+interface Extraction {
+  request: { bytes: Uint8Array; maxLength: number };
+  result: ExtractedText | null;
+}
+
+export interface DocumentTasks {
+  pdf: Extraction;
+  zip: Extraction;
+  text: Extraction;
+  decode: { request: Uint8Array; result: TextDocument | null };
+  encode: { request: TextDocument; result: Uint8Array | null };
+}
+
+function asBuffer({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
+  return Buffer.from(buffer, byteOffset, byteLength);
+}
+
+serveTasks<DocumentTasks>({
+  async pdf({ bytes, maxLength }) {
+    const { pdfText } = await import("./pdf-text.ts");
+    return pdfText(bytes, new TextCollector(maxLength));
+  },
+  async zip({ bytes, maxLength }) {
+    const { officeText } = await import("./office-text.ts");
+    return officeText(asBuffer(bytes), new TextCollector(maxLength));
+  },
+  async text({ bytes, maxLength }) {
+    const { legacyText } = await import("./legacy-text.ts");
+    const extracted = legacyText(asBuffer(bytes));
+    return extracted && cutTo(extracted, maxLength);
+  },
+  async decode(bytes) {
+    const { decodeLosslessly } = await import("./legacy-text.ts");
+    return decodeLosslessly(asBuffer(bytes));
+  },
+  async encode(document) {
+    const { encode } = await import("./legacy-text.ts");
+    return encode(document);
+  },
+});

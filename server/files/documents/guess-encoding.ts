@@ -1,0 +1,89 @@
+import { analyse } from "chardet";
+import iconv from "iconv-lite";
+
+const DEFAULT = "windows-1252";
+const SAMPLE_BYTES = 16_384;
+/** Encodings that chardet reports, and those that contain them. */
+const SUPERSETS: Readonly<Record<string, string>> = { "iso-8859-1": DEFAULT, "iso-8859-9": "windows-1254", "koi8-r": "koi8-u" };
+
+/** Letters beyond ASCII of the languages that use each encoding, in lower case. The order decides between equal candidates. */
+const LATIN: Readonly<Record<string, readonly string[]>> = {
+  [DEFAULT]: ["äöüßé", "àâçéèêëîïôùûœ", "áéíóúñüªº", "áàâãçéêíóôõúªº", "àèéìòù", "åäöé", "æøåé", "áðéíóúýþæö", "àçèéíïòóúü", "äöõüšž"],
+  "windows-1250": ["ąćęłńóśźż", "áčďéěíňóřšťúůýž", "áäčďéíĺľňóôŕšťúýž", "áéíóöőúüű", "ăâîşţ", "čćđšž"],
+  "iso-8859-2": ["ąćęłńóśźż", "áčďéěíňóřšťúůýž", "áäčďéíĺľňóôŕšťúýž", "čćđšž"],
+  "windows-1254": ["çğıİöşüâî"],
+  "windows-1257": ["ąčęėįšųūž", "āčēģīķļņšūž"],
+  "windows-1258": ["àáâăèéêíóôơùúưđ\u0300\u0301\u0303\u0309\u0323"],
+};
+
+const CYRILLIC = /[оеаинтсрвлкмдпуі]/g;
+const GREEK = /[αάοόιίεέτσνηυρπκμ]|ς(?!\p{L})/gu;
+/** Frequent characters of the other encodings. They make up about three quarters of a text. */
+const FREQUENT: Readonly<Record<string, RegExp>> = {
+  "windows-1251": CYRILLIC,
+  "koi8-u": CYRILLIC,
+  ibm866: CYRILLIC,
+  "iso-8859-5": CYRILLIC,
+  "windows-1253": GREEK,
+  "iso-8859-7": GREEK,
+  "windows-1255": /[יוהלארתבמשנע]|[םן](?!\p{L})/gu,
+  "windows-1256": /[اليمونرتبعدسف]|ة(?!\p{L})/gu,
+  "windows-874": /[านรอกเงมยลวดทสตะ]|\u0e48|\u0e49|\u0e31|\u0e35|\u0e34/g,
+};
+
+/** Bytes of the punctuation and the common characters (level 1) of multi-byte encodings. Smaller sets come first. */
+const COMMON: Readonly<Record<string, RegExp>> = {
+  shift_jis: /^[\x81-\x83\x88-\x98]/,
+  "euc-kr": /^[\xa1\xa3\xb0-\xc8][\xa1-\xfe]/,
+  gb18030: /^[\xa1\xa3\xb0-\xd7][\xa1-\xfe]/,
+  "euc-jp": /^[\xa1\xa3-\xa5\xb0-\xcf][\xa1-\xfe]/,
+  big5: /^[\xa1\xa4-\xc6]/,
+};
+
+/** Sequences that wrong encodings produce: invalid bytes, a capital within a word, and other alphabets within Latin words. */
+const IMPLAUSIBLE = /[\ufffd\x80-\x9f]|[\p{Ll}--\p{ASCII}]\p{Lu}|[a-z][\p{L}--\p{sc=Latin}][a-z]/gv;
+const PUNCTUATION = /[\p{ASCII}\u00a0‘’‚“”„–—…•€™®°§]|(?<!\p{L})[«»£©¿¡µ±×½]|[«»²](?!\p{L})/gu;
+
+/**
+ * Guesses the legacy encoding of a text. The statistics of chardet need several sentences of prose, which tables and source code lack, so
+ * they are combined with a check of each candidate's characters. Pure.
+ */
+export function guessEncoding(bytes: Buffer): string {
+  const sample = sampleOf(bytes);
+  const confidences = new Map(analyse(sample).reverse().map(({ name, confidence }) => [SUPERSETS[name.toLowerCase()] ?? name.toLowerCase(), confidence / 100]));
+  const scores = Object.keys({ ...LATIN, ...FREQUENT, ...COMMON }).map((encoding) => {
+    const confidence = confidences.get(encoding) ?? 0;
+    // Between Latin encodings, chardet mostly judges the ASCII letters.
+    const bonus = encoding in LATIN ? (encoding === DEFAULT ? 0.2 : 0.1) + confidence * 0.05 : confidence * 0.5;
+    return { encoding, score: plausibility(iconv.decode(sample, encoding), encoding) + bonus };
+  });
+  return scores.reduce((best, next) => (next.score > best.score ? next : best)).encoding;
+}
+
+/** Returns the first words that have bytes beyond ASCII. */
+function sampleOf(bytes: Buffer): Buffer {
+  let sample = " ";
+  for (const [word] of bytes.toString("latin1").matchAll(/[0-9@-\xff]{1,4096}/g)) {
+    if (/[\x80-\xff]/.test(word)) sample += `${word} `;
+    if (sample.length > SAMPLE_BYTES) break;
+  }
+  return Buffer.from(sample, "latin1");
+}
+
+/** Returns about 1 for a text in its own encoding, and less in another. */
+function plausibility(text: string, encoding: string): number {
+  const characters = [...text.replace(PUNCTUATION, "")];
+  if (characters.length === 0) return 1;
+  const share = (isExpected: (character: string) => boolean) => characters.filter(isExpected).length / characters.length;
+  const rate = (pattern: RegExp, within = text) => (within.match(pattern)?.length ?? 0) / characters.length;
+  const penalty = 2 * rate(IMPLAUSIBLE);
+  const [alphabets = [], frequent, common] = [LATIN[encoding], FREQUENT[encoding], COMMON[encoding]];
+  if (common !== undefined) return share((character) => common.test(iconv.encode(character, encoding).toString("latin1"))) - penalty;
+  if (frequent !== undefined) {
+    const frequency = (rate(frequent) + 3 * rate(frequent, text.toLowerCase())) / 3;
+    return Math.min(frequency, 1) - penalty - rate(/[a-z]\P{ASCII}|\P{ASCII}[a-z]/giu);
+  }
+  const shareOf = (alphabet: string) => share((character) => alphabet.includes(character) || alphabet.includes(character.toLowerCase()));
+  // A list of names mixes languages.
+  return (Math.max(...alphabets.map(shareOf)) + shareOf(alphabets.join(""))) / 2 - penalty - rate(/\P{ASCII}(?=\P{ASCII}{3})/gu);
+}

@@ -1,0 +1,82 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { type ExtractedText, unreadable } from "./extracted-text.ts";
+import { Pdfium } from "./pdfium.ts";
+import type { TextCollector } from "./text-collector.ts";
+
+/** `FPDF_ERR_PASSWORD` and `FPDF_ERR_SECURITY`. */
+const ENCRYPTED: ReadonlySet<number> = new Set([4, 5]);
+/** Values of `FPDF_ANNOT_*`. */
+const ANNOTATION = { link: 2, popup: 16, widget: 20 } as const;
+const MAX_LISTED_PAGES = 20;
+const DAMAGED = "The PDF is damaged.";
+/** Control characters, and the mark that PDFium puts in place of a hyphen at the end of a line. */
+const INVISIBLE = /[[\p{Cc}\ufffe\uffff]--[\n\t]]/gv;
+/** Ligatures, Arabic presentation forms, and radicals, which fonts report in place of the ordinary characters. */
+const GLYPH_FORMS = /[\u2f00-\u2fdf\ufb00-\ufdff\ufe70-\ufefc]/g;
+
+/** Extracts the text of a PDF, with its comments and the values of its form fields. */
+export async function pdfText(bytes: Uint8Array, collector: TextCollector): Promise<ExtractedText> {
+  const pdfium = await Pdfium.create();
+  try {
+    const document = pdfium.open(bytes);
+    if (document === 0) return unreadable(ENCRYPTED.has(pdfium.api.FPDF_GetLastError()) ? "The PDF is protected by a password." : DAMAGED);
+    const pages = readPages(pdfium, document, collector);
+    return pages === 0 ? unreadable(DAMAGED) : { ...collector.result(), pages };
+  } catch {
+    collector.problems.add(pdfium.isOutOfMemory ? `Reading the PDF needs more than ${LIMITS.documentMemory / 2 ** 20} MiB of memory.` : DAMAGED);
+    const result = collector.result();
+    return { ...result, isCut: result.text !== "" };
+  }
+}
+
+/** Returns the number of pages. */
+function readPages(pdfium: Pdfium, document: number, collector: TextCollector): number {
+  const { api } = pdfium;
+  const form = api.PDFiumExt_InitFormFillEnvironment(document, api.PDFiumExt_OpenFormFillInfo());
+  const pages = api.FPDF_GetPageCount(document);
+  const withoutText: number[] = [];
+  for (let number = 1; number <= pages && collector.continues(); number++) {
+    const page = api.FPDF_LoadPage(document, number - 1);
+    const text = page === 0 ? "" : cleaned([pageText(pdfium, page), ...annotationsOf(pdfium, form, page)].join("\n"));
+    if (text !== "") collector.add(pages === 1 ? text : `[Page ${number}]\n${text}\n\n`);
+    else if (page === 0 || api.FPDFPage_CountObjects(page) > 0) withoutText.push(number);
+    api.FPDF_ClosePage(page);
+  }
+  if (withoutText.length > 0) {
+    const listed = withoutText.slice(0, MAX_LISTED_PAGES).join(", ") + (withoutText.length > MAX_LISTED_PAGES ? " and more" : "");
+    collector.problems.add(`Pages without readable text, such as scans: ${withoutText.length === pages ? "all" : listed}.`);
+  }
+  return pages;
+}
+
+function pageText(pdfium: Pdfium, page: number): string {
+  const { api } = pdfium;
+  const handle = api.FPDFText_LoadPage(page);
+  const count = api.FPDFText_CountChars(handle);
+  const text = pdfium.string((pointer) => 2 * api.FPDFText_GetText(handle, 0, count, pointer), 4 * count + 2);
+  api.FPDFText_ClosePage(handle);
+  return text;
+}
+
+function annotationsOf(pdfium: Pdfium, form: number, page: number): Set<string> {
+  const { api } = pdfium;
+  const lines = new Set<string>();
+  for (let index = 0; index < api.FPDFPage_GetAnnotCount(page); index++) {
+    const annotation = api.FPDFPage_GetAnnot(page, index);
+    const type = api.FPDFAnnot_GetSubtype(annotation);
+    if (type === ANNOTATION.widget) {
+      const name = pdfium.string((...buffer) => api.FPDFAnnot_GetFormFieldName(form, annotation, ...buffer));
+      const value = pdfium.string((...buffer) => api.FPDFAnnot_GetFormFieldValue(form, annotation, ...buffer));
+      if (value !== "") lines.add(`[${name}: ${value}]`);
+    } else if (type !== ANNOTATION.link && type !== ANNOTATION.popup) {
+      const comment = pdfium.string((...buffer) => api.FPDFAnnot_GetStringValue(annotation, "Contents", ...buffer));
+      if (comment !== "") lines.add(`[Comment: ${comment}]`);
+    }
+    api.FPDFPage_CloseAnnot(annotation);
+  }
+  return lines;
+}
+
+function cleaned(text: string): string {
+  return text.replace(/\r\n?/g, "\n").replace(INVISIBLE, "").replace(GLYPH_FORMS, (form) => form.normalize("NFKC")).trim();
+}

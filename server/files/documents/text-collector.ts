@@ -1,0 +1,40 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { toCpuMs } from "../../core/threads/messages.ts";
+import { cutTo, type ExtractedText } from "./extracted-text.ts";
+
+/** Readers stop before the deadline of their thread, so that a slow document still yields its beginning. */
+const TIME_MS = LIMITS.documentTime * 0.7;
+
+/** Collects the text of a document, up to a length and a time. */
+export class TextCollector {
+  readonly problems = new Set<string>();
+  readonly #maxLength: number;
+  readonly #deadline = cpuMs() + TIME_MS;
+  #text = "";
+  #isCut = false;
+
+  constructor(maxLength: number) {
+    this.#maxLength = maxLength;
+  }
+
+  add(text: string): void {
+    if (this.#text.length <= this.#maxLength) this.#text += text;
+  }
+
+  /** Returns whether to read the next part of the document. If not, the text counts as cut. */
+  continues(): boolean {
+    this.#isCut ||= this.#text.length > this.#maxLength || cpuMs() > this.#deadline;
+    return !this.#isCut;
+  }
+
+  result(): ExtractedText {
+    const { text, ...rest } = cutTo({ text: this.#text, isCut: this.#isCut, problems: [...this.problems] }, this.#maxLength);
+    // PostgreSQL and providers reject NUL and lone surrogates.
+    return { ...rest, text: text.replaceAll("\0", "").trim().toWellFormed() };
+  }
+}
+
+function cpuMs(): number {
+  // Node.js has `threadCpuUsage` since version 22.19.
+  return toCpuMs(process.threadCpuUsage?.() ?? process.cpuUsage());
+}

@@ -1,0 +1,131 @@
+import { type Attributes, type OfficePackage, targetOf, type XmlVisitor } from "./office-package.ts";
+import type { TextCollector } from "./text-collector.ts";
+import { type NumberWriter, numberWriter, plainNumber } from "./xlsx-numbers.ts";
+
+/** Phonetic guides, and extensions, which reuse the names of other elements. */
+const SKIPPED = ["rPh", "extLst", "AlternateContent"];
+
+/** Tables that cells refer to by index. */
+interface SharedTables {
+  readonly strings: readonly string[];
+  readonly styles: readonly NumberWriter[];
+}
+
+/** Reads an Excel file: a line for each row that has content. A cell has its address unless it directly follows another. */
+export async function readXlsx(office: OfficePackage, main: string, collector: TextCollector): Promise<void> {
+  const related = await office.relationships(main);
+  const sheets: Attributes[] = [];
+  let is1904 = false;
+  await office.read(main, {
+    open(name, attributes) {
+      if (name === "sheet") sheets.push(attributes);
+      is1904 ||= name === "workbookPr" && ["1", "true"].includes(attributes["date1904"] ?? "");
+    },
+  });
+  const styles = await readStyles(office, targetOf(related, "styles"), is1904);
+  const strings = await readStrings(office, targetOf(related, "sharedStrings") ?? "xl/sharedStrings.xml");
+  for (const { id, name, state = "visible" } of sheets) {
+    if (!collector.continues()) return;
+    collector.add(`\n# ${name}${state === "visible" ? "" : " (hidden)"}\n`);
+    const path = related.find((relationship) => relationship.id === id)?.target;
+    // Modules of macros are listed as sheets without a part.
+    if (path === undefined) continue;
+    await office.read(path, new SheetWriter(collector, { strings, styles }));
+    const attached = await office.relationships(path);
+    if (targetOf(attached, "drawing") !== undefined) collector.add("[Charts, shapes or images]\n");
+    await office.readOptional(targetOf(attached, "comments"), {
+      skipped: SKIPPED,
+      open: (element, { ref }) => collector.add(element === "comment" ? `[Comment on ${ref}: ` : ""),
+      text: (text, element) => collector.add(element === "t" ? oneLine(text) : ""),
+      close: (element) => collector.add(element === "comment" ? "]\n" : ""),
+    });
+  }
+}
+
+async function readStrings(office: OfficePackage, path: string): Promise<string[]> {
+  const strings: string[] = [];
+  await office.readOptional(path, {
+    skipped: SKIPPED,
+    open(name) {
+      if (name === "si") strings.push("");
+    },
+    text(text, element) {
+      if (element === "t") strings[strings.length - 1] += text;
+    },
+  });
+  return strings;
+}
+
+async function readStyles(office: OfficePackage, path: string | undefined, is1904: boolean): Promise<NumberWriter[]> {
+  const patterns = new Map<string, string | undefined>();
+  const styles: NumberWriter[] = [];
+  await office.readOptional(path, {
+    open(_name, { numFmtId = "0", formatCode }, parent) {
+      if (parent === "numFmts") patterns.set(numFmtId, formatCode);
+      if (parent === "cellXfs") styles.push(numberWriter(Number(numFmtId), patterns.get(numFmtId), is1904));
+    },
+  });
+  return styles;
+}
+
+class SheetWriter implements XmlVisitor {
+  readonly skipped = SKIPPED;
+  readonly #collector: TextCollector;
+  readonly #tables: SharedTables;
+  #row = 0;
+  #column = 0;
+  /** Column of the row's last cell with content; null before the first. */
+  #lastColumn: number | null = null;
+  #cell = { type: "n", style: 0, value: "", inline: "", formula: "" };
+
+  constructor(collector: TextCollector, tables: SharedTables) {
+    this.#collector = collector;
+    this.#tables = tables;
+  }
+
+  open(name: string, { r: address, t: type = "n", s: style }: Attributes): void {
+    if (name === "row") [this.#row, this.#column, this.#lastColumn] = [Number(address ?? this.#row + 1), 0, null];
+    if (name !== "c") return;
+    this.#column = address === undefined ? this.#column + 1 : columnOf(address);
+    this.#cell = { type, style: Number(style ?? 0), value: "", inline: "", formula: "" };
+  }
+
+  text(text: string, element: string | undefined): void {
+    if (element === "v") this.#cell.value += text;
+    if (element === "t") this.#cell.inline += text;
+    if (element === "f") this.#cell.formula += text;
+  }
+
+  close(name: string): void {
+    if (name === "row" && this.#lastColumn !== null) this.#collector.add("\n");
+    if (name !== "c") return;
+    const { formula } = this.#cell;
+    const text = oneLine(formula === "" ? this.#value() : `${this.#value()} (=${formula})`).trim();
+    if (text === "") return;
+    const address = this.#lastColumn === this.#column - 1 ? "" : `${columnName(this.#column)}${this.#row}: `;
+    this.#collector.add(`${this.#lastColumn === null ? "" : "\t"}${address}${text}`);
+    this.#lastColumn = this.#column;
+  }
+
+  #value(): string {
+    const { type, style, value, inline } = this.#cell;
+    if (inline !== "" || value === "") return inline;
+    if (type === "b") return value === "1" || value === "true" ? "TRUE" : "FALSE";
+    const number = Number(value);
+    if (type === "s") return this.#tables.strings[number] ?? "[Damaged]";
+    return type === "n" && Math.abs(number) <= Number.MAX_SAFE_INTEGER ? (this.#tables.styles[style] ?? plainNumber)(number) : value;
+  }
+}
+
+/** Resolves the escapes of Excel, and replaces the characters that separate cells and rows. */
+function oneLine(text: string): string {
+  return text.replace(/_x([\da-fA-F]{4})_/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))).replace(/[\t\r\n]+/g, " ");
+}
+
+function columnOf(address: string): number {
+  return [...(/[A-Z]{1,3}/i.exec(address)?.[0] ?? "")].reduce((column, letter) => column * 26 + Number.parseInt(letter, 36) - 9, 0);
+}
+
+function columnName(column: number): string {
+  return column === 0 ? "" : columnName(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26));
+}
