@@ -54,6 +54,14 @@ export const LIMITS = {
   openDatabases: 500,
   /** Maximum size of a file whose content can be read. Encoded as base64, such a file still fits into `sendBufferBytes`. In bytes. */
   fileBytes: 4194304,
+  /** Maximum size of a PDF, Word or Excel file whose text is extracted for model agents and search. In bytes. */
+  documentBytes: 33554432,
+  /** Maximum length of the text that is extracted from a document. In characters. */
+  documentTextLength: 4194304,
+  /** Maximum CPU time for extracting the text of a document. In ms. */
+  documentTime: 15000,
+  /** Maximum memory for extracting the text of a document. In bytes. */
+  documentMemory: 268435456,
   /** Maximum size of an uploaded file. In bytes. */
   uploadBytes: 1073741824,
   /** Maximum total size of the files in one form. In bytes. */

@@ -181,6 +181,7 @@ export class SessionBuilder {
     await files.prepareForAgent(signal).catch((error: unknown) => logger.warn({ error }, "storing the first versions of files failed"));
     return {
       sessionId,
+      tenantId,
       provisions: provided,
       workspace,
       signal,

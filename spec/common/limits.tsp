@@ -87,7 +87,7 @@ enum Limit {
   @unit("bytes") documentBytes: 33554432,
 
   /** Maximum length of the text that is extracted from a document. */
-  @unit("characters") documentTextLength: 2000000,
+  @unit("characters") documentTextLength: 4194304,
 
   /** Maximum CPU time for extracting the text of a document. */
   @unit("ms") documentTime: 15000,

@@ -8,7 +8,14 @@ const State = z.object({
   summary: z.object({ text: z.string(), seq: z.int().min(0) }).optional(),
   /** Content that a model has rejected. Each kind is omitted from the turns that began before the event with this `seq`. */
   rejected: z
-    .object({ model: z.string(), images: z.int(), unansweredImages: z.int(), unanswered: z.int(), reasoning: z.int().optional() })
+    .object({
+      model: z.string(),
+      images: z.int(),
+      unansweredImages: z.int(),
+      unanswered: z.int(),
+      reasoning: z.int().optional(),
+      pdfs: z.int().optional(),
+    })
     .optional(),
   /** Name of a model whose endpoint has failed without a clear reason, and then accepted the conversation with an omission. */
   suspected: z.string().optional(),

@@ -42,7 +42,7 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
   const servers = serversOf(context);
   const mcpFailures: McpFailure[] = [];
   const sources: ToolSource[] = [];
-  if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host))));
+  if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host, context.tenantId))));
   const environment = { ...minimalEnvironment(process.env), ...provisions.environment };
   if (groups.includes("run")) sources.push(fixed([commandTool({ sandbox, root, host, environment, warn, startInBackground })]));
   if (groups.includes("mcp") && servers.length > 0) {

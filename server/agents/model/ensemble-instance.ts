@@ -1,14 +1,16 @@
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
+import { DocumentReader } from "../../files/documents/document-reader.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { AgentContext, AgentInstance, TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AgentState } from "./agent-state.ts";
+import type { Recipient } from "./attachments/attachment-parts.ts";
 import { createTools, TOOL_GROUPS } from "./create-tools.ts";
 import { ContextWindow } from "./history/context-window.ts";
 import { ModelHistory } from "./history/model-history.ts";
-import { promptMessage } from "./history/session-messages.ts";
+import { promptMessage, storeAttachments } from "./history/session-messages.ts";
 import { TurnRecorder } from "./history/turn-recorder.ts";
 import { recordFields } from "./history/turn-records.ts";
 import { folderInstructions } from "./instructions/folder-instructions.ts";
@@ -133,7 +135,12 @@ export class EnsembleInstance implements AgentInstance {
     const contextTokens = await Promise.race([selection.contextOf(selected), turn.cancelled]);
     if (contextTokens === null) return { kind: "cancelled" };
     this.#contextTokens = contextTokens;
-    const { conversation, start } = await this.#history.begin(await promptMessage(input, root, output), contextTokens);
+    const recipient = this.#recipient(selected);
+    const files = await storeAttachments(input, root, output);
+    const prompt = await Promise.race([promptMessage(input.text, files, recipient), turn.cancelled]);
+    if (prompt === null) return { kind: "cancelled" };
+    for (const notice of prompt.notices) output.emit(notice);
+    const { conversation, start } = await this.#history.begin(prompt.message, recipient);
     recorder.add(start);
     this.#repositoryInstructions = (await Promise.race([this.#readRepositoryInstructions(turn, contextTokens), turn.cancelled])) ?? "";
     // MCP servers may take a minute to start.
@@ -157,6 +164,17 @@ export class EnsembleInstance implements AgentInstance {
     return outcome;
   }
 
+  #recipient({ endpoint }: SelectedModel): Recipient {
+    const { entry, context } = this.#options;
+    const { tools = TOOL_GROUPS } = entry;
+    return {
+      documents: new DocumentReader(context.tenantId),
+      contextTokens: this.#contextTokens,
+      readsPdfs: PROVIDERS[endpoint.api].pdfModels?.test(endpoint.model) ?? false,
+      hasFileTools: tools.includes("files"),
+    };
+  }
+
   #instructions(): string {
     const { entry, context } = this.#options;
     const { tools = TOOL_GROUPS, instructions = "" } = entry;
@@ -176,7 +194,7 @@ export class EnsembleInstance implements AgentInstance {
     const { tools = TOOL_GROUPS } = entry;
     if (!tools.includes("files") && !tools.includes("run")) return "";
     const secrets = new SecretValues(context.provisions.secrets);
-    return secrets.removeFrom(await read(new WorkspaceFiles(root, context.host)));
+    return secrets.removeFrom(await read(new WorkspaceFiles(root, context.host, context.tenantId)));
   }
 
   #reportSettings(): void {

@@ -6,9 +6,7 @@ import type { ToolCall, ToolResult } from "./tools/tool-set.ts";
 export type UserPart = TextPart | FilePart;
 
 /** Maximum size of an image, in bytes. Providers reject larger ones, and with them the whole conversation. */
-const IMAGE_BYTES = 5 * 1024 * 1024;
-/** Maximum size of a text file that is included in the conversation, in bytes. */
-const TEXT_BYTES = 256 * 1024;
+export const IMAGE_BYTES = 5 * 1024 * 1024;
 
 /** Endpoints reject messages without visible text. */
 const NO_TEXT = "(no text)";
@@ -23,7 +21,7 @@ export function userMessage(text: string, files: readonly UserPart[] = []): User
 }
 
 /**
- * Converts a file for a model: images and text as they are, others as a note.
+ * Converts a file for a model: an image as it is, another file as a note. See `attachmentParts` for documents.
  *
  * @param bytes null if the content is not available
  * @param place where tools find the file; null if they do not
@@ -33,14 +31,7 @@ export function filePart({ name, mimeType }: Pick<Media, "name" | "mimeType">, b
   if (bytes !== null && IMAGE_TYPES.has(mimeType) && bytes.length <= IMAGE_BYTES) {
     return { type: "file", mediaType: mimeType, data: bytes.toString("base64") };
   }
-  const text = bytes === null || bytes.length > TEXT_BYTES ? null : decodeText(bytes);
-  if (text !== null) return { type: "text", text: `<file name=${JSON.stringify(label)}>\n${text}\n</file>` };
   return { type: "text", text: `(Attached file: ${label}${place === null ? "" : `, stored as ${place}`})` };
-}
-
-/** Whether a model sees the content of a file. */
-export function isShown(part: UserPart): boolean {
-  return part.type === "file" || part.text.startsWith("<file");
 }
 
 /** Creates the messages with the results of tool calls. Not all endpoints accept images in a result, so they follow it. */
@@ -73,17 +64,7 @@ export function textOf({ content }: ModelMessage): string {
   return content.map((part) => (part.type === "text" ? part.text : "")).join("");
 }
 
-/** Decodes text. Returns null if the bytes are binary. */
-function decodeText(bytes: Buffer): string | null {
-  if (bytes.includes(0)) return null;
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
-}
-
-/** Whether a conversation contains an image. */
+/** Whether a conversation contains an image or a PDF. */
 export function hasImages(messages: readonly ModelMessage[]): boolean {
   return messages.some(({ content }) => typeof content !== "string" && content.some(({ type }) => type === "file"));
 }

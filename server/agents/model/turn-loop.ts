@@ -2,12 +2,13 @@ import { isDeepStrictEqual } from "node:util";
 import type { ModelMessage } from "ai";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
+import { hasPdfs } from "./attachments/pdf-part.ts";
 import type { ContextWindow } from "./history/context-window.ts";
 import type { TurnRecord } from "./history/turn-records.ts";
 import { resultMessages, textOf, userMessage } from "./model-messages.ts";
 import type { ModelAnswer, ModelCall, ModelPart, ModelRequest, ModelUsage } from "./model-request.ts";
 import { LimitWaits } from "./recovery/limit-waits.ts";
-import { NO_OMISSION, OMISSIONS, type Omission, omissionNotice } from "./recovery/omissions.ts";
+import { NO_OMISSION, type Omission, omissionNotice, omissionsFor } from "./recovery/omissions.ts";
 import { PartialAnswer } from "./recovery/partial-answer.ts";
 import type { RejectedContent } from "./recovery/rejected-content.ts";
 import { ModelError, type PartReader } from "./requests/model-client.ts";
@@ -174,7 +175,7 @@ export class TurnLoop {
     };
     const tried: (readonly ModelMessage[])[] = [];
     const rejections: ModelError[] = [];
-    for (const omission of [this.#omission, ...OMISSIONS]) {
+    for (const omission of [this.#omission, ...omissionsFor(rejected.omit(messages, NO_OMISSION))]) {
       const sent = rejected.omit(messages, omission);
       if (tried.some((earlier) => isDeepStrictEqual(earlier, sent))) continue;
       try {
@@ -190,7 +191,9 @@ export class TurnLoop {
         return answer;
       } catch (error) {
         // A second answer would repeat text that users have seen.
-        if (hasOutput || !(error instanceof ModelError && error.isRejected)) throw error;
+        if (hasOutput || !(error instanceof ModelError)) throw error;
+        // The pages of a PDF may cost more tokens than estimated.
+        if (!(error.isRejected || (error.isTooLong && sent.some(hasPdfs)))) throw error;
         tried.push(sent);
         rejections.push(error);
       }

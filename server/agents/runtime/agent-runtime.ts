@@ -169,6 +169,8 @@ export interface BackgroundResult {
 /** Environment of an agent, passed when it starts. */
 export interface AgentContext {
   readonly sessionId: string;
+  /** Tenants take turns in shared threads. Omitted in an agent host, which has its own. */
+  readonly tenantId?: string | undefined;
   readonly provisions: AgentProvisions;
   /** MCP servers of the editor that has opened the session. They may contain secrets. */
   readonly mcpServers: readonly McpServer[];

@@ -4,6 +4,7 @@ import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { PRIVATE_AMONG } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { DocumentReader } from "../../files/documents/document-reader.ts";
 import { toUploadedFile } from "../../files/uploads/file-rows.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import { AutomationStore } from "../automations/automation-store.ts";
@@ -11,7 +12,6 @@ import type { ConfigStore } from "../settings/config-store.ts";
 import { settingsNamespace } from "../settings/namespaces.ts";
 import { SkillStore } from "../skills/skill-store.ts";
 import { BLANK, type Document, ownerAudience, restrictedAudience } from "./index/document.ts";
-import { fileText } from "./text/file-text.ts";
 
 export interface SourcesOptions {
   readonly storage: Pick<Storage, "query" | "tenantsWhere">;
@@ -19,11 +19,6 @@ export interface SourcesOptions {
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly log: Logger;
 }
-
-/** Media types whose content is never a text that people search. */
-const NOT_TEXT = /^(image|audio|video|font)\/|^application\/(pdf|zip|gzip)$/;
-/** Maximum size of a character in UTF-8, per UTF-16 code unit. */
-const BYTES_PER_UNIT = 3;
 
 /** Loads the documents of everything except sessions and the journal, which the index thread reads by itself. */
 export class Sources {
@@ -69,13 +64,16 @@ export class Sources {
     return restrictedAudience([...readers].map(ownerAudience));
   }
 
-  /** Returns the beginning of a file; empty unless it is a text. */
+  /** Returns the beginning of a file's text; empty if it has none. */
   async #textOf(tenantId: string, file: UploadedFile): Promise<string> {
     const { uploads, log } = this.#options;
-    if (file.size === 0 || NOT_TEXT.test(file.mimeType)) return "";
-    const last = Math.min(file.size, LIMITS.searchTextLength * BYTES_PER_UNIT) - 1;
+    if (file.size === 0 || file.mimeType.startsWith("image/")) return "";
+    const read = (length: number) => buffer(uploads.read(tenantId, file, { first: 0, last: length - 1 }));
     try {
-      return fileText(await buffer(uploads.read(tenantId, file, { first: 0, last })));
+      const { text = "", problems = [] } =
+        (await new DocumentReader(tenantId).extract({ size: file.size, read }, LIMITS.searchTextLength)) ?? {};
+      if (problems.length > 0) log.info({ tenantId, fileId: file.id, problems }, "the search index lacks content of a file");
+      return text;
     } catch (error) {
       // An outage is waited for. A single file that cannot be read must not hold up the others.
       await uploads.objects.check();

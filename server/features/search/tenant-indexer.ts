@@ -26,6 +26,8 @@ const DELAY_MS = 2000;
 const RETRY_MS = 30_000;
 /** Maximum time that a search waits for the index, in ms. */
 const PATIENCE_MS = 1000;
+/** Time after which a step loads no further source, in ms, so that messages are indexed between slow documents. */
+const LOADING_MS = 500;
 /** Delays before an index that another gateway writes is tried again. */
 const BUSY = { firstMs: 20, maxMs: 1000 };
 
@@ -161,7 +163,9 @@ export class TenantIndexer {
 
   async #load(wanted: readonly string[]): Promise<StepRequest["loaded"]> {
     const loaded: [string, Document[]][] = [];
+    const deadline = performance.now() + LOADING_MS;
     for (const source of wanted) {
+      if (loaded.length > 0 && performance.now() > deadline) break;
       const [kind = ""] = source.split("/");
       if (this.#isStopped || this.#hasFailed(kind)) continue;
       try {

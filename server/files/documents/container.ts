@@ -1,3 +1,6 @@
+/** Number of bytes that `containerOf` needs. */
+export const SIGNATURE_BYTES = 1024;
+
 const SIGNATURES = [
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are part of the signature
   ["zip", /^PK\x03\x04/],
@@ -11,6 +14,6 @@ export type Container = (typeof SIGNATURES)[number][0];
 
 /** Detects a container by the start of a file, because names and media types are often wrong. Returns null for other files. Pure. */
 export function containerOf(bytes: Buffer): Container | null {
-  const start = bytes.toString("latin1", 0, 1024);
+  const start = bytes.toString("latin1", 0, SIGNATURE_BYTES);
   return SIGNATURES.find(([, signature]) => signature.test(start))?.[0] ?? null;
 }

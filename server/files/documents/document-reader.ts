@@ -43,10 +43,11 @@ export class DocumentReader {
   /**
    * Returns the text of a PDF, a Word or Excel file, or a text file in any encoding; null for other files.
    *
-   * @param maxLength in UTF-16 units
+   * @param wantedLength maximum length in UTF-16 units
    * @throws the errors of the source
    */
-  async extract(source: DocumentSource, maxLength: number = LIMITS.documentTextLength): Promise<ExtractedText | null> {
+  async extract(source: DocumentSource, wantedLength = Number.POSITIVE_INFINITY): Promise<ExtractedText | null> {
+    const maxLength = Math.min(wantedLength, LIMITS.documentTextLength);
     const head = await source.read(Math.min(source.size, maxLength * BYTES_PER_UNIT + EXTRA_BYTES));
     const isWhole = head.length >= source.size;
     const container = containerOf(head);
@@ -55,9 +56,12 @@ export class DocumentReader {
       return extracted && { ...extracted, isCut: extracted.isCut || !isWhole };
     }
     if (container === "compound") {
-      return unreadable("The file is protected by a password, or has a legacy format of Office. Save it as PDF, docx or xlsx without a password.");
+      return unreadable(
+        "The file is protected by a password, or has a legacy format of Office. Save it as PDF, docx or xlsx without a password.",
+      );
     }
-    if (source.size > LIMITS.documentBytes) return unreadable(`The file exceeds the maximum size of ${LIMITS.documentBytes} bytes for documents.`);
+    if (source.size > LIMITS.documentBytes)
+      return unreadable(`The file exceeds the maximum size of ${LIMITS.documentBytes} bytes for documents.`);
     return this.#inThread(container, isWhole ? sourceOf(head) : source, maxLength);
   }
 

@@ -21,7 +21,9 @@ const DELIMITERS: ReadonlyMap<string, readonly [before: string, after: string]> 
   ["rad", ["√(", ")"]],
   ["d", ["(", ")"]],
 ]);
-const CHARACTERS: ReadonlyMap<string, string> = new Map(Object.entries({ tab: "\t", ptab: "\t", br: "\n", cr: "\n", noBreakHyphen: "-", sym: "[Symbol]", imagedata: "[Image]" }));
+const CHARACTERS: ReadonlyMap<string, string> = new Map(
+  Object.entries({ tab: "\t", ptab: "\t", br: "\n", cr: "\n", noBreakHyphen: "-", sym: "[Symbol]", imagedata: "[Image]" }),
+);
 const NOTE = /^(footnote|endnote|comment)(Reference)?$/;
 
 /** Reads a Word file as text that resembles Markdown. */
@@ -49,6 +51,8 @@ class PartWriter implements XmlVisitor {
   /** Number of columns of each open table cell. */
   readonly #cells: number[] = [];
   #paragraph: Values = {};
+  /** Entries and state of the open check box or drop-down list. */
+  #field = { entries: [] as string[], values: {} as Values };
 
   constructor(collector: TextCollector, numbering: DocxNumbering, related: readonly Relationship[]) {
     this.#collector = collector;
@@ -62,9 +66,12 @@ class PartWriter implements XmlVisitor {
     const { val } = attributes;
     if (name === "pPr") this.#paragraph = {};
     else if (parent === "pPr" || parent === "numPr") this.#paragraph[name] = val;
+    else if (name === "ffData") this.#field = { entries: [], values: {} };
+    else if (name === "listEntry") this.#field.entries.push(val ?? "");
+    else if (parent === "checkBox" || parent === "ddList") this.#field.values[name] = val ?? "1";
     else if (name === "tc") this.#cells.push(1);
     else if (name === "gridSpan" && /^\d\d?$/.test(val ?? "")) this.#cells.splice(-1, 1, Number(val));
-    else this.#write(contentOf(name, attributes, parent));
+    else this.#write(contentOf(name, attributes));
   }
 
   text(text: string, element: string | undefined): void {
@@ -79,6 +86,9 @@ class PartWriter implements XmlVisitor {
     }
     const parent = this.#open.at(-1);
     if (name === "pPr" && parent !== undefined) parent.before = this.#numbering.prefixOf(this.#paragraph);
+    const { default: preset = "0", checked = preset, result = preset } = this.#field.values;
+    if (name === "checkBox") this.#write(["1", "true", "on"].includes(checked) ? "☒" : "☐");
+    if (name === "ddList") this.#write(this.#field.entries[Number(result)] ?? "");
     // The cells of a nested table must not shift the columns of the outer one.
     if (name === "tc") this.#write((this.#cells.length > 1 ? "; " : "| ").repeat(this.#cells.pop() ?? 1));
   }
@@ -101,9 +111,8 @@ class PartWriter implements XmlVisitor {
 }
 
 /** Returns the text that an empty element stands for. */
-function contentOf(name: string, { id, descr, val = "1" }: Attributes, parent: string | undefined): string {
+function contentOf(name: string, { id, descr, val = "" }: Attributes): string {
   if (name === "docPr") return descr ? `[Image: ${descr}]` : "[Image]";
-  if (name === "checked" && parent === "checkBox") return val === "1" || val === "true" ? "☒" : "☐";
   if (name === "chr") return val;
   const [, note, reference] = NOTE.exec(name) ?? [];
   return reference === undefined ? (CHARACTERS.get(name) ?? "") : `[${note} ${id}]`;

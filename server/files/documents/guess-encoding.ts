@@ -12,11 +12,13 @@ const LATIN: Readonly<Record<string, readonly string[]>> = {
   "windows-1250": ["ąćęłńóśźż", "áčďéěíňóřšťúůýž", "áäčďéíĺľňóôŕšťúýž", "áéíóöőúüű", "ăâîşţ", "čćđšž"],
   "iso-8859-2": ["ąćęłńóśźż", "áčďéěíňóřšťúůýž", "áäčďéíĺľňóôŕšťúýž", "čćđšž"],
   "windows-1254": ["çğıİöşüâî"],
+  "iso-8859-15": ["àâçéèêëîïôùûœ", "äöüßé", "áéíóúñü", "æøåé"],
   "windows-1257": ["ąčęėįšųūž", "āčēģīķļņšūž"],
   "windows-1258": ["àáâăèéêíóôơùúưđ\u0300\u0301\u0303\u0309\u0323"],
 };
 
 const CYRILLIC = /[оеаинтсрвлкмдпуі]/g;
+const ARABIC = /[اليمونرتبعدسف]|ة(?!\p{L})/gu;
 const GREEK = /[αάοόιίεέτσνηυρπκμ]|ς(?!\p{L})/gu;
 /** Frequent characters of the other encodings. They make up about three quarters of a text. */
 const FREQUENT: Readonly<Record<string, RegExp>> = {
@@ -27,7 +29,8 @@ const FREQUENT: Readonly<Record<string, RegExp>> = {
   "windows-1253": GREEK,
   "iso-8859-7": GREEK,
   "windows-1255": /[יוהלארתבמשנע]|[םן](?!\p{L})/gu,
-  "windows-1256": /[اليمونرتبعدسف]|ة(?!\p{L})/gu,
+  "windows-1256": ARABIC,
+  "iso-8859-6": ARABIC,
   "windows-874": /[านรอกเงมยลวดทสตะ]|\u0e48|\u0e49|\u0e31|\u0e35|\u0e34/g,
 };
 
@@ -40,9 +43,9 @@ const COMMON: Readonly<Record<string, RegExp>> = {
   big5: /^[\xa1\xa4-\xc6]/,
 };
 
-/** Sequences that wrong encodings produce: invalid bytes, a capital within a word, and other alphabets within Latin words. */
-const IMPLAUSIBLE = /[\ufffd\x80-\x9f]|[\p{Ll}--\p{ASCII}]\p{Lu}|[a-z][\p{L}--\p{sc=Latin}][a-z]/gv;
-const PUNCTUATION = /[\p{ASCII}\u00a0‘’‚“”„–—…•€™®°§]|(?<!\p{L})[«»£©¿¡µ±×½]|[«»²](?!\p{L})/gu;
+/** Sequences that wrong encodings produce: invalid bytes, a capital or thorn within a word, and other alphabets within Latin words. */
+const IMPLAUSIBLE = /[\ufffd\x80-\x9f]|[\p{Ll}--\p{ASCII}]\p{Lu}|[a-z][\p{L}--\p{sc=Latin}][a-z]|[a-z]þ/gv;
+const PUNCTUATION = /[\p{ASCII}\u00a0‘’‚“”„–—…•€™®°§]|(?<!\p{L})[«»£©¿¡µ±×]|[«»²](?!\p{L})/gu;
 
 /**
  * Guesses the legacy encoding of a text. The statistics of chardet need several sentences of prose, which tables and source code lack, so
@@ -50,11 +53,15 @@ const PUNCTUATION = /[\p{ASCII}\u00a0‘’‚“”„–—…•€™®°§]
  */
 export function guessEncoding(bytes: Buffer): string {
   const sample = sampleOf(bytes);
-  const confidences = new Map(analyse(sample).reverse().map(({ name, confidence }) => [SUPERSETS[name.toLowerCase()] ?? name.toLowerCase(), confidence / 100]));
+  const confidences = new Map(
+    analyse(sample)
+      .reverse()
+      .map(({ name, confidence }) => [SUPERSETS[name.toLowerCase()] ?? name.toLowerCase(), confidence / 100]),
+  );
   const scores = Object.keys({ ...LATIN, ...FREQUENT, ...COMMON }).map((encoding) => {
     const confidence = confidences.get(encoding) ?? 0;
     // Between Latin encodings, chardet mostly judges the ASCII letters.
-    const bonus = encoding in LATIN ? (encoding === DEFAULT ? 0.2 : 0.1) + confidence * 0.05 : confidence * 0.5;
+    const bonus = encoding in LATIN ? (encoding === DEFAULT ? 0.14 : 0.1) + confidence * 0.02 : confidence * 0.5;
     return { encoding, score: plausibility(iconv.decode(sample, encoding), encoding) + bonus };
   });
   return scores.reduce((best, next) => (next.score > best.score ? next : best)).encoding;
@@ -78,12 +85,20 @@ function plausibility(text: string, encoding: string): number {
   const rate = (pattern: RegExp, within = text) => (within.match(pattern)?.length ?? 0) / characters.length;
   const penalty = 2 * rate(IMPLAUSIBLE);
   const [alphabets = [], frequent, common] = [LATIN[encoding], FREQUENT[encoding], COMMON[encoding]];
-  if (common !== undefined) return share((character) => common.test(iconv.encode(character, encoding).toString("latin1"))) - penalty;
+  if (common !== undefined) {
+    // Many encodings look like half-width katakana in Shift JIS, so these count less.
+    const katakana = 0.8 * rate(/[ｦ-ﾝ]|(?<=[ｳｶ-ﾄﾊ-ﾎ])[ﾞﾟ]/gu);
+    return share((character) => common.test(iconv.encode(character, encoding).toString("latin1"))) + katakana - penalty;
+  }
   if (frequent !== undefined) {
     const frequency = (rate(frequent) + 3 * rate(frequent, text.toLowerCase())) / 3;
-    return Math.min(frequency, 1) - penalty - rate(/[a-z]\P{ASCII}|\P{ASCII}[a-z]/giu);
+    return Math.min(frequency, 0.9 + frequency / 10) - penalty - rate(/[a-z]\P{ASCII}|\P{ASCII}[a-z]/giu);
   }
   const shareOf = (alphabet: string) => share((character) => alphabet.includes(character) || alphabet.includes(character.toLowerCase()));
   // A list of names mixes languages.
-  return (Math.max(...alphabets.map(shareOf)) + shareOf(alphabets.join(""))) / 2 - penalty - rate(/\P{ASCII}(?=\P{ASCII}{3})/gu);
+  return (
+    (Math.max(...alphabets.map(shareOf)) + shareOf(alphabets.join(""))) / 2 -
+    penalty -
+    rate(/\P{ASCII}(?=\P{ASCII}{3})|(?<=\P{ASCII}{3})\P{ASCII}/gu)
+  );
 }

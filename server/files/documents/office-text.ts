@@ -8,7 +8,9 @@ import { readXlsx } from "./xlsx-text.ts";
 export async function officeText(bytes: Buffer, collector: TextCollector): Promise<ExtractedText | null> {
   try {
     const office = await OfficePackage.open(bytes, collector);
-    const main = targetOf(await office.relationships(""), "officeDocument") ?? ["word/document.xml", "xl/workbook.xml"].find((path) => office.has(path));
+    const main =
+      targetOf(await office.relationships(""), "officeDocument") ??
+      ["word/document.xml", "xl/workbook.xml"].find((path) => office.has(path));
     if (main === undefined) return null;
     if (/workbook\d*\.xml$/i.test(main)) await readXlsx(office, main, collector);
     else if (/^word\/.*\.xml$/i.test(main)) await readDocx(office, main, collector);

@@ -13,6 +13,10 @@ const DAMAGED = "The PDF is damaged.";
 const INVISIBLE = /[[\p{Cc}\ufffe\uffff]--[\n\t]]/gv;
 /** Ligatures, Arabic presentation forms, and radicals, which fonts report in place of the ordinary characters. */
 const GLYPH_FORMS = /[\u2f00-\u2fdf\ufb00-\ufdff\ufe70-\ufefc]/g;
+/** Line break after a single character, which PDFium inserts throughout vertical Chinese and Japanese text. */
+const VERTICAL_BREAK = /(?<=^[\u3000-\u30ff\u3400-\u9fff]\p{P}*)\n(?=[\u3000-\u30ff\u3400-\u9fff])/gmu;
+/** Number of characters of a page that are checked for a mapping to Unicode, and the share that may lack it, as symbols often do. */
+const UNMAPPED = { sample: 50, share: 0.1 } as const;
 
 /** Extracts the text of a PDF, with its comments and the values of its form fields. */
 export async function pdfText(bytes: Uint8Array, collector: TextCollector): Promise<ExtractedText> {
@@ -23,7 +27,9 @@ export async function pdfText(bytes: Uint8Array, collector: TextCollector): Prom
     const pages = readPages(pdfium, document, collector);
     return pages === 0 ? unreadable(DAMAGED) : { ...collector.result(), pages };
   } catch {
-    collector.problems.add(pdfium.isOutOfMemory ? `Reading the PDF needs more than ${LIMITS.documentMemory / 2 ** 20} MiB of memory.` : DAMAGED);
+    collector.problems.add(
+      pdfium.isOutOfMemory ? `Reading the PDF needs more than ${LIMITS.documentMemory / 2 ** 20} MiB of memory.` : DAMAGED,
+    );
     const result = collector.result();
     return { ...result, isCut: result.text !== "" };
   }
@@ -37,7 +43,7 @@ function readPages(pdfium: Pdfium, document: number, collector: TextCollector): 
   const withoutText: number[] = [];
   for (let number = 1; number <= pages && collector.continues(); number++) {
     const page = api.FPDF_LoadPage(document, number - 1);
-    const text = page === 0 ? "" : cleaned([pageText(pdfium, page), ...annotationsOf(pdfium, form, page)].join("\n"));
+    const text = page === 0 ? "" : cleaned([pageText(pdfium, page, collector), ...annotationsOf(pdfium, form, page)].join("\n"));
     if (text !== "") collector.add(pages === 1 ? text : `[Page ${number}]\n${text}\n\n`);
     else if (page === 0 || api.FPDFPage_CountObjects(page) > 0) withoutText.push(number);
     api.FPDF_ClosePage(page);
@@ -49,11 +55,15 @@ function readPages(pdfium: Pdfium, document: number, collector: TextCollector): 
   return pages;
 }
 
-function pageText(pdfium: Pdfium, page: number): string {
+function pageText(pdfium: Pdfium, page: number, collector: TextCollector): string {
   const { api } = pdfium;
   const handle = api.FPDFText_LoadPage(page);
   const count = api.FPDFText_CountChars(handle);
   const text = pdfium.string((pointer) => 2 * api.FPDFText_GetText(handle, 0, count, pointer), 4 * count + 2);
+  const sample = Array.from({ length: UNMAPPED.sample }, (_, at) => Math.floor((at * count) / UNMAPPED.sample));
+  if (sample.filter((index) => api.FPDFText_HasUnicodeMapError(handle, index) === 1).length > UNMAPPED.sample * UNMAPPED.share) {
+    collector.problems.add("Some characters may be wrong, because a font of the PDF does not map them to Unicode.");
+  }
   api.FPDFText_ClosePage(handle);
   return text;
 }
@@ -78,5 +88,10 @@ function annotationsOf(pdfium: Pdfium, form: number, page: number): Set<string> 
 }
 
 function cleaned(text: string): string {
-  return text.replace(/\r\n?/g, "\n").replace(INVISIBLE, "").replace(GLYPH_FORMS, (form) => form.normalize("NFKC")).trim();
+  return text
+    .replace(/\r\n?/g, "\n")
+    .replace(INVISIBLE, "")
+    .replace(VERTICAL_BREAK, "")
+    .replace(GLYPH_FORMS, (form) => form.normalize("NFKC"))
+    .trim();
 }

@@ -119,7 +119,9 @@ class SheetWriter implements XmlVisitor {
 
 /** Resolves the escapes of Excel, and replaces the characters that separate cells and rows. */
 function oneLine(text: string): string {
-  return text.replace(/_x([\da-fA-F]{4})_/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))).replace(/[\t\r\n]+/g, " ");
+  return text
+    .replace(/_x([\da-fA-F]{4})_/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
+    .replace(/[\t\r\n]+/g, " ");
 }
 
 function columnOf(address: string): number {

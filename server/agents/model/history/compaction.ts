@@ -1,4 +1,5 @@
 import type { ModelMessage, ToolModelMessage } from "ai";
+import { pdfOf } from "../attachments/pdf-part.ts";
 
 /** Length to which old results of tools are shortened, in UTF-16 units. */
 const SHORTENED_UNITS = 200;
@@ -19,6 +20,8 @@ function contentUnits(content: ModelMessage["content"]): number {
     if (part.type === "text") return units + part.text.length;
     // A signature holds the reasoning in encrypted form, about twice as long. The text may be only a summary.
     if (part.type === "reasoning") return units + Math.max(part.text.length, JSON.stringify(part.providerOptions ?? {}).length / 2);
+    const pdf = pdfOf(part);
+    if (pdf !== null) return units + pdf.text.length + pdf.pages * IMAGE_UNITS;
     return units + (part.type === "file" ? IMAGE_UNITS : JSON.stringify({ ...part, providerOptions: undefined }).length);
   }, 0);
 }
@@ -90,7 +93,7 @@ function messageText({ content }: ModelMessage): string {
         case "tool-result":
           return "value" in part.output ? String(part.output.value) : "";
         default:
-          return "(a file)";
+          return pdfOf(part)?.text ?? "(a file)";
       }
     })
     .join("\n");

@@ -1,8 +1,9 @@
 import type { ModelMessage } from "ai";
 import type { AgentContext, ConversationEvent } from "../../runtime/agent-runtime.ts";
 import type { AgentState } from "../agent-state.ts";
+import type { Recipient } from "../attachments/attachment-parts.ts";
 import { summaryMessage } from "./context-window.ts";
-import { limitImages } from "./limit-images.ts";
+import { limitFiles } from "./limit-files.ts";
 import { reconcileTurn } from "./reconcile-turn.ts";
 import { FILE_BYTES, fileReader } from "./session-messages.ts";
 import { type Transcript, transcript } from "./transcript.ts";
@@ -43,37 +44,35 @@ export class ModelHistory {
     this.#state = state;
   }
 
-  /**
-   * Returns the conversation that ends with a prompt, and the first record of the prompt's turn.
-   *
-   * @param contextTokens number of tokens that the model can read
-   */
-  async begin(prompt: ModelMessage, contextTokens: number): Promise<{ conversation: Transcript; start: Start }> {
-    const { previous, records, rest, lastSeq } = await this.#earlierTurns(contextTokens * BYTES_PER_TOKEN);
+  /** Returns the conversation that ends with a prompt, and the first record of the prompt's turn. */
+  async begin(prompt: ModelMessage, recipient: Recipient): Promise<{ conversation: Transcript; start: Start }> {
+    const { previous, records, rest, lastSeq } = await this.#earlierTurns(recipient);
     this.#lastSeq = lastSeq;
     const added = { messages: [...rest.messages, prompt], turns: new Map([...rest.turns, [prompt, lastSeq + 1]]) };
     const start: Start = { type: "start", previous, ...recordFields(added) };
     const { messages, turns } = replay([...records, start]);
-    const earlier = limitImages({ messages: messages.slice(0, -1), turns }, FILE_BYTES);
+    const earlier = limitFiles({ messages: messages.slice(0, -1), turns }, FILE_BYTES, recipient.readsPdfs);
     return { conversation: { messages: [...earlier.messages, prompt], turns: earlier.turns }, start };
   }
 
-  async #earlierTurns(maxBytes: number): Promise<EarlierTurns> {
+  async #earlierTurns(recipient: Recipient): Promise<EarlierTurns> {
+    const maxBytes = recipient.contextTokens * BYTES_PER_TOKEN;
     const { conversation } = this.#context;
-    const recent = this.#lastSeq === undefined ? null : await this.#fromTranscripts(await conversation.events(this.#lastSeq, maxBytes));
+    const recent =
+      this.#lastSeq === undefined ? null : await this.#fromTranscripts(await conversation.events(this.#lastSeq, maxBytes), recipient);
     if (recent !== null) return recent;
     const { summary } = this.#state.fields;
     const afterSeq = summary?.seq ?? 0;
     const events = await conversation.events(afterSeq, maxBytes);
-    const stored = await this.#fromTranscripts(events);
+    const stored = await this.#fromTranscripts(events, recipient);
     if (stored !== null) return stored;
-    const { messages, turns } = transcript(events, await fileReader(events, conversation));
+    const { messages, turns } = transcript(events, await fileReader(events, conversation, recipient));
     const rest = { messages: summary === undefined ? messages : [summaryMessage(summary.text), ...messages], turns };
     return { previous: null, records: [], rest, lastSeq: events.at(-1)?.seq ?? afterSeq };
   }
 
   /** Continues the latest turn that has a transcript. Returns null if there is none, or if a transcript that it continues is damaged. */
-  async #fromTranscripts(events: readonly ConversationEvent[]): Promise<EarlierTurns | null> {
+  async #fromTranscripts(events: readonly ConversationEvent[], recipient: Recipient): Promise<EarlierTurns | null> {
     const ends = events.flatMap((event, index) => (isTurnEnd(event) ? [{ turnId: event.turnId, next: index + 1 }] : []));
     for (const [position, { turnId, next }] of [...ends.entries()].reverse()) {
       const stored = turnId === undefined ? [] : await this.#read(turnId);
@@ -83,7 +82,7 @@ export class ModelHistory {
       const records = await this.#chain(previous, stored);
       if (records === null) return null;
       const later = [...turn.events, ...events.slice(next)];
-      const read = await fileReader([...turn.outcomes, ...later], this.#context.conversation);
+      const read = await fileReader([...turn.outcomes, ...later], this.#context.conversation, recipient);
       const { messages, turns } = transcript(later, read);
       return { previous, records, rest: { messages: [...turn.results(read), ...messages], turns }, lastSeq: events.at(-1)?.seq ?? 0 };
     }

@@ -73,7 +73,7 @@ test("a turn becomes the messages that the model has sent and received", () => {
   check(messages);
 });
 
-test("the model sees attached images and texts, and the names of other files", () => {
+test("the model sees attached images, and the names of other files", () => {
   const data = (content: string) => Buffer.from(content).toString("base64");
   const [message] = write([
     {
@@ -81,14 +81,12 @@ test("the model sees attached images and texts, and the names of other files", (
       text: "",
       attachments: [
         { mimeType: "image/png", data: data("picture") },
-        { mimeType: "text/plain", name: "a.txt", data: data("Hello") },
         { mimeType: "application/zip", name: "b.zip", data: data("\0") },
       ],
     },
   ]);
   expect(message?.content).toEqual([
     { type: "file", mediaType: "image/png", data: data("picture") },
-    { type: "text", text: '<file name="a.txt">\nHello\n</file>' },
     { type: "text", text: "(Attached file: b.zip)" },
   ]);
 });

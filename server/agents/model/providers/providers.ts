@@ -18,6 +18,8 @@ export interface Provider {
   readonly efforts: readonly ReasoningEffort[];
   /** Source of the facts about a model. See `modelTraits`. Absent if there is none. */
   readonly traits?: "openai" | "anthropic" | "gemini" | "llama.cpp" | "ollama";
+  /** Names of the models that read PDFs. Other models behind a compatible API may ignore one without an error. */
+  readonly pdfModels?: RegExp;
   /** Whether the server cuts a request that exceeds the context, instead of rejecting it. */
   readonly cutsRequests?: true;
   /** Default limit of an answer, in tokens, if the provider requires one. */
@@ -27,17 +29,26 @@ export interface Provider {
 }
 
 const EFFORTS = ["none", "minimal", "low", "medium", "high", "xhigh", "max"] as const;
+const OPENAI_PDF_MODELS = /(?:^|\/|ft:)(?:gpt-(?:4[o.]|[5-9])|o[13](?!-mini)|o4)/;
 const OPENAI_URL = "https://api.openai.com/v1";
 
 export const PROVIDERS: Readonly<Record<ProviderName, Provider>> = {
   openai: { client: "chat", url: OPENAI_URL, keyHeader: "authorization", efforts: EFFORTS },
-  "openai-responses": { client: "responses", url: OPENAI_URL, keyHeader: "authorization", efforts: EFFORTS, traits: "openai" },
+  "openai-responses": {
+    client: "responses",
+    url: OPENAI_URL,
+    keyHeader: "authorization",
+    efforts: EFFORTS,
+    traits: "openai",
+    pdfModels: OPENAI_PDF_MODELS,
+  },
   anthropic: {
     client: "anthropic",
     url: "https://api.anthropic.com/v1",
     keyHeader: "x-api-key",
     efforts: ["none", "low", "medium", "high", "xhigh", "max"],
     traits: "anthropic",
+    pdfModels: /claude/,
     // The client assumes a low limit for models that it does not know.
     outputTokens: LIMITS.modelOutput,
   },
@@ -48,9 +59,25 @@ export const PROVIDERS: Readonly<Record<ProviderName, Provider>> = {
     keyHeader: "x-goog-api-key",
     efforts: ["minimal", "low", "medium", "high"],
     traits: "gemini",
+    pdfModels: /gemini/,
   },
-  azure: { client: "azure", path: "/openai/v1", keyHeader: "api-key", efforts: EFFORTS, traits: "openai", hasDeployments: true },
-  openrouter: { client: "openrouter", url: "https://openrouter.ai", path: "/api/v1", keyHeader: "authorization", efforts: EFFORTS },
+  azure: {
+    client: "azure",
+    path: "/openai/v1",
+    keyHeader: "api-key",
+    efforts: EFFORTS,
+    traits: "openai",
+    hasDeployments: true,
+    pdfModels: OPENAI_PDF_MODELS,
+  },
+  openrouter: {
+    client: "openrouter",
+    url: "https://openrouter.ai",
+    path: "/api/v1",
+    keyHeader: "authorization",
+    efforts: EFFORTS,
+    pdfModels: new RegExp(`claude|gemini|${OPENAI_PDF_MODELS.source}`),
+  },
   ollama: {
     client: "chat",
     url: "http://127.0.0.1:11434",

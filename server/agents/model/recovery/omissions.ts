@@ -1,5 +1,6 @@
 import type { ModelMessage } from "ai";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
+import { hasPdfs, pdfOf, withPdfsAsText } from "../attachments/pdf-part.ts";
 import { hasImages, NO_ANSWER_TEXT } from "../model-messages.ts";
 import { asForeign } from "../requests/request-messages.ts";
 
@@ -14,12 +15,13 @@ export interface Omission {
   readonly unanswered: boolean;
   /** Whether to omit the reasoning and signatures of answers, which an endpoint rejects if another model now has the same name. */
   readonly reasoning?: boolean;
+  /** Whether to replace PDFs by their text, also in the prompt of the running turn. */
+  readonly pdfs?: boolean;
 }
 
 export const NO_OMISSION: Omission = { images: "none", unanswered: false };
 
-/** Omissions to try, in this order, when an endpoint rejects a conversation. */
-export const OMISSIONS: readonly Omission[] = [
+const OMISSIONS: readonly Omission[] = [
   { images: "unanswered", unanswered: false },
   { images: "all", unanswered: false },
   { images: "none", unanswered: false, reasoning: true },
@@ -28,11 +30,19 @@ export const OMISSIONS: readonly Omission[] = [
   { images: "all", unanswered: true, reasoning: true },
 ];
 
+/** Returns the omissions to try, in order, when an endpoint rejects a conversation. PDFs go first, because their text remains. Pure. */
+export function omissionsFor(messages: readonly ModelMessage[]): readonly Omission[] {
+  return messages.some(hasPdfs) ? [NO_OMISSION, ...OMISSIONS].map((omission) => ({ ...omission, pdfs: true })) : OMISSIONS;
+}
+
 /** Returns the notice for users that the model has answered without some content. Pure. */
-export function omissionNotice({ images, unanswered, reasoning }: Omission): AgentEvent {
+export function omissionNotice({ images, unanswered, reasoning, pdfs }: Omission): AgentEvent {
   const kinds = [images !== "none" && "images", reasoning && "reasoning", unanswered && "unanswered input"].filter(Boolean);
-  const description = `The model's endpoint did not accept the conversation until the gateway omitted: ${kinds.join(", ")}.`;
-  return { type: "agent.notice", severity: "warning", title: "The model has not received all earlier content.", description };
+  const changes = [pdfs && "replaced PDFs by their text", kinds.length > 0 && `omitted: ${kinds.join(", ")}`].filter(Boolean);
+  const description = `The model's endpoint did not accept the conversation until the gateway ${changes.join(" and ")}.`;
+  const title =
+    kinds.length === 0 ? "The model has not received the images and scans of PDFs." : "The model has not received all earlier content.";
+  return { type: "agent.notice", severity: "warning", title, description };
 }
 
 /**
@@ -49,11 +59,12 @@ export function omit(
   const starts = new Set(prompts);
   const unanswered = unansweredInput(messages, starts);
   let omission = omissionOf();
-  return messages.flatMap((message) => {
-    if (starts.has(message)) omission = omissionOf(message);
-    if (message === prompts.at(-1)) return [message];
+  return messages.flatMap((original) => {
+    if (starts.has(original)) omission = omissionOf(original);
+    const message = omission.pdfs ? withPdfsAsText(original) : original;
+    if (original === prompts.at(-1)) return [message];
     if (omission.reasoning && message.role === "assistant") return [asForeign(message)];
-    const position = unanswered.get(message);
+    const position = unanswered.get(original);
     // Some chat templates require that user and assistant alternate.
     if (omission.unanswered && position !== undefined) return position === 0 ? [withoutContent(message), NO_ANSWER] : [];
     const omitsImages = omission.images === "all" || (omission.images === "unanswered" && position !== undefined);
@@ -78,7 +89,10 @@ function unansweredInput(messages: readonly ModelMessage[], prompts: ReadonlySet
 
 function withoutImages(message: ModelMessage): ModelMessage {
   if (message.role !== "user" || typeof message.content === "string" || !hasImages([message])) return message;
-  return { ...message, content: message.content.map((part) => (part.type === "file" ? { type: "text", text: NO_IMAGE } : part)) };
+  return {
+    ...message,
+    content: message.content.map((part) => (part.type === "file" && pdfOf(part) === null ? { type: "text", text: NO_IMAGE } : part)),
+  };
 }
 
 function withoutContent(message: ModelMessage): ModelMessage {

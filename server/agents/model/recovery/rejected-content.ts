@@ -1,5 +1,6 @@
 import type { ModelMessage } from "ai";
 import type { AgentState } from "../agent-state.ts";
+import { withPdfsAsText } from "../attachments/pdf-part.ts";
 import { hasImages } from "../model-messages.ts";
 import { NO_OMISSION, type Omission, omit } from "./omissions.ts";
 
@@ -18,7 +19,7 @@ export class RejectedContent {
 
   /** Applies an omission, in addition to those that the model has needed for earlier turns. */
   omit(messages: readonly ModelMessage[], omission: Omission): readonly ModelMessage[] {
-    const { images, unansweredImages, unanswered, reasoning = 0 } = this.#known;
+    const { images, unansweredImages, unanswered, reasoning = 0, pdfs = 0 } = this.#known;
     return omit(messages, [...this.#turns.keys()], (prompt) => {
       const seq = (prompt && this.#turns.get(prompt)) ?? 0;
       const known = seq < unansweredImages ? "unanswered" : omission.images;
@@ -26,6 +27,7 @@ export class RejectedContent {
         images: seq < images || omission.images === "all" ? "all" : known,
         unanswered: seq < unanswered || omission.unanswered,
         reasoning: seq < reasoning || omission.reasoning === true,
+        pdfs: seq < pdfs || omission.pdfs === true,
       };
     });
   }
@@ -36,10 +38,11 @@ export class RejectedContent {
     if (omission === NO_OMISSION || prompt === undefined || seq === undefined) return;
     const rejected = { ...this.#known };
     // Tools of the running turn may have returned images, too. An image in its prompt was accepted.
-    if (omission.images === "all") rejected.images = hasImages([prompt]) ? seq : seq + 1;
+    if (omission.images === "all") rejected.images = hasImages([withPdfsAsText(prompt)]) ? seq : seq + 1;
     if (omission.images === "unanswered") rejected.unansweredImages = seq;
     if (omission.unanswered) rejected.unanswered = seq;
     if (omission.reasoning) rejected.reasoning = seq + 1;
+    if (omission.pdfs) rejected.pdfs = seq + 1;
     await this.#state.change({ rejected, suspected: undefined });
   }
 
@@ -56,6 +59,8 @@ export class RejectedContent {
 
   get #known() {
     const { rejected } = this.#state.fields;
-    return rejected?.model === this.#model ? rejected : { model: this.#model, images: 0, unansweredImages: 0, unanswered: 0, reasoning: 0 };
+    return rejected?.model === this.#model
+      ? rejected
+      : { model: this.#model, images: 0, unansweredImages: 0, unanswered: 0, reasoning: 0, pdfs: 0 };
   }
 }

@@ -6,8 +6,8 @@ export const TOO_LONG =
   /context[ _](?:length|window|size)|prompt is too long|too many (?:input )?tokens|maximum context|exceeds? the (?:available )?context|input token count.* exceeds/i;
 /** Wordings of content filters. */
 export const FILTERED = /flagged|moderation|content[ _](?:filter|policy|management)/i;
-/** Wordings by which endpoints reject images, or messages that do not fit the model's chat template. */
-const UNSUPPORTED = /\bimage|\bvision\b|multi-?modal|roles must alternate/i;
+/** Wordings by which endpoints reject images, PDFs, or messages that do not fit the model's chat template. */
+const UNSUPPORTED = /\bimage|\bpdf|\bvision\b|multi-?modal|roles must alternate/i;
 /** Wordings that blame the server, and nothing in the request. */
 const GENERIC = /internal (?:server )?error|server had an error|overloaded|unavailable/i;
 

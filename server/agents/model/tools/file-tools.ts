@@ -1,10 +1,11 @@
 import { z } from "zod";
 import type { ToolContent } from "../../../../generated/gateway/types.ts";
+import type { TextDocument } from "../../../files/documents/text-document.ts";
 import { IgnoredFolders } from "../../../files/workspace/ignored-folders.ts";
 import { listFolder } from "../../../files/workspace/workspace.ts";
-import { excerptOf, withNote } from "./result-text.ts";
+import { lineEndOf, withLineEnds } from "./line-ends.ts";
+import { documentNotes, excerptOf, withNote } from "./result-text.ts";
 import { changeOf } from "./text-change.ts";
-import { lineEndOf, type TextDocument, withLineEnds } from "./text-document.ts";
 import { type EditResult, replaceOnce } from "./text-edit.ts";
 import { type NeededPermission, type Tool, type ToolAction, ToolFailure, type ToolRun } from "./tool.ts";
 import { describeTool, parseInput } from "./tool-input.ts";
@@ -74,7 +75,11 @@ function listFiles(files: WorkspaceFiles): Tool {
 
 function readFile(files: WorkspaceFiles): Tool {
   return {
-    description: describeTool("read_file", "Reads a text file of the workspace, or some of its lines.", ReadInput),
+    description: describeTool(
+      "read_file",
+      "Reads a text file of the workspace, or some of its lines. Also reads the text of PDF, docx and xlsx files.",
+      ReadInput,
+    ),
     kind: "read",
     title: "Read a file",
     async prepare(input, { signal, resultUnits }): Promise<ToolAction> {
@@ -85,11 +90,12 @@ function readFile(files: WorkspaceFiles): Tool {
         locations: [{ path, ...(line === 1 ? {} : { line }) }],
         permission: null,
         async run() {
-          const { text, format } = await existing(files, path, signal);
-          if (text === "") return { text: "The file is empty." };
-          const excerpt = excerptOf(text, line, limit, resultUnits);
-          const isGuessed = format.encoding === "windows-1252" ? "The file is not UTF-8. It was read as Windows-1252." : "";
-          return { text: withNote(excerpt.text, [excerpt.note, isGuessed].filter((note) => note !== "").join(" ")) };
+          const extracted = existing(await files.extract(path, signal), path);
+          const notes = documentNotes(extracted);
+          if (extracted.text === "" && notes !== "") throw new ToolFailure(`${path} has no readable text. ${notes}`);
+          if (extracted.text === "") return { text: "The file is empty." };
+          const excerpt = excerptOf(extracted.text, line, limit, resultUnits);
+          return { text: withNote(excerpt.text, `${excerpt.note} ${notes}`.trim()) };
         },
       };
     },
@@ -131,7 +137,7 @@ function editFile(files: WorkspaceFiles): Tool {
       const { path: given, old_text: oldText, new_text: newText } = parseInput(EditInput, input);
       const path = files.locate(given);
       if (oldText === newText) throw new ToolFailure("old_text and new_text are equal, so nothing would change.");
-      const former = await existing(files, path, run.signal);
+      const former = existing(await files.read(path, run.signal), path);
       const edit = replaceOnce(former.text, oldText, newText);
       if (edit.kind !== "edited") throw new ToolFailure(explainEdit(path, edit));
       return changing({ files, path, former, text: edit.text, line: edit.line, title: `Edit ${path}`, done: "The file was changed." }, run);
@@ -168,8 +174,7 @@ function changing({ files, path, former, text, line, title, done }: FileChange, 
 }
 
 /** @throws ToolFailure if the file does not exist */
-async function existing(files: WorkspaceFiles, path: string, signal: AbortSignal): Promise<TextDocument> {
-  const found = await files.read(path, signal);
+function existing<T>(found: T | null, path: string): T {
   if (found === null) throw new ToolFailure(`The workspace has no file ${path}. Use list_files to find it.`);
   return found;
 }

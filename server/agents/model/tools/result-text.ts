@@ -1,3 +1,4 @@
+import type { ExtractedText } from "../../../files/documents/extracted-text.ts";
 import { linesOf } from "../../acp/file-requests.ts";
 
 /** Lines of a file, as shown to a model. */
@@ -30,6 +31,12 @@ export function excerptOf(text: string, first: number, limit: number, units: num
   }
   const last = first + countLines(rest.slice(0, cut)) - 1;
   return { text: rest.slice(0, cut), note: `Lines ${first} to ${last} of ${total}. Continue at line ${last + 1}.` };
+}
+
+/** Returns the note for the model about the ways in which a text may differ from its document. Empty if there are none. */
+export function documentNotes({ text, isCut, problems, encoding }: ExtractedText): string {
+  const guessed = encoding === undefined ? [] : [`The file is not UTF-8. It was read as ${encoding}.`];
+  return [...guessed, ...(isCut ? [`The text is cut after its first ${text.length} characters.`] : []), ...problems].join(" ");
 }
 
 /** Adds a note for the model below a text. */

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { changeOf } from "./text-change.ts";
-import { decodeDocument, encodeDocument } from "./text-document.ts";
 import { replaceOnce } from "./text-edit.ts";
 
 test.each([
@@ -49,31 +48,4 @@ test("the shown change, put into the old text, gives the new text", () => {
     newText: lines.with(500, "new\n").slice(497, 504).join(""),
   });
   expect(changeOf(null, "new")).toEqual({ oldText: null, newText: "new" });
-});
-
-const HELLO = "Grüße\r\n";
-
-test.each([
-  ["UTF-8", Buffer.from(HELLO), "utf-8"],
-  ["UTF-8 with a mark", Buffer.from(`\ufeff${HELLO}`), "utf-8"],
-  ["UTF-16 LE", Buffer.from(`\ufeff${HELLO}`, "utf16le"), "utf-16le"],
-  ["UTF-16 BE", Buffer.from(`\ufeff${HELLO}`, "utf16le").swap16(), "utf-16be"],
-  ["UTF-16 without a mark", Buffer.from(HELLO, "utf16le"), "utf-16le"],
-  ["Windows-1252", Buffer.from(HELLO, "latin1"), "windows-1252"],
-])("%s is read, and written with the same bytes", (_name, bytes, encoding) => {
-  const document = decodeDocument(bytes);
-  expect(document).toMatchObject({ text: HELLO, format: { encoding } });
-  if (document !== null) expect(encodeDocument(document.text, document.format)).toEqual(bytes);
-});
-
-test("any bytes are binary, or a text that is written with the same bytes", () => {
-  fc.assert(
-    fc.property(fc.oneof(fc.uint8Array({ maxLength: 40 }), fc.uint8Array({ min: 32, maxLength: 40 })), (bytes) => {
-      const document = decodeDocument(bytes);
-      if (document !== null) expect(encodeDocument(document.text, document.format)).toEqual(Buffer.from(bytes));
-    }),
-    { numRuns: 1000 },
-  );
-  expect(decodeDocument(Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]))).toBeNull();
-  expect(encodeDocument("Привет", { encoding: "windows-1252", hasMark: false })).toBeNull();
 });

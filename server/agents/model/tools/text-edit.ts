@@ -1,4 +1,4 @@
-import { lineEndOf, withLineEnds } from "./text-document.ts";
+import { lineEndOf, withLineEnds } from "./line-ends.ts";
 
 /** Result of an edit: the new text, or why the text could not be replaced. */
 export type EditResult =

@@ -1,9 +1,13 @@
+import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { containerOf, SIGNATURE_BYTES } from "../../../files/documents/container.ts";
+import { DocumentReader, type DocumentSource } from "../../../files/documents/document-reader.ts";
+import type { ExtractedText } from "../../../files/documents/extracted-text.ts";
+import { PLAIN_FORMAT, type TextDocument } from "../../../files/documents/text-document.ts";
 import { readWorkspaceBytes } from "../../../files/workspace/workspace.ts";
-import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
+import { openInside, relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { readHostedFile, writeHostedFile } from "../../acp/file-requests.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
-import { decodeDocument, encodeDocument, PLAIN_FORMAT, type TextDocument } from "./text-document.ts";
 import { ToolFailure, type ToolRun } from "./tool.ts";
 
 /**
@@ -12,9 +16,13 @@ import { ToolFailure, type ToolRun } from "./tool.ts";
 export class WorkspaceFiles {
   readonly root: string;
   readonly #host: AgentContext["host"];
+  readonly #documents: DocumentReader;
+  /** The last document that was extracted, because a model reads a long one in many calls. */
+  #last: WeakRef<{ readonly key: string; readonly extracted: ExtractedText }> | undefined;
 
   /** @param root absolute path of the workspace */
-  constructor(root: string, host: AgentContext["host"]) {
+  constructor(root: string, host: AgentContext["host"], tenantId?: string) {
+    this.#documents = new DocumentReader(tenantId);
     this.root = root;
     this.#host = host;
   }
@@ -45,6 +53,23 @@ export class WorkspaceFiles {
     return { text: text.content, format: stored?.format ?? PLAIN_FORMAT };
   }
 
+  /** Reads the text of a text file or a document. Otherwise like `read`. */
+  async extract(path: string, signal: AbortSignal): Promise<ExtractedText | null> {
+    const file = await openInside(this.root, path);
+    const isDocument = file !== null && containerOf(await file.read(SIGNATURE_BYTES)) !== null;
+    if (file === null || (!isDocument && this.#host()?.files.read)) {
+      const document = await this.read(path, signal);
+      return document && { text: document.text, isCut: false, problems: [] };
+    }
+    const [key, last] = [`${file.stamp} ${path}`, this.#last?.deref()];
+    if (last?.key === key) return last.extracted;
+    const read: DocumentSource["read"] = async (length) => (await openInside(this.root, path))?.read(length) ?? Buffer.alloc(0);
+    const extracted = await untilAborted(this.#documents.extract({ size: file.size, read }), signal);
+    if (extracted === null) throw binaryFile(path, file.size);
+    if (isDocument) this.#last = new WeakRef({ key, extracted });
+    return extracted;
+  }
+
   /**
    * Writes a text file in the encoding of the former one.
    *
@@ -53,7 +78,7 @@ export class WorkspaceFiles {
    * @throws GatewayError PATH_OUTSIDE_WORKSPACE
    */
   async write(path: string, content: string, former: TextDocument | null, { output, signal }: Omit<ToolRun, "toolCallId">): Promise<void> {
-    const bytes = encodeDocument(content, former?.format ?? PLAIN_FORMAT);
+    const bytes = await this.#documents.encode({ text: content, format: former?.format ?? PLAIN_FORMAT });
     if (bytes === null) {
       throw new ToolFailure(`${path} is not UTF-8, and its code page lacks a character of the new text. Use ASCII characters only.`);
     }
@@ -63,10 +88,14 @@ export class WorkspaceFiles {
   async #readStored(path: string): Promise<TextDocument | null> {
     const bytes = await unlessMissing(readWorkspaceBytes(this.root, path));
     if (bytes === null) return null;
-    const document = decodeDocument(bytes);
-    if (document === null) throw new ToolFailure(`${path} is a binary file of ${bytes.length} bytes. Use a command to look into it.`);
+    const document = await this.#documents.decode(bytes);
+    if (document === null) throw binaryFile(path, bytes.length);
     return document;
   }
+}
+
+function binaryFile(path: string, size: number): ToolFailure {
+  return new ToolFailure(`${path} is a binary file of ${size} bytes. Use a command to look into it.`);
 }
 
 async function unlessMissing<T>(something: Promise<T>): Promise<T | null> {

@@ -81,6 +81,18 @@ OPEN_DATABASES: Final = 500
 FILE_BYTES: Final = 4194304
 """Maximum size of a file whose content can be read. Encoded as base64, such a file still fits into `sendBufferBytes`. In bytes."""
 
+DOCUMENT_BYTES: Final = 33554432
+"""Maximum size of a PDF, Word or Excel file whose text is extracted for model agents and search. In bytes."""
+
+DOCUMENT_TEXT_LENGTH: Final = 4194304
+"""Maximum length of the text that is extracted from a document. In characters."""
+
+DOCUMENT_TIME: Final = 15000
+"""Maximum CPU time for extracting the text of a document. In ms."""
+
+DOCUMENT_MEMORY: Final = 268435456
+"""Maximum memory for extracting the text of a document. In bytes."""
+
 UPLOAD_BYTES: Final = 1073741824
 """Maximum size of an uploaded file. In bytes."""
 

@@ -1,0 +1,93 @@
+import fc from "fast-check";
+import iconv from "iconv-lite";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { DocumentReader, sourceOf } from "./document-reader.ts";
+import { docxOf, pdfOf, run, xlsxOf } from "./testing/documents.ts";
+
+const reader = new DocumentReader("acme");
+const extract = (bytes: Buffer, maxLength?: number) => reader.extract(sourceOf(bytes), maxLength);
+const linesOf = async (bytes: Buffer) => (await extract(bytes))?.text.split(/ *\n+/);
+
+test.each([
+  ["utf-8", "\ufeffGrüße 😀\r\n"],
+  ["utf-16le", "\ufeffGrüße 😀\r\n"],
+  ["utf-16be", "Grüße\r\n"],
+  ["utf-16le", "Привет, мир\r\n"],
+  ["windows-1252", "Grüße\r\n"],
+  ["windows-1252", "5 € für José, Søren, François, Peña\n"],
+  ["windows-1250", "Zażółć gęślą jaźń\n"],
+  ["windows-1251", "ИВАНОВ;Москва;100\n"],
+  ["windows-1253", "Καλημέρα κόσμε\n"],
+  ["windows-1254", "Kira sözleşmesi kasımda\n"],
+  ["windows-1255", "שלום עולם\n"],
+  ["windows-1256", "مرحبا بالعالم\n"],
+  ["koi8-r", "Договор аренды\n"],
+  ["shift_jis", "名前,住所\n山田,東京\n"],
+  ["gbk", "int count; // 初始化变量\n"],
+  ["big5", "租約於十一月到期\n"],
+  ["euc-kr", "이름,주소\n홍길동,서울\n"],
+])("%s is read, cut and written back: %j", async (encoding, marked) => {
+  const [bytes, text] = [iconv.encode(marked, encoding), marked.replace("\ufeff", "")];
+  expect(await extract(bytes)).toMatchObject({ text, isCut: false, problems: [] });
+  expect(await extract(iconv.encode(marked + text.repeat(999), encoding), text.length)).toMatchObject({ text, isCut: true, problems: [] });
+  const document = await reader.decode(bytes);
+  expect(document?.text).toBe(text);
+  expect(document && (await reader.encode(document))).toEqual(bytes);
+});
+
+test("any bytes are binary, or a text that is written with the same bytes", async () => {
+  const anyBytes = fc.oneof(fc.uint8Array({ maxLength: 40 }), fc.uint8Array({ min: 32, maxLength: 40 }));
+  await fc.assert(
+    fc.asyncProperty(anyBytes, async (bytes) => {
+      const document = await reader.decode(Buffer.from(bytes));
+      if (document !== null) expect(await reader.encode(document)).toEqual(Buffer.from(bytes));
+    }),
+  );
+  for (const binary of ["a\0b", "\x89PNG\r\n\x1a\n"]) expect(await extract(Buffer.from(binary, "latin1"))).toBeNull();
+});
+
+test("a PDF has its pages, and names those without text", async () => {
+  const pdf = pdfOf("One", null, "Three");
+  const problems = ["Pages without readable text, such as scans: 2."];
+  expect(await extract(pdf)).toEqual({ text: "[Page 1]\nOne\n\n[Page 3]\nThree", isCut: false, pages: 3, problems });
+  expect(await extract(pdf, 11)).toMatchObject({ text: "[Page 1]\nOn", isCut: true });
+});
+
+test("a Word file has its numbers, changes, tables and footnotes", async () => {
+  const clause = (content: string) => `<w:p><w:pPr><w:numPr><w:numId w:val="1"/></w:numPr></w:pPr>${content}</w:p>`;
+  const docx = await docxOf(
+    `${clause(`${run("Rent ")}<w:del><w:r><w:delText>800</w:delText></w:r></w:del><w:ins>${run("900")}</w:ins>`)}
+    ${clause(`${run("Te")}${run("rm")}<w:r><w:footnoteReference w:id="1"/></w:r>`)}
+    <w:tbl><w:tr><w:tc><w:p/></w:tc><w:tc><w:p>${run("A &amp; B")}</w:p></w:tc></w:tr></w:tbl>`,
+    {
+      numbering: `<w:numbering><w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:numFmt w:val="upperRoman"/><w:lvlText w:val="%1."/>
+        </w:lvl></w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`,
+      footnotes: `<w:footnotes><w:footnote w:id="0"/><w:footnote w:id="1"><w:p>${run("A year")}</w:p></w:footnote></w:footnotes>`,
+    },
+  );
+  expect(await linesOf(docx)).toEqual(["I. Rent {--800--}{++900++}", "II. Term[footnote 1]", "| | A & B |", "[footnote 1]: A year"]);
+});
+
+test("an Excel file has its sheets, dates, formulas and distant cells", async () => {
+  const xlsx = await xlsxOf('<sheets><sheet name="Rent" r:id="first"/><sheet name="Far" state="hidden" r:id="second"/></sheets>', {
+    styles: `<styleSheet><cellXfs>${[0, 14, 9, 31, 200].map((id) => `<xf numFmtId="${id}"/>`).join("")}</cellXfs></styleSheet>`,
+    sharedStrings: "<sst><si><t>東京</t><rPh><t>トウキョウ</t></rPh></si></sst>",
+    first: `<worksheet><row><c t="s"><v>0</v></c><c s="1"><v>45000</v></c><c s="2"><v>0.07</v></c><c s="3"><v>45000.5</v></c>
+      <c r="F1"><f>0.1+0.2</f><v>0.30000000000000004</v></c></row></worksheet>`,
+    second: '<worksheet><row r="1048576"><c r="XFD1048576" t="b"><v>1</v></c></row></worksheet>',
+  });
+  const row = "A1: 東京\t2023-03-15\t7%\t2023-03-15 12:00:00\tF1: 0.3 (=0.1+0.2)";
+  expect(await linesOf(xlsx)).toEqual(["# Rent", row, "# Far (hidden)", "XFD1048576: TRUE"]);
+});
+
+test("content that cannot be read is reported, and the rest is kept", async () => {
+  const failed = (text: string, problem: string) => ({ text, problems: [expect.stringContaining(problem)] });
+  expect(await extract(Buffer.from("%PDF-1.7\n1 0"))).toMatchObject(failed("", "damaged"));
+  expect(await extract(await docxOf(`<w:p>${run("Start")}</w:tbl>`))).toMatchObject(failed("Start", "damaged"));
+  expect(await extract(Buffer.from("d0cf11e0a1b11ae1", "hex"))).toMatchObject(failed("", "password"));
+  expect(await extract(Buffer.concat([Buffer.from("Grüße"), Buffer.from([0xff])]))).toMatchObject(failed("Grüße\ufffd", "not valid"));
+  const ofSize = (size: number) => reader.extract({ ...sourceOf(pdfOf("One")), size });
+  expect(await ofSize(LIMITS.documentBytes)).toMatchObject({ text: "One" });
+  expect(await ofSize(LIMITS.documentBytes + 1)).toMatchObject(failed("", "maximum size"));
+});
