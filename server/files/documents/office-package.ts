@@ -4,6 +4,8 @@ import yauzl, { type Entry, type ZipFile } from "yauzl";
 import { encodingOf } from "../../../packages/text-files/decode-text.ts";
 import type { TextCollector } from "./text-collector.ts";
 
+const MAX_DEPTH = 1000;
+
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
 /** Receiver of the events of an XML part. Names have no prefix, because producers choose their own. */
@@ -90,6 +92,7 @@ function parserFor(visitor: XmlVisitor): SAXParser {
     throw error;
   };
   parser.onopentag = (tag) => {
+    if (path.length + skippedDepth > MAX_DEPTH) throw new Error("The elements are nested too deeply.");
     const name = localName(tag.name);
     if (skippedDepth > 0 || visitor.skipped?.includes(name)) {
       skippedDepth++;
