@@ -18,7 +18,7 @@ export const PLAIN_FORMAT: TextFormat = { encoding: "utf-8", hasMark: false };
 export const MARK = "\ufeff";
 /** Control characters that no text contains. Those of terminals, and the end-of-file mark of DOS, are allowed. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they distinguish binary files from texts
-export const BINARY = /[\u0000-\u0006\u0010-\u0019\u001c-\u001f]|\u001a(?!$)/;
+const BINARY = /[\u0000-\u0006\u0010-\u0019\u001c-\u001f]|\u001a(?!$)/;
 /** Number of bytes in which UTF-16 without a byte order mark is detected. */
 const HEAD_BYTES = 4096;
 
@@ -37,8 +37,14 @@ export function unicodeEncodingOf(bytes: Buffer): string {
 export function decodeUnicode(bytes: Buffer): TextDocument | null {
   const encoding = unicodeEncodingOf(bytes);
   const text = tryDecode(bytes, encoding, { ignoreBOM: true });
-  if (text === null || (encoding === "utf-8" ? text.includes("\0") : BINARY.test(text))) return null;
+  if (text === null || (encoding === "utf-8" ? isBinaryUtf8(text) : BINARY.test(text))) return null;
   return toDocument(text, encoding);
+}
+
+/** Logs and exports contain a few control characters. */
+function isBinaryUtf8(text: string): boolean {
+  const head = text.slice(0, HEAD_BYTES);
+  return text.includes("\0") || head.split(BINARY).length - 1 > head.length / 4;
 }
 
 /** Separates a decoded text from its byte order mark. Pure. */
