@@ -12,6 +12,7 @@ import { cachedForm } from "../../server/agents/model/testing/message-rules.ts";
 import { startEndpoint } from "../../server/agents/model/testing/start-endpoint.ts";
 import type { ConversationEvent } from "../../server/agents/runtime/agent-runtime.ts";
 import { Layout } from "../../server/core/storage/layout.ts";
+import { DocumentReader } from "../../server/files/documents/document-reader.ts";
 import { transcriptFiles } from "../../server/sessions/agent/transcript-files.ts";
 import { RELEASED } from "./releases.ts";
 
@@ -31,7 +32,12 @@ test("signed reasoning in transcripts of format 1 returns to the provider unchan
   const transcripts = transcriptFiles(new Layout(fileURLToPath(folder)), "s");
   const log = { ...context.conversation, events: async () => events };
   const history = new ModelHistory({ ...context, conversation: log, transcripts }, await AgentState.load(context));
-  const { conversation } = await history.begin(userMessage(prompt), 100_000);
+  const { conversation } = await history.begin(userMessage(prompt), {
+    documents: new DocumentReader(),
+    contextTokens: 100_000,
+    readsPdfs: true,
+    hasFileTools: true,
+  });
 
   // The endpoint verifies the signatures. Answers belong to the recorded address, so only the connection goes elsewhere.
   const endpoint = await startEndpoint("anthropic", () => ({ steps: [{ text: "Done." }] }));

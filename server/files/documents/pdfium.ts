@@ -12,7 +12,7 @@ export class Pdfium {
 
   private constructor(api: WrappedPdfiumModule) {
     this.api = api;
-    const memory: WebAssembly.Memory = api.pdfium.wasmExports.memory;
+    const memory: WebAssembly.Memory = Reflect.get(api.pdfium.wasmExports, "memory");
     const grow = memory.grow.bind(memory);
     // The heap limit of a thread does not apply to WebAssembly.
     memory.grow = (pages) => {

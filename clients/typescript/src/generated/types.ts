@@ -5669,7 +5669,7 @@ export interface RoomJoined {
   events: RoomSubscriptions;
   /** People and agents in the room, including the caller; at most `roomNamedPeople`. `room.size` is the full number of people. */
   participants: RoomParticipant[];
-  /** Stored events, newest first, up to `eventsPageBytes`. Only if `resume` is `live` and the room has `syncHistoryOnJoin`. */
+  /** Stored events, newest first, within `eventsPageBytes` and `jsonValues`. Only with `syncHistoryOnJoin`, if `resume` is `live`. */
   history?: RoomEvent[];
 }
 

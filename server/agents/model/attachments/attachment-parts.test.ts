@@ -19,7 +19,7 @@ test("documents share half of a small context, and every omission is reported", 
 
 test("a turn without a transcript has its documents", async () => {
   const media = { name: "a.pdf", mimeType: "application/pdf", url: "/a" };
-  const conversation = { events: async () => [], file: async () => pdfOf("Earlier") };
+  const conversation = { file: async () => pdfOf("Earlier") };
   const read = await fileReader([{ type: "turn_started", seq: 1, text: "", attachments: [media] }], conversation, RECIPIENT);
   expect(read(media)).toMatchObject({ text: expect.stringContaining("Earlier") });
 });

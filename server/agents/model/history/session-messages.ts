@@ -29,7 +29,7 @@ type StoredAttachment = AttachedFile & { readonly path: string };
 /** Loads the files that events link to, newest first. */
 export async function fileReader(
   events: readonly ConversationEvent[],
-  conversation: Conversation,
+  conversation: Pick<Conversation, "file">,
   recipient: Recipient,
 ): Promise<FileReader> {
   const files: (AttachedFile & { media: Media })[] = [];
@@ -95,7 +95,7 @@ function mediaOf(event: ConversationEvent): Media[] {
   );
 }
 
-async function contentOf({ data, url }: Media, conversation: Conversation): Promise<Buffer | null> {
+async function contentOf({ data, url }: Media, conversation: Pick<Conversation, "file">): Promise<Buffer | null> {
   if (data !== undefined) return Buffer.from(data, "base64");
   return url === undefined ? null : conversation.file(url);
 }

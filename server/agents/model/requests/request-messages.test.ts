@@ -1,9 +1,9 @@
 import type { AssistantModelMessage, ModelMessage } from "ai";
 import { expect, test } from "vitest";
-import { limitImages } from "../history/limit-images.ts";
+import { limitFiles } from "../history/limit-files.ts";
 import { resultMessages, userMessage } from "../model-messages.ts";
 import type { ModelEndpoint } from "../model-request.ts";
-import { OMISSIONS, omit } from "../recovery/omissions.ts";
+import { omissionsFor, omit } from "../recovery/omissions.ts";
 import { requestMessages } from "./request-messages.ts";
 
 const ENDPOINT: ModelEndpoint = { api: "anthropic", url: "http://127.0.0.1", model: "m", key: "k", silenceMs: 1 };
@@ -43,7 +43,7 @@ test.each([{ model: "other" }, { key: "other" }, { url: "http://127.0.0.2" }, { 
 );
 
 test("an endpoint that rejects its own reasoning receives the conversation without it", () => {
-  const omission = OMISSIONS.find(({ reasoning }) => reasoning) ?? expect.fail("There is no such omission.");
+  const omission = omissionsFor([]).find(({ reasoning }) => reasoning) ?? expect.fail("There is no such omission.");
   expect(JSON.stringify(prepare(omit(TASK, TASK.slice(0, 1), () => omission)).messages)).not.toContain("reasoning");
 });
 
@@ -65,7 +65,7 @@ test("the oldest images are omitted beyond the limit, and their prompts still be
     ModelMessage,
     ModelMessage,
   ];
-  const { messages, turns } = limitImages({ messages: [older, newer], turns: new Map([[older, 1]]) }, 5);
+  const { messages, turns } = limitFiles({ messages: [older, newer], turns: new Map([[older, 1]]) }, 5, true);
   expect(messages).toEqual([userMessage("(An earlier image was omitted.)"), newer]);
   expect([...turns.keys()][0]).toBe(messages[0]);
 });

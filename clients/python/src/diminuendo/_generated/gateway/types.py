@@ -7001,7 +7001,7 @@ class RoomJoined(TypedDict):
     participants: list[RoomParticipant]
     """People and agents in the room, including the caller; at most `roomNamedPeople`. `room.size` is the full number of people."""
     history: NotRequired[list[RoomEvent]]
-    """Stored events, newest first, up to `eventsPageBytes`. Only if `resume` is `live` and the room has `syncHistoryOnJoin`."""
+    """Stored events, newest first, within `eventsPageBytes` and `jsonValues`. Only with `syncHistoryOnJoin`, if `resume` is `live`."""
 
 
 class RoomPage(TypedDict):
