@@ -122,9 +122,11 @@ async function compareMeanings(url: string): Promise<Database> {
   };
   await embed((request) => changeIndex(file.path, (index) => storeInFile(index, request)));
   await embed((request) => inTenant(database, "acme", (query) => storeVectors(query, randomUUID(), request)));
-  for (const vector of vectors.slice(0, 8)) expect(await compare("none", { meaning: { model: "m", vector } })).toBeGreaterThan(3);
-  for (const length of [21, 100]) expect(await compare("none", { meaning: { model: "m", vector: Array(length).fill(1) } })).toBe(0);
-  expect(await compare("none", { meaning: { model: "other", vector: vectors[1] ?? [] } })).toBe(0);
+  for (const vector of vectors.slice(0, 8))
+    expect(await compare("none", { meaning: { minSimilarity: 0.35, model: "m", vector } })).toBeGreaterThan(3);
+  for (const length of [21, 100])
+    expect(await compare("none", { meaning: { minSimilarity: 0.35, model: "m", vector: Array(length).fill(1) } })).toBe(0);
+  expect(await compare("none", { meaning: { minSimilarity: 0.35, model: "other", vector: vectors[1] ?? [] } })).toBe(0);
   return database;
 }
 

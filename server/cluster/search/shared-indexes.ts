@@ -1,5 +1,6 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { LazyThread } from "../../core/storage/lazy-thread.ts";
+import { vectorSpaceOf } from "../../features/search/embedding/embedding-model.ts";
 import { FORMAT } from "../../features/search/index/engine.ts";
 import { type Indexes, LARGE } from "../../features/search/index/indexes.ts";
 import type { Cluster } from "../cluster.ts";
@@ -58,7 +59,8 @@ export function sharedIndexes(cluster: Cluster, { storage, config, onFault, now 
     onAbandoned(update) {
       cluster.every(ABANDONED_MS, "looking for outdated search indexes failed", async () => {
         if (cluster.membership.members[0]?.id !== cluster.id) return;
-        for (const tenantId of await abandonedIndexes(cluster, config.embedding?.model ?? null, now())) await update(tenantId);
+        for (const tenantId of await abandonedIndexes(cluster, config.embedding && vectorSpaceOf(config.embedding), now()))
+          await update(tenantId);
       });
     },
   };

@@ -89,11 +89,11 @@ export async function removeUnusedVectors(query: Query): Promise<void> {
 }
 
 /** Returns the IDs of the documents with a similar meaning, the nearest first. */
-export async function findNearest(query: Query, { model, vector }: Meaning): Promise<number[]> {
+export async function findNearest(query: Query, { model, vector, minSimilarity }: Meaning): Promise<number[]> {
   const { signs, bytes } = toColumns(vector);
   const [pgvector] = await query<{ name: string }>(PGVECTOR);
   const sql = pgvector === undefined ? NEAREST : NEAREST.replace(DISTANCE, () => `${pgvector.name}(signs, $2::varbit)`);
-  return nearestFirst(bytes, await query(sql, [model, signs]));
+  return nearestFirst(bytes, minSimilarity, await query(sql, [model, signs]));
 }
 
 function toColumns(vector: readonly number[]): { signs: string; bytes: Buffer } {

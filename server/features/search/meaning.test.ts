@@ -23,6 +23,8 @@ test("with an embedding model, texts are also found by their meaning; without it
   ]);
   expect([...model.keys]).toEqual(["Bearer key-1"]);
   expect(model.texts.filter((text) => text === "The puppy barks").length).toBeLessThanOrEqual(2);
+  // A rejected query does not turn off the model for the next one.
+  expect(await prompts("poison")).toEqual(["[poison] vehicle"]);
   expect(await prompts("automobile", { sessionId })).toEqual(["My car is broken"]);
   for (const page of [search("dog", { meaning: "false" }), search('"dog"'), search("invoice"), search("dog", {}, "other~eve")]) {
     expect((await page).total).toBe(0);

@@ -5,7 +5,7 @@ import type { Person } from "../../core/request/membership.ts";
 import type { LazyThread } from "../../core/storage/lazy-thread.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { hiddenSubjects } from "./current-hits.ts";
-import { EmbeddingModel } from "./embedding-model.ts";
+import { EmbeddingModel } from "./embedding/embedding-model.ts";
 import type { FindRequest, QueryCalls, QueryRequest, ResultPage } from "./index/calls.ts";
 import type { Indexes } from "./index/indexes.ts";
 import { Sources, type SourcesOptions } from "./sources.ts";
@@ -89,6 +89,7 @@ export class SearchService {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#forget();
+    this.#indexing.model?.close();
     await Promise.all([...this.#indexers.values()].map((indexer) => indexer.stop()));
     await Promise.all([this.#options.indexes.writer.close(), this.#queries.close()]);
   }
@@ -125,8 +126,7 @@ export class SearchService {
     const { model, log } = this.#indexing;
     if (model === null || performance.now() < this.#embedAgainAt) return null;
     try {
-      const [vector = []] = await model.embed([text], AbortSignal.timeout(EMBEDDING_MS));
-      return { model: model.name, vector };
+      return await model.embedQuery(text, AbortSignal.timeout(EMBEDDING_MS));
     } catch (error) {
       this.#embedAgainAt = performance.now() + EMBEDDING_PAUSE_MS;
       log.warn({ tenantId, error }, "embedding a query failed");

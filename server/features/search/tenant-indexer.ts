@@ -4,11 +4,10 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
-import type { EmbeddingModel } from "./embedding-model.ts";
+import type { EmbeddingModel } from "./embedding/embedding-model.ts";
 import type { IndexCalls, StepRequest, StepResult } from "./index/calls.ts";
 import type { Document } from "./index/document.ts";
 import type { Indexes, IndexState } from "./index/indexes.ts";
-import { EMBEDDING_MS } from "./index/vectors.ts";
 import type { Sources } from "./sources.ts";
 
 export interface TenantIndexerOptions {
@@ -193,19 +192,20 @@ export class TenantIndexer {
 
   /** Gives vectors to the documents that have none. Runs beside the indexing, so that a slow model does not delay the words. */
   async #embed(): Promise<void> {
-    const { indexes, model } = this.#options;
+    const { indexes, model, log } = this.#options;
     if (model === null || this.#isStopped) return;
     if (this.#hasFailed("model")) return this.schedule(RETRY_MS);
     let vectors: IndexCalls["embed"]["request"]["vectors"] = [];
     while (!this.#isStopped) {
       const texts = await indexes.writer.call("embed", { tenantId: this.#tenantId, model: model.name, vectors });
       if (texts.length === 0) return;
-      const signal = AbortSignal.any([this.#stopped.signal, AbortSignal.timeout(EMBEDDING_MS)]);
       const inputs = texts.map(({ text }) => text);
-      const embedded = await model.embedEach(inputs, signal).catch((error: unknown) => {
+      const embedded = await model.embedTexts(inputs, this.#stopped.signal).catch((error: unknown) => {
         this.#failed.set("model", performance.now() + RETRY_MS);
         throw error;
       });
+      const count = embedded.filter((vector) => vector === null).length;
+      if (count > 0) log.info({ tenantId: this.#tenantId, count }, "embedding model rejected texts");
       vectors = texts.map(({ id }, at) => [id, embedded[at] ?? null]);
     }
   }

@@ -63,6 +63,8 @@ export interface QueryRequest {
 export interface Meaning {
   readonly model: string;
   readonly vector: readonly number[];
+  /** Cosine below which a text of a large index counts as unrelated. */
+  readonly minSimilarity: number;
 }
 
 /** A search for a page of results. */

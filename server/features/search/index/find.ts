@@ -12,7 +12,7 @@ import { type Candidate, facetsOf, fuse, newestFirst } from "./ranking.ts";
 /** One more than is ranked, which shows that there are more. */
 const MAX_MATCHES = LIMITS.searchMatches + 1;
 /** Number of results that are found by their meaning. */
-const MAX_SIMILAR = 10;
+export const MAX_SIMILAR = 10;
 /** Outweighs the lists that an old change is missing from, because many newer texts have the words of its path. */
 const CHANGE_WEIGHT = 6;
 const NAME_WEIGHT = 2;

@@ -1,6 +1,9 @@
 import { beginningOf } from "../text/words.ts";
 import type { Document } from "./document.ts";
 
+/** The embedding of a text or query. */
+export type Vector = readonly number[];
+
 /** Number of texts in a request to the model. */
 export const BATCH = 32;
 /** Maximum time that the model may take for them, in ms. */
@@ -11,8 +14,8 @@ const EMBEDDED_LENGTH = 2000;
 export const MAX_VECTORS = 200_000;
 /** Number of vectors that are selected by their signs, and then ordered exactly. */
 export const CANDIDATES = 200;
-/** Cosine distance beyond which texts count as unrelated. */
-const FARTHEST = 0.65;
+/** Share of the required similarity that is waived in the smallest index, because few texts rarely match by chance. */
+const SMALL_INDEX_DISCOUNT = 0.25;
 
 /** Returns the text that the model receives for a document; null if it gets no vector. Pure. */
 export function embeddedTextOf({ type, title, text }: Pick<Document, "type" | "title" | "text">): string | null {
@@ -21,28 +24,30 @@ export function embeddedTextOf({ type, title, text }: Pick<Document, "type" | "t
 }
 
 /** Returns the IDs of the candidates that are related to a query, the nearest first. Takes the bytes of `quantize`. Pure. */
-export function nearestFirst(query: Buffer, candidates: readonly { id: number; bytes: Buffer }[]): number[] {
+export function nearestFirst(query: Buffer, minSimilarity: number, candidates: readonly { id: number; bytes: Buffer }[]): number[] {
   const signed = ({ buffer, byteOffset, length }: Buffer) => new Int8Array(buffer, byteOffset, length);
+  const required = minSimilarity * (1 - SMALL_INDEX_DISCOUNT * (1 - candidates.length / CANDIDATES));
   return candidates
     .filter(({ bytes }) => bytes.length === query.length)
-    .map(({ id, bytes }) => ({ id, distance: cosineDistance(signed(query), signed(bytes)) }))
-    .filter(({ distance }) => distance <= FARTHEST)
-    .sort((one, other) => one.distance - other.distance || other.id - one.id)
+    .map(({ id, bytes }) => ({ id, similarity: cosine(signed(query), signed(bytes)) }))
+    .filter(({ similarity }) => similarity >= required)
+    .sort((one, other) => other.similarity - one.similarity || other.id - one.id)
     .map(({ id }) => id);
 }
 
-function cosineDistance(one: Int8Array, other: Int8Array): number {
-  return 1 - product(one, other) / Math.sqrt(product(one, one) * product(other, other));
+function cosine(one: Int8Array, other: Int8Array): number {
+  return product(one, other) / Math.sqrt(product(one, one) * product(other, other));
 }
 
-function product(one: Int8Array, other: Int8Array): number {
+/** Returns the dot product of two vectors of the same length. Pure. */
+export function product(one: ArrayLike<number>, other: ArrayLike<number>): number {
   let sum = 0;
   for (let at = 0; at < one.length; at++) sum += (one[at] as number) * (other[at] as number);
   return sum;
 }
 
 /** Reduces each dimension to its sign, and to a byte. The scale does not matter for the angle between vectors. */
-export function quantize(vector: readonly number[]): { bits: Buffer; bytes: Buffer } {
+export function quantize(vector: Vector): { bits: Buffer; bytes: Buffer } {
   const bits = Buffer.alloc(Math.ceil(vector.length / 64) * 8);
   const bytes = Buffer.alloc(vector.length);
   const largest = vector.reduce((most, value) => Math.max(most, Math.abs(value)), Number.MIN_VALUE);

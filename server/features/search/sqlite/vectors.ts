@@ -35,8 +35,8 @@ export function storeVectors(index: OpenDatabase, { model, vectors }: IndexCalls
 }
 
 /** Returns the IDs of the documents with a similar meaning, the nearest first. Requires the functions of `sqlite-vec`. */
-export function findNearest(index: OpenDatabase, { model, vector }: Meaning): number[] {
+export function findNearest(index: OpenDatabase, { model, vector, minSimilarity }: Meaning): number[] {
   if (index.statement("SELECT model FROM progress").pluck().get() !== model) return [];
   const { bits, bytes } = quantize(vector);
-  return nearestFirst(bytes, index.statement(NEAREST).all({ bits }) as { id: number; bytes: Buffer }[]);
+  return nearestFirst(bytes, minSimilarity, index.statement(NEAREST).all({ bits }) as { id: number; bytes: Buffer }[]);
 }

@@ -1,0 +1,74 @@
+import { hash } from "node:crypto";
+import { untilAborted } from "../../../../packages/async/timeout.ts";
+import type { EmbeddingConfig } from "../../../core/config/embedding.ts";
+import type { Meaning } from "../index/calls.ts";
+import type { Vector } from "../index/vectors.ts";
+import { Calibration } from "./calibration.ts";
+import { EmbeddingEndpoint } from "./embedding-endpoint.ts";
+import { prefixesOf } from "./prefixes.ts";
+import { REFERENCE_NOISE, REFERENCE_TEXTS } from "./reference-texts.ts";
+
+/** Returns the name under which the vectors of a model are stored. It changes with the inputs that they depend on. Pure. */
+export function vectorSpaceOf({ model }: EmbeddingConfig): string {
+  return `${model}#${hash("sha256", JSON.stringify([prefixesOf(model), REFERENCE_TEXTS, REFERENCE_NOISE])).slice(0, 8)}`;
+}
+
+/** Turns texts and queries into calibrated vectors. */
+export class EmbeddingModel {
+  /** The name under which its vectors are stored. */
+  readonly name: string;
+  readonly #texts: EmbeddingEndpoint;
+  readonly #queries: EmbeddingEndpoint;
+  readonly #closed = new AbortController();
+  #calibration: Promise<Calibration> | null = null;
+
+  constructor(config: EmbeddingConfig) {
+    const { query, text } = prefixesOf(config.model);
+    this.name = vectorSpaceOf(config);
+    this.#texts = new EmbeddingEndpoint(config, text);
+    this.#queries = query === text ? this.#texts : new EmbeddingEndpoint(config, query);
+  }
+
+  /** Returns the vector of each text; null for one that the model rejects. @throws Error if the endpoint fails */
+  async embedTexts(texts: readonly string[], signal: AbortSignal): Promise<(Vector | null)[]> {
+    const { calibration, vectors } = await this.#embed(this.#texts, texts, signal);
+    return vectors.map((vector) => vector && calibration.project(vector));
+  }
+
+  /** Returns the meaning of a query; null if the model rejects it. @throws Error if the endpoint fails */
+  async embedQuery(text: string, signal: AbortSignal): Promise<Meaning | null> {
+    const { calibration, vectors } = await this.#embed(this.#queries, [text], signal);
+    const [vector = null] = vectors;
+    return vector && { model: this.name, vector: calibration.project(vector), minSimilarity: calibration.minSimilarityFor(vector) };
+  }
+
+  /** Aborts a calibration in progress. */
+  close(): void {
+    this.#closed.abort();
+  }
+
+  async #embed(endpoint: EmbeddingEndpoint, texts: readonly string[], signal: AbortSignal) {
+    signal.throwIfAborted();
+    // All callers share the calibration, so it continues when one of them stops waiting.
+    this.#calibration ??= this.#calibrate().catch((error: unknown) => {
+      this.#calibration = null;
+      throw error;
+    });
+    const calibration = await untilAborted(this.#calibration, signal);
+    const vectors = await endpoint.embed(texts, signal);
+    if (vectors.every((vector) => vector === null || vector.length === calibration.dimensions)) return { calibration, vectors };
+    this.#calibration = null;
+    throw new Error("The embedding model has changed its number of dimensions. Give another model another name in EMBEDDING_MODEL.");
+  }
+
+  async #calibrate(): Promise<Calibration> {
+    const embed = async (endpoint: EmbeddingEndpoint, inputs: readonly string[]) => {
+      const vectors = (await endpoint.embed(inputs, this.#closed.signal)).filter((vector) => vector !== null);
+      if (vectors.length < inputs.length / 2) throw new Error("The embedding model rejects most of the reference texts.");
+      return vectors;
+    };
+    const texts = await embed(this.#texts, REFERENCE_TEXTS);
+    const queries = this.#queries === this.#texts ? texts : await embed(this.#queries, REFERENCE_TEXTS);
+    return new Calibration({ texts, queries, noise: await embed(this.#queries, REFERENCE_NOISE) });
+  }
+}
