@@ -3,7 +3,6 @@ import { product, type Vector } from "../index/vectors.ts";
 /** The vectors that a model gives to the reference inputs. */
 export interface References {
   readonly texts: readonly Vector[];
-  /** The same texts, embedded as queries. */
   readonly queries: readonly Vector[];
   readonly noise: readonly Vector[];
 }
@@ -11,13 +10,13 @@ export interface References {
 /* The thresholds were chosen with `npm run verify:embeddings -- --tuning`. */
 
 /** The similarity of a match: a multiple of the standard deviation among unrelated texts, within bounds. */
-const MATCH = { deviations: 3.2, min: 0.27, max: 0.5 };
-/** Between these degrees of resemblance to noise, the similarity that a query requires rises by up to `penalty`. */
-const NOISE = { from: 0.5, to: 1, penalty: 0.4 };
+const MATCH = { deviations: 3.4, min: 0.27, max: 0.5 };
+/** Additional similarity that a query requires if it fully resembles noise. An unknown name still finds a close text. */
+const NOISE_PENALTY = 0.4;
 /** Number of the nearest references by which a query is classified. */
 const NEIGHBOURS = 3;
 /** Minimum contrast of a model that distinguishes noise from language, as a share of the distance between unrelated inputs. */
-const MIN_CONTRAST = 0.1;
+const MIN_CONTRAST = 0.03;
 /** Minimum length of a mean of unit vectors whose direction counts as common to them. */
 const MIN_COMMON_LENGTH = 0.1;
 /** Length below which a vector is a rounding error. */
@@ -46,7 +45,7 @@ export class Calibration {
     this.dimensions = texts[0]?.length ?? 0;
     this.#queries = references.queries.map(unit);
     this.#noise = noise;
-    for (const vectors of [noise, texts]) {
+    for (const vectors of [noise, texts, this.#queries]) {
       const rest = this.#withoutCommon(centroid(vectors));
       if (lengthOf(rest) >= MIN_COMMON_LENGTH) this.#common.push(unit(rest));
     }
@@ -66,7 +65,7 @@ export class Calibration {
   /** Returns the cosine that the projections of a query and a text need to match. Takes the vector of the model. */
   minSimilarityFor(query: Vector): number {
     const resemblance = this.#noiseContrast === null ? 0 : this.#contrastOf(unit(query), this.#noise) / this.#noiseContrast;
-    return this.#minSimilarity + NOISE.penalty * clamp((resemblance - NOISE.from) / (NOISE.to - NOISE.from), 0, 1);
+    return this.#minSimilarity + NOISE_PENALTY * clamp(resemblance, 0, 1);
   }
 
   /** Returns how much nearer a query is to noise than to language. */

@@ -6,11 +6,11 @@ import type { Vector } from "../index/vectors.ts";
 import { Calibration } from "./calibration.ts";
 import { EmbeddingEndpoint } from "./embedding-endpoint.ts";
 import { prefixesOf } from "./prefixes.ts";
-import { REFERENCE_NOISE, REFERENCE_TEXTS } from "./reference-texts.ts";
+import { REFERENCE_NOISE, REFERENCE_QUERIES, REFERENCE_TEXTS } from "./reference-texts.ts";
 
 /** Returns the name under which the vectors of a model are stored. It changes with the inputs that they depend on. Pure. */
 export function vectorSpaceOf({ model }: EmbeddingConfig): string {
-  return `${model}#${hash("sha256", JSON.stringify([prefixesOf(model), REFERENCE_TEXTS, REFERENCE_NOISE])).slice(0, 8)}`;
+  return `${model}#${hash("sha256", JSON.stringify([prefixesOf(model), REFERENCE_TEXTS, REFERENCE_QUERIES, REFERENCE_NOISE])).slice(0, 8)}`;
 }
 
 /** Turns texts and queries into calibrated vectors. */
@@ -26,7 +26,7 @@ export class EmbeddingModel {
     const { query, text } = prefixesOf(config.model);
     this.name = vectorSpaceOf(config);
     this.#texts = new EmbeddingEndpoint(config, text);
-    this.#queries = query === text ? this.#texts : new EmbeddingEndpoint(config, query);
+    this.#queries = new EmbeddingEndpoint(config, query);
   }
 
   /** Returns the vector of each text; null for one that the model rejects. @throws Error if the endpoint fails */
@@ -68,7 +68,7 @@ export class EmbeddingModel {
       return vectors;
     };
     const texts = await embed(this.#texts, REFERENCE_TEXTS);
-    const queries = this.#queries === this.#texts ? texts : await embed(this.#queries, REFERENCE_TEXTS);
+    const queries = await embed(this.#queries, REFERENCE_QUERIES);
     return new Calibration({ texts, queries, noise: await embed(this.#queries, REFERENCE_NOISE) });
   }
 }

@@ -1,4 +1,4 @@
-/* Fixed inputs whose vectors show how similar a model rates things that are unrelated. After a change, all tenants are embedded again. */
+/* Fixed inputs whose vectors show how similar a model rates things that are unrelated. A change replaces all stored vectors. */
 
 /** Texts on different subjects, of which a query is related to few. */
 export const REFERENCE_TEXTS: readonly string[] = [
@@ -26,6 +26,34 @@ export const REFERENCE_TEXTS: readonly string[] = [
   "El museo abre sus puertas a las diez.",
   "这座桥有三百年的历史。",
   "Here is a summary of the survey: most participants prefer the shorter form, and a few had no opinion.",
+];
+
+/** Queries with a meaning. They are as short as the noise, so that length does not distinguish the two. */
+export const REFERENCE_QUERIES: readonly string[] = [
+  "window",
+  "river",
+  "holiday",
+  "music",
+  "compiler",
+  "nginx",
+  "json parser",
+  "history",
+  "shirt",
+  "horse",
+  "contract",
+  "error",
+  "kitchen table",
+  "school timetable",
+  "sort a list",
+  "why is the sky blue",
+  "opening hours",
+  "Fenster öffnen",
+  "montaña",
+  "книга",
+  "новый город",
+  "学校",
+  "電車",
+  "مدينة",
 ];
 
 /** Queries without a meaning. */
