@@ -44,11 +44,12 @@ function buildIndex(path: string, model: EmbeddingModel, texts: readonly string[
     const writer = new SqliteWriter(index);
     writer.add("files", documents);
     writer.finish();
-    let next = storeVectors(index, { model: model.name, vectors: [] });
+    const request = { tenantId: "samples", model: model.name };
+    let next = storeVectors(index, { ...request, vectors: [] });
     while (next.length > 0) {
       const inputs = next.map(({ text }) => text);
       const vectors = await model.embedTexts(inputs, new AbortController().signal);
-      next = storeVectors(index, { model: model.name, vectors: next.map(({ id }, at) => [id, vectors[at] ?? null]) });
+      next = storeVectors(index, { ...request, vectors: next.map(({ id }, at) => [id, vectors[at] ?? null]) });
     }
   });
 }
