@@ -24,6 +24,10 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
     replacing("imports", '"copyExisting":false', '"copyExisting":true'),
   ),
   onHttp(
+    { name: "import-shares-logs", rule: "REST-LOGS-1", about: "Shows the sessions of imported logs to the tenant." },
+    replacing("imports", /^\{/, '{"visibility":"tenant",'),
+  ),
+  onHttp(
     { name: "export-guesses-the-session", rule: "REST-TRANSFER-4", about: "Exports all sessions if none is named." },
     replacing("exports", /^\{"what":"session"\}$/, '{"what":"sessions"}'),
   ),

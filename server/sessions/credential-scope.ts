@@ -32,11 +32,16 @@ export interface PersonalLookup {
 /** Returns the scope of a new session. */
 export type InitialScope = (creator: Director, agentType: string) => Promise<CredentialScope>;
 
+/** Whether an agent can use the keys or the sign-in of a person. */
+export function takesPersonalCredentials(entry: ReturnType<AgentCatalogue["driven"]>["entry"]): boolean {
+  return entry?.runtime === "acp" || personalCredentialNames(entry).length > 0;
+}
+
 /** Lets a session use the keys and sign-ins of a person only if their own request creates it. */
 export function initialScope(personal: PersonalLookup, catalogue: Pick<AgentCatalogue, "driven">): InitialScope {
   return async (creator, agentType) => {
     const { entry } = catalogue.driven(agentType);
-    if (!isPerson(creator) || (entry?.runtime !== "acp" && personalCredentialNames(entry).length === 0)) return "shared";
+    if (!isPerson(creator) || !takesPersonalCredentials(entry)) return "shared";
     return (await personal.summary(creator.membership, agentType)) === null ? "undecided" : "personal";
   };
 }

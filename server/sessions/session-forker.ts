@@ -1,7 +1,7 @@
 import { constants } from "node:fs";
-import { copyFile, mkdir } from "node:fs/promises";
+import { copyFile, mkdir, readdir } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { DurableEvent, Fork, Session, SessionRepository } from "../../generated/gateway/types.ts";
+import type { DurableEvent, Fork, Session, SessionRepository, SessionSource, SourceReference } from "../../generated/gateway/types.ts";
 import { isForkable, parseStoredSession } from "../agents/acp/agent-memory.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import type { Statement } from "../core/storage/requests.ts";
@@ -46,6 +46,7 @@ export interface SessionForkerOptions {
   approvers: Pick<Approvers, "admit">;
   defaultVisibility: SessionsServiceOptions["defaultVisibility"];
   git: SessionGit;
+  repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "keepUncommitted">;
 }
 
 /** The state of the original that a fork gets. */
@@ -70,7 +71,11 @@ export class SessionForker {
    * @param keep returns the statements that store the answer to the request
    * @throws GatewayError INVALID_MESSAGE if `seq` is past the end of the log, FORBIDDEN see `#admitMode`
    */
-  async fork(call: SessionCall, { seq, name, mcpServerNames }: Fork, keep: (record: SessionRecord) => Statement[]): Promise<Session> {
+  async fork(
+    call: SessionCall,
+    { seq, name, mcpServerNames, source: wanted }: Fork,
+    keep: (record: SessionRecord) => Statement[],
+  ): Promise<Session> {
     const source = call.session;
     const { tenantId } = call.membership;
     // Files may have changed since the last turn.
@@ -79,8 +84,9 @@ export class SessionForker {
     if (untilSeq > source.log.committedSeq)
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
     const { agentType, name: original, projectId, metadata, instructions, restrictions, cwd } = source.record;
-    const repository = source.record.repository === null ? null : unclonedOf(source.record.repository);
-    const origin = source.record.source;
+    const chosen = wanted === undefined ? null : await this.#findSource(tenantId, source.record, wanted);
+    const repository = chosen !== null || source.record.repository === null ? null : unclonedOf(source.record.repository);
+    const origin = chosen ?? source.record.source;
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
     const storeServers = await this.#options.mcpServers.forFork(call, { agentType, sessionId: source.record.id }, mcpServerNames);
     const credentialScope = await this.#options.scopeOf(call, agentType);
@@ -104,10 +110,22 @@ export class SessionForker {
         creationEntry(call.origin, record, source.record.id),
         ...storeServers(record.id),
       ],
-      (record, log) => this.#fill(tenantId, source, { untilSeq, present }, Object.assign(record, { source: sourceOf(record) }), log),
+      async (record, log) => {
+        if (chosen?.includeUncommitted) await this.#options.repositories.keepUncommitted(tenantId, record.id, chosen);
+        return this.#fill(tenantId, source, { untilSeq, present }, Object.assign(record, { source: sourceOf(record) }), log);
+      },
       keep,
     );
     return this.#options.sessions.announceCreation(call, fork);
+  }
+
+  /** @throws GatewayError INVALID_MESSAGE if the original has files, which would conflict with those of the repository */
+  async #findSource(tenantId: string, original: SessionRecord, wanted: SourceReference): Promise<SessionSource> {
+    const { storage, repositories } = this.#options;
+    const source = await repositories.findSource(tenantId, wanted, "");
+    const files = await readdir(workspaceOf(storage.layout, original)).catch(nullIfMissing);
+    if (files?.length) throw invalidField("/source", "requires a session whose workspace is empty");
+    return source;
   }
 
   /** Returns the ID of a checkpoint of the present state; null if the workspace is no repository, or git fails. */

@@ -149,7 +149,18 @@ export function sessionsModule(
   directory.onLoaded((tenantId, session) => rewinds.repositories.resume(tenantId, session));
   const restoring = new RestoreService({ storage, files, rewinds, logger: log });
   const { approvers, git } = parts;
-  const forker = new SessionForker({ storage, directory, sessions, history, mcpServers, scopeOf, approvers, defaultVisibility, git });
+  const forker = new SessionForker({
+    storage,
+    directory,
+    sessions,
+    history,
+    mcpServers,
+    scopeOf,
+    approvers,
+    defaultVisibility,
+    git,
+    repositories: integrations.repositories,
+  });
   const sharing = { storage, directory, sessions, members: people.members };
   const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, log };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });

@@ -425,6 +425,9 @@ enum Limit {
   /** Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. */
   @unit("bytes") archiveJsonBytes: 67108864,
 
+  /** Maximum size of the logs of one session of Claude Code or Codex after decompression, including those of its sub-agents. */
+  @unit("bytes") agentLogBytes: 1073741824,
+
   /** Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. */
   @unit("values") archiveJsonValues: 4000000,
 

@@ -16,4 +16,7 @@ enum TransferRules {
 
   /** An export of one session names it by `sessionId`, and other exports name none. */
   `REST-TRANSFER-4`,
+
+  /** The log of a coding agent is imported as a private session, unless the request names another visibility. */
+  `REST-LOGS-1`,
 }

@@ -163,6 +163,12 @@ model Fork {
   /** Name of the new session. By default that of the original session. */
   name?: SessionName;
 
+  /**
+   * Registered repository to clone for the new session, for example to continue an imported conversation on its code. Fails with
+   * `INVALID_MESSAGE` if the workspace of the original session has any files.
+   */
+  source?: SourceReference;
+
   /** Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session. */
   @maxItems(20)
   mcpServerNames?: McpServerName[];

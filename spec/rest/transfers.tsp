@@ -81,6 +81,8 @@ union ImportFormat {
   diminuendo: "diminuendo",
   chatgpt: "chatgpt",
   claude: "claude",
+  claudeCode: "claude-code",
+  codex: "codex",
 }
 
 /** Result of an import. */
@@ -193,7 +195,10 @@ model ExportPage is Page<Export>;
 
 /** Request body for an import. */
 model NewImport {
-  /** An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON. */
+  /**
+   * An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
+   * or tar archive of such logs.
+   */
   fileId: FileId;
 
   /** Whether to check everything and change nothing. */
@@ -202,8 +207,17 @@ model NewImport {
   /** Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped. */
   copyExisting?: boolean = false;
 
-  /** Agent that continues conversations of other products. By default that of sessions which are created without one. */
+  /**
+   * Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
+   * sessions which are created without one.
+   */
   agentType?: AgentType;
+
+  /**
+   * Audience of the imported sessions. By default `private` for logs of Claude Code and Codex, and otherwise the setting of the tenant.
+   * Sessions that are private in an archive stay private.
+   */
+  visibility?: SessionVisibility;
 }
 
 /** An import of an uploaded file. */

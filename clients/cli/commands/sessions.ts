@@ -14,7 +14,8 @@ import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { columns, printBody, styleOf } from "../output.ts";
 import { shortId } from "../session-reference.ts";
 import { settingsTable } from "../settings-table.ts";
-import { COMMON, OUTPUT_OPTION, SESSION } from "../shared-options.ts";
+import { COMMON, OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../shared-options.ts";
+import { readSource } from "../source.ts";
 import { harmless, oneLine } from "../style.ts";
 
 const DEFAULT_LIMIT = 20;
@@ -68,11 +69,16 @@ export const COMMANDS = [
     options: {
       name: { type: "string", value: "NAME", about: "name of the new session" },
       seq: { type: "string", value: "NUMBER", about: "last event to copy, as in sessions export --json (default: the newest)" },
+      ...SOURCE_OPTIONS,
       ...COMMON,
     },
-    async run({ args: [sessionId], options: { name, seq }, rest }) {
+    async run({ args: [sessionId], options: { name, seq, source, uncommitted }, rest }) {
       if (seq !== undefined && !/^\d+$/.test(seq)) throw new UsageError("--seq must be a whole number.");
-      const body = { ...(name !== undefined && { name }), ...(seq !== undefined && { seq: Number(seq) }) };
+      const body = {
+        ...(name !== undefined && { name }),
+        ...(seq !== undefined && { seq: Number(seq) }),
+        ...(await readSource(rest, { source, uncommitted })),
+      };
       const { body: session } = await rest.sessions.fork({ sessionId, body });
       return { json: session, text: session.id };
     },

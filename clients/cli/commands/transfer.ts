@@ -12,6 +12,8 @@ import { CommandError, command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
 import { reasonOf } from "../failure.ts";
 import { localFile, saveDownload, showProgress, uploadLocalFile } from "../local-file.ts";
+import { withImportFile } from "../log-archive.ts";
+import { VISIBILITY_OPTION } from "../new-session.ts";
 import { type Result, styleOf } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { harmless } from "../style.ts";
@@ -55,9 +57,10 @@ export const COMMANDS = [
   }),
   command({
     name: "import",
-    about: "add an archive, or conversations of ChatGPT or Claude, to the tenant",
+    about: "add an archive, or your history of Claude Code, Codex, ChatGPT or Claude",
     details:
-      "It adds what the tenant lacks and replaces nothing, so it can be repeated. FILE is a ZIP archive or conversations.json. " +
+      "It adds what the tenant lacks and replaces nothing, so it can be repeated. FILE is an archive, conversations.json, a log, " +
+      "or a folder such as ~/.claude or ~/.codex, of which only the logs are uploaded. " +
       "The exit code is 1 if something was left out because of an error.",
     example: "diminuendo import tenant.zip --dry-run",
     arguments: [{ name: "FILE" }],
@@ -67,16 +70,24 @@ export const COMMANDS = [
       agent: {
         type: "string",
         value: "TYPE",
-        about: "agent that continues conversations of other products (default: that of the gateway)",
+        about: "agent that continues conversations of other products (default: the one that wrote a log, else that of the gateway)",
       },
+      visibility: { ...VISIBILITY_OPTION, about: "who can see the sessions (default: private for logs, else the setting of the tenant)" },
       ...COMMON,
     },
     async run({ args: [path], options, rest }) {
-      const local = await localFile(path);
-      if (local === null) throw new CommandError(`There is no file ${path}. Give a ZIP archive, or conversations.json.`);
-      const agentType = options.agent;
-      const settings = { dryRun: options["dry-run"], copyExisting: options.copy, ...(agentType === undefined ? {} : { agentType }) };
-      const file = await uploadLocalFile(rest, local, { purpose: "import" });
+      const file = await withImportFile(path, async (packed) => {
+        const local = await localFile(packed);
+        if (local === null) throw new CommandError(`There is no file ${path}. Give an archive, conversations.json, or a folder of logs.`);
+        return uploadLocalFile(rest, local, { purpose: "import" });
+      });
+      const { agent: agentType, visibility } = options;
+      const settings = {
+        dryRun: options["dry-run"],
+        copyExisting: options.copy,
+        ...(agentType === undefined ? {} : { agentType }),
+        ...(visibility && { visibility }),
+      };
       const { body } = await rest.imports.create({ body: { fileId: file.id, ...settings } }).catch(async (error: unknown) => {
         await discard(rest, file);
         throw error;

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { TurnUsage } from "../../../clients/typescript/src/index.ts";
+import { assistant, claudeLog, LOGIN_FIX, user } from "../../../server/features/import-export/testing/agent-logs.ts";
 import { wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
@@ -35,6 +36,14 @@ export const HISTORY_CHECKS: Checks = {
     const fork = await rig.fork(session);
     assert(wasSent(await fork.run(), "MANGO"), "The fork lacks the conversation.");
     assert(fork.has("inherited.txt"), "The fork lacks the file.");
+  },
+
+  async "a long imported session continues"(_session, rig) {
+    const start = [user("Remember MANGO"), user("We chose LYCHEE", { isCompactSummary: true })];
+    const middle = Array.from({ length: 300 }, () => [user("More"), assistant("Some words. ".repeat(200))]).flat();
+    const turn = await (await rig.import(claudeLog([...start, ...middle, ...LOGIN_FIX]))).run();
+    for (const text of ["MANGO", "LYCHEE", "Edit src/auth/cookie.ts", "1 failing"])
+      assert(wasSent(turn, text), `The model lacks "${text}".`);
   },
 };
 

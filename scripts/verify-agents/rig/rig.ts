@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { folderIdOf } from "../../../clients/cli/acp/folder-id.ts";
 import { type AgentSettings, DiminuendoClient, RestClient, type SettingValues } from "../../../clients/typescript/src/index.ts";
@@ -19,6 +20,7 @@ const KEYS = { ANTHROPIC_API_KEY: API_KEY, OPENAI_API_KEY: API_KEY, GEMINI_API_K
 const SANDBOXED = { SANDBOX: "required", SANDBOX_READ: REVEAL_PROGRAM.args.join(",") };
 /** Time limit of a call. Some wait for an agent to start, or for the gateway to restart, on a busy machine. */
 const CALL_LIMIT_MS = 150_000;
+const POLL_MS = 100;
 
 /** Entry of the same agent that is shut down after `IDLE_MS` without a turn. */
 export const IMPATIENT = "impatient";
@@ -143,6 +145,15 @@ export class Rig {
   async fork({ id }: ScriptedSession): Promise<ScriptedSession> {
     const fork = await this.rest.sessions.fork({ sessionId: id, body: {} });
     return this.#join(fork.body.id);
+  }
+
+  /** Imports the log of a coding agent as a session of this one. */
+  async import(log: string): Promise<ScriptedSession> {
+    const { rest } = this;
+    const { id: fileId } = await rest.uploadFile(new File([log], "log.jsonl"), { purpose: "import" });
+    let { body } = await rest.imports.create({ body: { fileId, agentType: this.#agent } });
+    while (body.endedAt === undefined) ({ body } = await setTimeout(POLL_MS).then(() => rest.imports.read({ importId: body.id })));
+    return this.#join(body.report?.sessionIds[0] ?? "");
   }
 
   /** Deletes all sessions, which ends their agents. */

@@ -57,3 +57,10 @@ test("tools are named, and how a turn ended that did not end by itself", () => {
   const { text } = formatConversation([message("agent", "", { toolCalls: [...toolCalls], stopReason: "error" })], 1, 10_000);
   expect(text).toContain("<history-1-you>\n(Tools used: Edit src/a.ts; npm test (failed))\n(Ended by an error.)\n</history-1-you>");
 });
+
+test("tool calls that are not listed are counted, and fewer are listed if the space is short", () => {
+  const toolCalls = Array.from({ length: 201 }, (_, at) => ({ toolCallId: `${at}`, toolName: `tool${at}`, status: "completed" as const }));
+  const textWithin = (bytes: number) => formatConversation([message("agent", "", { toolCalls })], 1, bytes).text;
+  expect(textWithin(10_000)).toContain("(Tools used: 1 earlier calls; tool1; ");
+  expect(textWithin(1000)).toContain("(Tools used: 181 earlier calls; tool181; ");
+});

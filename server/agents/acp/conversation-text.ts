@@ -3,8 +3,8 @@ import type { HistoryToolCall, Media } from "../../../generated/gateway/types.ts
 import { truncate } from "../../core/security/error-message.ts";
 import type { EarlierMessage } from "../runtime/agent-runtime.ts";
 
-/** Maximum number of tool calls listed for a message. Earlier ones are omitted. */
-const TOOL_CALLS = 20;
+/** Maximum number of tool calls listed for a message, and for one that does not fit otherwise. Earlier ones are counted. */
+const [TOOL_CALLS, FEW_TOOL_CALLS] = [200, 20];
 /** Maximum length of the name of a tool call or file, in code points. */
 const NAME_LENGTH = 120;
 
@@ -33,15 +33,15 @@ export function formatConversation(newest: readonly EarlierMessage[], total: num
   const included: string[] = [];
   let room = maxBytes;
   for (const message of newest) {
-    const whole = written(message, tag);
-    const text = Buffer.byteLength(whole) <= room ? whole : written({ ...message, outputs: [] }, tag);
+    const whole = written(message, tag, TOOL_CALLS);
+    const text = Buffer.byteLength(whole) <= room ? whole : written({ ...message, outputs: [] }, tag, FEW_TOOL_CALLS);
     const size = Buffer.byteLength(text);
     if (size <= room) {
       included.push(text);
       room -= size;
     } else if (included.length === 0) {
       // Reserve half of the space for earlier messages, which provide the context.
-      included.push(written({ ...message, outputs: [], text: shortened(message.text, maxBytes / 2) }, tag));
+      included.push(written({ ...message, outputs: [], text: shortened(message.text, maxBytes / 2) }, tag, FEW_TOOL_CALLS));
       room = maxBytes / 2;
     } else {
       break;
@@ -61,9 +61,14 @@ function freeTag(messages: readonly EarlierMessage[]): string {
   return `history-${number}`;
 }
 
-function written({ role, text, attachments = [], toolCalls = [], outputs = [], stopReason }: EarlierMessage, tag: string): string {
+function written(
+  { role, text, attachments = [], toolCalls = [], outputs = [], stopReason }: EarlierMessage,
+  tag: string,
+  maxCalls: number,
+): string {
   const files = attachments.length === 0 ? [] : [`(Attached: ${attachments.map(fileName).join("; ")})`];
-  const tools = toolCalls.length === 0 ? [] : [`(Tools used: ${toolCalls.slice(-TOOL_CALLS).map(toolName).join("; ")})`];
+  const earlier = toolCalls.length > maxCalls ? `${toolCalls.length - maxCalls} earlier calls; ` : "";
+  const tools = toolCalls.length === 0 ? [] : [`(Tools used: ${earlier}${toolCalls.slice(-maxCalls).map(toolName).join("; ")})`];
   const results = outputs.flatMap((output) => {
     const call = toolCalls.find(({ toolCallId }) => toolCallId === output.toolCallId);
     return call === undefined ? [] : [`<${tag}-output>`, `(End of the output of: ${toolName(call)})`, output.text, `</${tag}-output>`];

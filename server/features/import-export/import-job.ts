@@ -10,6 +10,7 @@ import type { ArchiveImport, SessionBatch } from "./archive/archive-import.ts";
 import { both, needsHelper, type ThreadCall } from "./archive/archive-thread.ts";
 import { fittingSessions } from "./fitting-sessions.ts";
 import { ImportedItems } from "./imported-items.ts";
+import { LoggedSessions } from "./logged-sessions.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
 import { suggestions } from "./parts/people.ts";
@@ -39,7 +40,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
     ...{ tenantId, userId: by.userId, keepsAuthors, agentType, now: now(), name: file.name, folders: staging.folders },
     ...{ copyKey: copyExisting ? job.id : null, added: [...items.earlier("sessions")] },
     keepsModes: keepsAuthors || (await mayChooseModes(run, by.userId)),
-    visibility: await run.defaultVisibility(tenantId),
+    visibility: input.visibility ?? (await run.defaultVisibility(tenantId)),
     next: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
   };
   progress(0, "Reading the file");
@@ -81,20 +82,22 @@ async function importSessions(context: ImportContext, items: ImportedItems, with
   const { call, tally, dryRun, by, staging, signal, progress } = context;
   const imported: string[] = [];
   const agentTypes = new Set<string>();
+  const logged = new LoggedSessions(context);
   let reached = 0;
   const fitting = await fittingSessions(context);
   const take = async ({ sessions: read, fraction }: SessionBatch) => {
     signal.throwIfAborted();
-    const sessions = await fitting(read);
+    const sessions = await logged.complete(await fitting(read));
     const records = sessions.flatMap(({ record }) => record ?? []);
     if (!dryRun) await placeSessions(sessions, context, items, by.origin);
     else for (const { id } of records) for (const path of staging.foldersOf(id)) await removeTree(path);
-    for (const { originalId, id, record } of sessions) {
+    for (const { originalId, id, record, log } of sessions) {
       const isImported = record !== null || items.earlier("sessions").has(id);
       tally.count("sessions", isImported ? "done" : "existing");
       if (isImported) imported.push(id);
       // Nothing is added to a session that exists and is hidden from the caller.
       const existing = isImported ? null : await readSession(context.storage, context.tenantId, id);
+      if (existing !== null && log !== undefined) logged.compare(log, existing);
       if (originalId !== null && (existing === null || maySee(by.userId, existing))) context.sessions.set(originalId, id);
       if (record === null || agentTypes.has(record.agentType)) continue;
       agentTypes.add(record.agentType);

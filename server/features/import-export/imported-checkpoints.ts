@@ -1,5 +1,5 @@
 import { createReadStream, existsSync } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
@@ -16,6 +16,9 @@ import { treeSizes } from "./tree-sizes.ts";
 
 /** Suffixes of a checkpoint's ID that name its working files, index, conflicts and HEAD. */
 const CHECKPOINT_TREES = ["", "^1", "^1^1", "^2"];
+
+/** Message of a source whose clone waits for the first turn. */
+export const NOT_CLONED = "The repository is cloned when the next turn starts.";
 
 /** Drops the source of an imported session unless the tenant has that repository. Gives the session its own branch. */
 export async function withOwnSource(
@@ -54,7 +57,10 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
     if (checkpoints !== undefined) await rm(pack, { force: true });
   }
   if ((record.source ?? record.repository)?.state !== "ready") return;
-  if ((await statWorkspaceEntry(layout.workspace(id), ".git/HEAD")) !== null) await writeFile(layout.pendingSetup(id), "");
+  const isPending = record.source?.message === NOT_CLONED || (await statWorkspaceEntry(layout.workspace(id), ".git/HEAD")) !== null;
+  if (!isPending) return;
+  await mkdir(layout.workspace(id), { recursive: true });
+  await writeFile(layout.pendingSetup(id), "");
 }
 
 /** Returns the number of checkpoints that are left out because they are too large. */

@@ -12,6 +12,7 @@ import type { SessionGit } from "../../sessions/git/session-git.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import type { Automations } from "../automations/automations.ts";
 import type { RepositoryRegistry } from "../repositories/registration.ts";
 import type { RoomTransfer } from "../rooms/room-transfer.ts";
@@ -29,7 +30,7 @@ export interface TransferServices {
   /** Loads its code on first use. */
   readonly sessionStore: () => Promise<SessionStore>;
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage" | "quota">;
-  readonly catalogue: Pick<AgentCatalogue, "of" | "pricing">;
+  readonly catalogue: Pick<AgentCatalogue, "of" | "pricing" | "driven">;
   readonly directory: Pick<SessionDirectory, "find" | "findFor" | "openTenant" | "recovery">;
   readonly git: SessionGit;
   /** Takes a checkpoint on the gateway that owns a session. */
@@ -43,6 +44,7 @@ export interface TransferServices {
   readonly rooms: RoomTransfer;
   readonly skills: Pick<SkillsService, "list" | "archiveOf" | "create" | "enable">;
   readonly repositories: RepositoryRegistry;
+  readonly clones: Pick<SessionRepositories, "findSource">;
   readonly automations: Pick<Automations["stores"], "automations" | "webhooks">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;

@@ -1,5 +1,13 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { Export, Import, NewExport, Permission, TransferProblem, TransferState } from "../../../generated/gateway/types.ts";
+import type {
+  Export,
+  Import,
+  NewExport,
+  Permission,
+  SessionVisibility,
+  TransferProblem,
+  TransferState,
+} from "../../../generated/gateway/types.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import type { JobRow } from "../../core/jobs/job-store.ts";
 import { type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
@@ -29,6 +37,9 @@ export interface ImportInput extends Pick<Import, "fileId" | "fileName" | "dryRu
   readonly by: Requester;
   readonly copyExisting: boolean;
   readonly agentType: string;
+  /** Whether the request has named `agentType`. */
+  readonly isAgentChosen?: boolean;
+  readonly visibility?: SessionVisibility | undefined;
 }
 
 /** Fields that the job adds to an export or import. */
@@ -128,7 +139,14 @@ export function expireArchive(id: string, time: number): Statement {
 
 /** Converts a row to the representation sent to clients. */
 export function toTransfer<View extends Export | Import>(row: TransferRow): View {
-  const { by: _by, copyExisting: _copy, agentType: _agent, ...request } = JSON.parse(row.input) as ExportInput & ImportInput;
+  const {
+    by: _by,
+    copyExisting: _copy,
+    agentType: _agent,
+    isAgentChosen: _chosen,
+    visibility: _visibility,
+    ...request
+  } = JSON.parse(row.input) as ExportInput & ImportInput;
   const state = STATES[row.state];
   const result = state === "done" ? (JSON.parse(row.result ?? "{}") as TransferResult) : {};
   return {

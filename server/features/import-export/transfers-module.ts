@@ -1,6 +1,7 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import type { Automations } from "../automations/automations.ts";
 import type { RepositoryRegistry } from "../repositories/registration.ts";
 import type { RoomDirectory } from "../rooms/room-directory.ts";
@@ -22,7 +23,7 @@ export function transfersModule(
   { automations }: { automations: Automations },
   { rooms }: { rooms: RoomDirectory },
   { skills }: { skills: SkillsService },
-  { registry }: { registry: RepositoryRegistry },
+  { registry, repositories: clones }: { registry: RepositoryRegistry; repositories: SessionRepositories },
   sharedStore: (() => Promise<SessionStore>) | null,
 ) {
   const services: TransferServices = {
@@ -45,6 +46,7 @@ export function transfersModule(
     rooms: new RoomTransfer(gateways, rooms),
     skills,
     repositories: registry,
+    clones,
     automations: automations.stores,
     now,
   };

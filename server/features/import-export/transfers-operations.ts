@@ -104,7 +104,8 @@ export class ImportsOperations extends TransfersOperations<Import> implements re
     if (file === null) throw new GatewayError("FILE_NOT_FOUND", "File not found. Upload it first.");
     requireImporting(call.membership, file);
     const data = { fileId: file.id, dryRun };
-    const input = { ...data, fileName: file.name, copyExisting, agentType, by: requesterOf(call, Date.now()) };
+    const choices = { copyExisting, agentType, isAgentChosen: body.agentType !== undefined, visibility: body.visibility };
+    const input = { ...data, ...choices, fileName: file.name, by: requesterOf(call, Date.now()) };
     return this.start(input, (subject) => ({ type: "import.created", subject, data, before: null, after: data }), call);
   }
 

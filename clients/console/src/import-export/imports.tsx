@@ -8,6 +8,7 @@ import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
+import { LogFolderRow } from "./log-folder-row.tsx";
 import { TransferRow } from "./transfer-row.tsx";
 import { SHOWN, useTransfers } from "./use-transfers.ts";
 
@@ -50,7 +51,7 @@ export function Imports(): JSX.Element {
           <input
             ref={picker}
             type="file"
-            accept=".zip,.json,.jsonl"
+            accept=".zip,.json,.jsonl,.zst,.gz,.tgz,.tar"
             hidden
             onChange={({ currentTarget }) => {
               take(currentTarget.files?.[0]);
@@ -58,6 +59,7 @@ export function Imports(): JSX.Element {
             }}
           />
         </Row>
+        <LogFolderRow isBusy={isBusy} onPacked={take} />
         {upload !== null && (
           <div class="setting moved">
             <div>

@@ -2272,6 +2272,11 @@ export interface Fork {
   seq?: number;
   /** Name of the new session. By default that of the original session. */
   name?: SessionName;
+  /**
+   * Registered repository to clone for the new session, for example to continue an imported conversation on its code. Fails with
+   * `INVALID_MESSAGE` if the workspace of the original session has any files.
+   */
+  source?: SourceReference;
   /** Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session. */
   mcpServerNames?: McpServerName[];
 }
@@ -2721,7 +2726,7 @@ export interface Import {
 }
 
 /** Origin of an imported file. New versions of the gateway add formats. */
-export type ImportFormat = string | "diminuendo" | "chatgpt" | "claude";
+export type ImportFormat = string | "diminuendo" | "chatgpt" | "claude" | "claude-code" | "codex";
 
 /** A page of imports, newest first. */
 export interface ImportPage {
@@ -4236,14 +4241,25 @@ export interface NewGrant {
 
 /** Request body for an import. */
 export interface NewImport {
-  /** An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON. */
+  /**
+   * An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
+   * or tar archive of such logs.
+   */
   fileId: FileId;
   /** Whether to check everything and change nothing. */
   dryRun?: boolean;
   /** Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped. */
   copyExisting?: boolean;
-  /** Agent that continues conversations of other products. By default that of sessions which are created without one. */
+  /**
+   * Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
+   * sessions which are created without one.
+   */
   agentType?: AgentType;
+  /**
+   * Audience of the imported sessions. By default `private` for logs of Claude Code and Codex, and otherwise the setting of the tenant.
+   * Sessions that are private in an archive stay private.
+   */
+  visibility?: SessionVisibility;
 }
 
 /** Request body for connecting a service. Secrets that are omitted stay unchanged, settings that are omitted are reset. */

@@ -6,6 +6,8 @@ import { type Folders, Layout } from "../../../core/storage/layout.ts";
 import { giveWay } from "../../../core/util/thread-priority.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
+import { isLogName } from "./agent-logs/log-folder.ts";
+import { LogImport } from "./agent-logs/log-import.ts";
 import { type ListName, listEntry, MANIFEST, roomEventsEntry } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
 import { ConversationImport } from "./conversations/conversation-import.ts";
@@ -66,7 +68,7 @@ export class ArchiveImport {
   #zip: ZipReader | null = null;
   #nested: NestedArchives | null = null;
   #entries: ListedEntries | null = null;
-  #conversations: ConversationImport | null = null;
+  #conversations: ConversationImport | LogImport | null = null;
   #source: SessionSource | null = null;
   #bytes = 0;
   #sessions = 0;
@@ -80,7 +82,7 @@ export class ArchiveImport {
   async open(): Promise<number> {
     const { path, name } = this.#request;
     if (isZip(path)) await this.#openZip();
-    else this.#openConversations([{ name, size: statSync(path).size, read: () => readFilePieces(path) }]);
+    else await this.#openFile({ name, size: statSync(path).size, read: () => readFilePieces(path) });
     if (!hasRoom(this.#context.staging.files, this.#bytes)) {
       throw new TransferError(`The gateway has no disk space for the ${this.#bytes} bytes of the file. Ask its operator to free some.`);
     }
@@ -187,6 +189,8 @@ export class ArchiveImport {
     const manifest =
       zip.entries.find(({ name }) => name === MANIFEST) ?? zip.entries.find(({ name }) => name.slice(name.indexOf("/") + 1) === MANIFEST);
     const isOwn = zip.entries.some(({ name }) => /(^|\/)sessions\/[^/]+\/session\.json$/.test(name));
+    const named = isOwn || zip.entries.some(hasConversations) ? [] : zip.entries.filter(({ name }) => isLogName(name));
+    if (await this.#openLogs((logs) => logs.open(named.map((entry) => ({ ...entry, read: () => zip.read(entry) }))))) return;
     this.#nested = new NestedArchives(statSync(this.#request.path).size, this.#context);
     const isForeign = !isOwn && (manifest === undefined || zip.entries.some(hasConversations));
     const all = isForeign ? await this.#nested.files(zip) : [];
@@ -198,7 +202,8 @@ export class ArchiveImport {
     }
     if (manifest === undefined) {
       throw new TransferError(
-        `The archive contains neither ${MANIFEST} nor conversations.json. Import an export of Diminuendo, ChatGPT or Claude. ` +
+        `The archive contains neither ${MANIFEST} nor conversations.json. Import an export of Diminuendo, ChatGPT or Claude, ` +
+          "or logs of Claude Code or Codex. " +
           'If the export has several archives, import those whose names begin with "conversations".',
       );
     }
@@ -208,6 +213,20 @@ export class ArchiveImport {
     const { count, source } = await archivedSessions(entries, this.#context);
     this.#sessions = count;
     this.#source = source;
+  }
+
+  async #openFile(file: ExportFile): Promise<void> {
+    if (!(await this.#openLogs((logs) => logs.openFile(file)))) this.#openConversations([file]);
+  }
+
+  /** Returns whether `open` has found logs of coding agents. */
+  async #openLogs(open: (logs: LogImport) => Promise<boolean>): Promise<boolean> {
+    const logs = new LogImport(this.#context, statSync(this.#request.path).size);
+    if (!(await open(logs))) return false;
+    this.#bytes = logs.bytes;
+    this.#conversations = logs;
+    this.#source = logs.sessions();
+    return true;
   }
 
   #openConversations(files: readonly ExportFile[], others: readonly ExportFile[] = []): void {

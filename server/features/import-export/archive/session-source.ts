@@ -39,6 +39,25 @@ export interface ReadSession {
   readonly record: SessionRecord | null;
   /** Contents of the pack that waits in that folder. */
   readonly checkpoints?: ArchivedCheckpoints | undefined;
+  readonly log?: LogOrigin;
+}
+
+export type LogProduct = "claude-code" | "codex";
+
+/** Location at which an agent worked. Unknown values are empty. */
+export interface Checkout {
+  folder: string;
+  branch: string;
+  remote: string;
+}
+
+/** The log of a coding agent from which a session was read. */
+export interface LogOrigin {
+  readonly product: LogProduct;
+  readonly entry: string;
+  readonly checkout: Checkout;
+  /** Time of its last message, in Unix milliseconds. */
+  readonly updatedAt: number | null;
 }
 
 /** Yields after each session or bad element of a file, with the share of the file that is read. */

@@ -49,10 +49,15 @@ export async function findSource(
     const details = [{ path: "/source/ref", message: "must be a branch or tag of the repository" }];
     throw new GatewayError("NOT_FOUND", `${name} has no branch or tag ${wanted}.`, { details });
   }
-  if (!REFERENCE.test(ref) || ref.length > SCALARS.GitReference.maxLength) {
+  if (!isGitReference(ref)) {
     throw invalidField("/source/ref", "is required", "The name of the default branch is not supported. Name another branch.");
   }
   return { repositoryId, kind, name, ref, branch, includeUncommitted, state: "cloning" };
+}
+
+/** Whether a name is valid as a `GitReference`. */
+export function isGitReference(name: string): boolean {
+  return name.length <= SCALARS.GitReference.maxLength && REFERENCE.test(name);
 }
 
 /** Returns null if the folder has no such ref. */

@@ -100,14 +100,19 @@ class EventWriter {
     }
   }
 
-  #toolCall(turnId: string, { name, title, kind, input = null, paths = [], result }: ToolPart): void {
+  #toolCall(
+    turnId: string,
+    { name, title, kind, input = null, paths = [], steps = [], result }: ToolPart,
+    parent?: { parentToolCallId: string },
+  ): void {
     const call = { turnId, toolCallId: `imported-${++this.#calls}` };
     const toolName = labelOf(name) || "tool";
     const locations = paths.map((path) => ({ path }));
     const isTooDeep = typeof input === "object" && input !== null && isDeeper(input, LIMITS.jsonDepth);
     if (isTooDeep) this.#options.omit("inputs of tools that are nested too deeply");
-    this.#add({ type: "tool_call_start", ...call, toolName, ...(title && { title: labelOf(title) }), ...(kind && { kind }) });
+    this.#add({ type: "tool_call_start", ...call, ...parent, toolName, ...(title && { title: labelOf(title) }), ...(kind && { kind }) });
     this.#addLimited({ type: "tool_call", ...call, toolName, input: isTooDeep ? null : input, ...(locations.length > 0 && { locations }) });
+    for (const step of steps) if (!isBlank(step)) this.#subagentPart(turnId, step, call.toolCallId);
     if (result === undefined) {
       this.#add({ type: "tool_error", ...call, message: "The imported conversation has no result of this call.", interrupted: true });
       return;
@@ -132,6 +137,15 @@ class EventWriter {
     const change = iteration === 1 ? ({ change: "created", earlier: "absent" } as const) : ({ change: "modified" } as const);
     this.#iterations.set(path, iteration);
     this.#add({ type: "file_changed", turnId, path, iteration, ...content, ...change });
+  }
+
+  #subagentPart(turnId: string, part: Part, parentToolCallId: string): void {
+    if (part.type === "tool") this.#toolCall(turnId, part, { parentToolCallId });
+    else if (part.type === "file") this.#part(turnId, part);
+    else {
+      const kind = part.type === "text" ? "message" : "thought";
+      for (const text of part.text.match(DELTA) ?? []) this.#add({ type: "subagent.text", turnId, parentToolCallId, kind, text });
+    }
   }
 
   #shown(file: FilePart): { text: string; media: Media } {

@@ -1,30 +1,18 @@
-import { createHash } from "node:crypto";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
-import { truncate } from "../../../../core/security/error-message.ts";
-import { inOneLine } from "../../../../core/util/in-one-line.ts";
 import { isRecord } from "../../../../core/util/is-record.ts";
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
-import { DEFAULT_NAME } from "../../../../sessions/default-name.ts";
-import { newRecord } from "../../../../sessions/session-record.ts";
-import { titleOf } from "../../../../sessions/session-title.ts";
 import type { Location } from "../../tally.ts";
 import { TransferError } from "../../transfer-error.ts";
 import { hasMoreValues } from "../json-values.ts";
-import { buildLog } from "../session-builder.ts";
 import type { ImportContext, ReadSession, SessionSource } from "../session-source.ts";
 import { chatGptConversation } from "./chatgpt-export.ts";
 import { claudeConversation } from "./claude-export.ts";
-import { type Conversation, isBlank, listIn, textOf } from "./conversation.ts";
-import { conversationEvents } from "./conversation-events.ts";
-import { storeFiles } from "./conversation-files.ts";
+import { type Conversation, listIn } from "./conversation.ts";
+import { conversationSession } from "./conversation-session.ts";
 import { ExportAssets } from "./export-assets.ts";
 import { type JsonElement, jsonElements } from "./json-elements.ts";
 import type { ExportFile } from "./nested-archives.ts";
 import { PythonPatterns } from "./python-patterns.ts";
-
-/** Maximum length of an ID of another product that is kept in the metadata. */
-const ID_LENGTH = 200;
 
 /** Builds sessions from the conversations that ChatGPT and Claude export. */
 export class ConversationImport {
@@ -81,7 +69,7 @@ export class ConversationImport {
   }
 
   async #import(value: Parsed, at: Location): Promise<ReadSession | null> {
-    const { tally, ids, staging, tenantId, userId, agentType, visibility, now } = this.#context;
+    const { tally } = this.#context;
     const conversation = "json" in value ? this.#read(value.json) : null;
     if (conversation === null) {
       const defect = "defect" in value ? value.defect : 'The element has neither the field "mapping" nor "chat_messages".';
@@ -89,26 +77,8 @@ export class ConversationImport {
       tally.fail("sessions", at, defect);
       return null;
     }
-    const { product, messages, isArchived: archived } = conversation;
-    this.format ??= product;
-    if (messages.every(({ parts }) => parts.every(isBlank))) {
-      tally.omit("empty conversations");
-      return null;
-    }
-    const key = conversation.id ?? hashOf(conversation);
-    const { id, exists } = await ids.choose(`${product}/${key}`, null);
-    if (exists) return { originalId: null, id, record: null };
-    const start = conversation.createdAt ?? messages.find(({ time }) => time !== null)?.time ?? conversation.updatedAt ?? now;
-    const metadata = { importedFrom: { product, id: conversation.id?.slice(0, ID_LENGTH).toWellFormed() ?? null } };
-    const session = { agentType, name: nameOf(conversation), projectId: null, metadata, cwd: null, createdBy: userId, visibility };
-    const record = { ...newRecord(id, session, start), archived, updatedAt: Math.max(start, conversation.updatedAt ?? 0) };
-    const built = await buildLog({ staging, tenantId, record, originalId: id }, async (append) => {
-      const mediaOf = await storeFiles(conversation, id, this.#context, this.#assets);
-      const omit = tally.omit.bind(tally);
-      for (const event of conversationEvents(messages, { sessionId: id, userId, start, mediaOf, omit })) append(...event);
-    });
-    ids.take(id);
-    return { originalId: null, id, record: built };
+    this.format ??= conversation.product;
+    return conversationSession(conversation, this.#context, conversation.product, this.#assets);
   }
 
   /** Returns null if the value is no conversation. */
@@ -135,17 +105,4 @@ function valuesOf(element: JsonElement): Parsed[] {
   }
   const wrapped = isRecord(json) ? listIn(json["conversations"]) : [];
   return (wrapped.length > 0 ? wrapped : [json]).map((value) => ({ json: value }));
-}
-
-/** Identifies a conversation without an ID. Sessions of earlier imports depend on this form. */
-function hashOf(conversation: Conversation): string {
-  const messages = conversation.messages.map(({ side, parts, time }) => ({ side, text: textOf(parts), time }));
-  return createHash("sha256")
-    .update(JSON.stringify({ ...conversation, messages }))
-    .digest("hex");
-}
-
-function nameOf({ title, messages }: Conversation): string {
-  const given = truncate(inOneLine(title), SCALARS.SessionName.maxLength);
-  return given || (titleOf(textOf(messages.find(({ side }) => side === "user")?.parts ?? [])) ?? DEFAULT_NAME);
 }

@@ -1,10 +1,10 @@
 import type { DiffBlock, ToolKind } from "../../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../../core/util/is-record.ts";
-import { LAST_TIME } from "../session-source.ts";
+import { LAST_TIME, type LogProduct } from "../session-source.ts";
 
 /** A conversation of another product. Times are in Unix milliseconds; null if the product gives none. */
 export interface Conversation {
-  readonly product: "chatgpt" | "claude";
+  readonly product: "chatgpt" | "claude" | LogProduct;
   /** ID at the product; null if it has none. */
   readonly id: string | null;
   readonly title: string;
@@ -47,6 +47,8 @@ export interface ToolPart {
   readonly paths?: readonly string[];
   /** Set when the reader reaches it. A call without one is shown as interrupted. */
   result?: ToolOutcome;
+  /** Work of the sub-agent that the call has started. */
+  steps?: readonly Part[];
 }
 
 export interface ToolOutcome {
@@ -94,10 +96,12 @@ export function isBlank(part: Part): boolean {
 
 /** Lists the files of messages and of their tool calls. */
 export function filesOf(messages: readonly Message[]): FilePart[] {
-  const parts = messages.flatMap((message) => message.parts);
-  return parts
-    .flatMap((part): readonly Part[] => (part.type === "tool" ? (part.result?.files ?? []) : [part]))
-    .filter((part) => part.type === "file");
+  return messages.flatMap(({ parts }) => parts.flatMap(filesOfPart));
+}
+
+function filesOfPart(part: Part): FilePart[] {
+  if (part.type === "tool") return [...(part.steps ?? []).flatMap(filesOfPart), ...(part.result?.files ?? [])];
+  return part.type === "file" ? [part] : [];
 }
 
 /** Joins the texts of a message, without its reasoning. */

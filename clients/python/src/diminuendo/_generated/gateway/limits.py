@@ -415,6 +415,9 @@ ARCHIVE_ITEMS: Final = 100000
 ARCHIVE_JSON_BYTES: Final = 67108864
 """Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. In bytes."""
 
+AGENT_LOG_BYTES: Final = 1073741824
+"""Maximum size of the logs of one session of Claude Code or Codex after decompression, including those of its sub-agents. In bytes."""
+
 ARCHIVE_JSON_VALUES: Final = 4000000
 """Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. In values."""
 

@@ -1445,6 +1445,7 @@ class SessionsOperations:
         idempotency_key: Optional[str] = None,
         seq: Optional[int] = None,
         name: Optional[SessionName] = None,
+        source: Optional[SourceReference] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
     ) -> Versioned[Session]:
         """Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event.
@@ -1458,6 +1459,8 @@ class SessionsOperations:
           different request, or if the first request is still being processed.
         - seq: Sequence number of the last event to copy. By default, the whole log is copied.
         - name: Name of the new session. By default that of the original session.
+        - source: Registered repository to clone for the new session, for example to continue an imported conversation on its code. Fails with
+          `INVALID_MESSAGE` if the workspace of the original session has any files.
         - mcp_server_names: Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session.
         """
         request = Request(
@@ -1479,6 +1482,7 @@ class SessionsOperations:
                 {
                     "seq": seq,
                     "name": name,
+                    "source": source,
                     "mcpServerNames": mcp_server_names,
                 },
             ),
@@ -10914,6 +10918,7 @@ class ImportsOperations:
         dry_run: Optional[bool] = None,
         copy_existing: Optional[bool] = None,
         agent_type: Optional[AgentType] = None,
+        visibility: Optional[SessionVisibility] = None,
     ) -> Versioned[Import]:
         """Starts the import of an uploaded file. It adds what the tenant lacks and replaces nothing. Each item requires the permissions of the
         request that would create it; bad and forbidden items are reported and left out. Without `tenant:admin`, the caller becomes the author
@@ -10927,10 +10932,14 @@ class ImportsOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - file_id: An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.
+        - file_id: An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
+          or tar archive of such logs.
         - dry_run: Whether to check everything and change nothing.
         - copy_existing: Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.
-        - agent_type: Agent that continues conversations of other products. By default that of sessions which are created without one.
+        - agent_type: Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
+          sessions which are created without one.
+        - visibility: Audience of the imported sessions. By default `private` for logs of Claude Code and Codex, and otherwise the setting of the tenant.
+          Sessions that are private in an archive stay private.
         """
         request = Request(
             "POST",
@@ -10951,6 +10960,7 @@ class ImportsOperations:
                     "dryRun": dry_run,
                     "copyExisting": copy_existing,
                     "agentType": agent_type,
+                    "visibility": visibility,
                 },
             ),
         )

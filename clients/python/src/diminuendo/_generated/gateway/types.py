@@ -4414,6 +4414,10 @@ class Fork(TypedDict):
     """Sequence number of the last event to copy. By default, the whole log is copied."""
     name: NotRequired[SessionName]
     """Name of the new session. By default that of the original session."""
+    source: NotRequired[SourceReference]
+    """Registered repository to clone for the new session, for example to continue an imported conversation on its code. Fails with
+    `INVALID_MESSAGE` if the workspace of the original session has any files.
+    """
     mcpServerNames: NotRequired[list[McpServerName]]
     """Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session."""
 
@@ -4800,6 +4804,8 @@ ImportFormat: TypeAlias = Union[
     Literal["diminuendo"],
     Literal["chatgpt"],
     Literal["claude"],
+    Literal["claude-code"],
+    Literal["codex"],
 ]
 """Origin of an imported file. New versions of the gateway add formats."""
 
@@ -5768,13 +5774,21 @@ class NewImport(TypedDict):
     """Request body for an import."""
 
     fileId: FileId
-    """An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON."""
+    """An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
+    or tar archive of such logs.
+    """
     dryRun: NotRequired[bool]
     """Whether to check everything and change nothing."""
     copyExisting: NotRequired[bool]
     """Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped."""
     agentType: NotRequired[AgentType]
-    """Agent that continues conversations of other products. By default that of sessions which are created without one."""
+    """Agent that continues conversations of other products. By default one that runs the program which has written a log, else that of
+    sessions which are created without one.
+    """
+    visibility: NotRequired[SessionVisibility]
+    """Audience of the imported sessions. By default `private` for logs of Claude Code and Codex, and otherwise the setting of the tenant.
+    Sessions that are private in an archive stay private.
+    """
 
 
 class NewIntegration(TypedDict):

@@ -1,0 +1,36 @@
+import type { JSX } from "preact";
+import { useRef } from "preact/hooks";
+import { Row } from "../settings/row.tsx";
+import { importExportText as text } from "../texts/import-export.ts";
+import { useAction } from "../ui/form.tsx";
+import { logArchive } from "./log-archive.ts";
+
+/** Lets the person choose the folder of Claude Code or Codex, and packs its logs. */
+export function LogFolderRow({ isBusy, onPacked }: { isBusy: boolean; onPacked: (archive: File) => void }): JSX.Element {
+  const { run, isBusy: isPacking, problem } = useAction();
+  const picker = useRef<HTMLInputElement>(null);
+  const choose = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
+    const files = [...(currentTarget.files ?? [])];
+    currentTarget.value = "";
+    run(async () => {
+      const archive = await logArchive(files);
+      if (archive === null) throw new Error(text.noLogs);
+      onPacked(archive);
+    });
+  };
+  return (
+    <>
+      <Row name={text.logs} description={text.logsWhy}>
+        <button type="button" class="button" disabled={isBusy || isPacking} onClick={() => picker.current?.click()}>
+          {text.chooseFolder}
+        </button>
+        <input ref={picker} type="file" hidden {...{ webkitdirectory: true }} onChange={choose} />
+      </Row>
+      {problem !== null && (
+        <p class="bad padded" role="alert">
+          {problem}
+        </p>
+      )}
+    </>
+  );
+}

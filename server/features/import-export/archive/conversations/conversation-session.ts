@@ -1,0 +1,62 @@
+import { createHash } from "node:crypto";
+import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
+import { truncate } from "../../../../core/security/error-message.ts";
+import { inOneLine } from "../../../../core/util/in-one-line.ts";
+import { DEFAULT_NAME } from "../../../../sessions/default-name.ts";
+import { newRecord } from "../../../../sessions/session-record.ts";
+import { titleOf } from "../../../../sessions/session-title.ts";
+import { buildLog } from "../session-builder.ts";
+import type { ImportContext, ReadSession } from "../session-source.ts";
+import { type Conversation, isBlank, textOf } from "./conversation.ts";
+import { conversationEvents } from "./conversation-events.ts";
+import { storeFiles } from "./conversation-files.ts";
+import { ExportAssets } from "./export-assets.ts";
+
+/** Maximum length of an ID of another product that is kept in the metadata. */
+const ID_LENGTH = 200;
+
+/**
+ * Builds the session of a conversation, unless the tenant has it. Returns null if the conversation is empty.
+ *
+ * @param scope name within which the conversation's ID identifies its session
+ */
+export async function conversationSession(
+  conversation: Conversation,
+  context: ImportContext,
+  scope: string,
+  assets = new ExportAssets([], context.tally),
+): Promise<ReadSession | null> {
+  const { tally, ids, staging, tenantId, userId, agentType, visibility, now } = context;
+  const { product, messages, isArchived: archived } = conversation;
+  if (messages.every(({ parts }) => parts.every(isBlank))) {
+    tally.omit("empty conversations");
+    return null;
+  }
+  const key = conversation.id ?? hashOf(conversation);
+  const { id, exists } = await ids.choose(`${scope}/${key}`, null);
+  if (exists) return { originalId: null, id, record: null };
+  const start = conversation.createdAt ?? messages.find(({ time }) => time !== null)?.time ?? conversation.updatedAt ?? now;
+  const metadata = { importedFrom: { product, id: conversation.id?.slice(0, ID_LENGTH).toWellFormed() ?? null } };
+  const session = { agentType, name: nameOf(conversation), projectId: null, metadata, cwd: null, createdBy: userId, visibility };
+  const record = { ...newRecord(id, session, start), archived, updatedAt: Math.max(start, conversation.updatedAt ?? 0) };
+  const built = await buildLog({ staging, tenantId, record, originalId: id }, async (append) => {
+    const mediaOf = await storeFiles(conversation, id, context, assets);
+    const omit = tally.omit.bind(tally);
+    for (const event of conversationEvents(messages, { sessionId: id, userId, start, mediaOf, omit })) append(...event);
+  });
+  ids.take(id);
+  return { originalId: null, id, record: built };
+}
+
+/** Identifies a conversation without an ID. Sessions of earlier imports depend on this form. */
+function hashOf(conversation: Conversation): string {
+  const messages = conversation.messages.map(({ side, parts, time }) => ({ side, text: textOf(parts), time }));
+  return createHash("sha256")
+    .update(JSON.stringify({ ...conversation, messages }))
+    .digest("hex");
+}
+
+function nameOf({ title, messages }: Conversation): string {
+  const given = truncate(inOneLine(title), SCALARS.SessionName.maxLength);
+  return given || (titleOf(textOf(messages.find(({ side }) => side === "user")?.parts ?? [])) ?? DEFAULT_NAME);
+}

@@ -1,0 +1,96 @@
+import type { SessionSource } from "../../../generated/gateway/types.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { knownAgentOf } from "../../agents/known-agents.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { takesPersonalCredentials } from "../../sessions/credential-scope.ts";
+import { sessionBranch } from "../../sessions/git/session-branch.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
+import { isGitReference } from "../repositories/clones/source-finder.ts";
+import type { RepositoryFields } from "../repositories/origins/repository-store.ts";
+import { recordIn } from "./archive/conversations/conversation.ts";
+import type { LogOrigin, ReadSession } from "./archive/session-source.ts";
+import { NOT_CLONED } from "./imported-checkpoints.ts";
+import { matchingRepository } from "./matching-repository.ts";
+import type { ImportContext } from "./parts/archive-part.ts";
+
+/** Gives the sessions from logs of coding agents what their next turn needs: an agent, its keys and a repository. */
+export class LoggedSessions {
+  readonly #context: ImportContext;
+  /** Sources by repository and branch; null if the branch is gone. */
+  readonly #sources = new Map<string, SessionSource | null>();
+  readonly #warnings = new Set<string>();
+  #repositories: readonly RepositoryFields[] | undefined;
+
+  constructor(context: ImportContext) {
+    this.#context = context;
+  }
+
+  /** Returns other sessions unchanged. */
+  async complete(sessions: readonly ReadSession[]): Promise<ReadSession[]> {
+    const completed: ReadSession[] = [];
+    for (const session of sessions) {
+      const { record, log } = session;
+      completed.push(record === null || log === undefined ? session : { ...session, record: await this.#completed(record, log) });
+    }
+    return completed;
+  }
+
+  /** Warns if a log has messages that its session from an earlier import lacks. */
+  compare({ entry, updatedAt }: LogOrigin, { metadata }: SessionRecord): void {
+    const imported = recordIn(metadata["importedFrom"])["updatedAt"];
+    if (typeof imported !== "number" || (updatedAt ?? 0) <= imported) return;
+    this.#context.tally.warn({ entry }, "The log has continued since it was imported. To get its new turns, import this file as a copy.");
+  }
+
+  async #completed(record: SessionRecord, log: LogOrigin): Promise<SessionRecord> {
+    const { tenantId, by, isAgentChosen, visibility = "private" } = this.#context;
+    const catalogue = await this.#context.catalogue.of(tenantId);
+    const agentType = isAgentChosen ? record.agentType : this.#agentOf(log, catalogue);
+    // Unlike an archive, a log puts no programs into the workspace.
+    const mayBePersonal = by.key === null && takesPersonalCredentials(this.#context.catalogue.driven(agentType).entry);
+    const found = await this.#sourceOf(log);
+    // With `cloning`, the gateway would clone the repository for every session of a history.
+    const source = found && { ...found, branch: sessionBranch(record.name, record.id), state: "ready" as const, message: NOT_CLONED };
+    return { ...record, agentType, visibility, source, credentialScope: mayBePersonal ? "undecided" : "shared" };
+  }
+
+  #agentOf({ product, entry }: LogOrigin, catalogue: AgentCatalogue): string {
+    const { agentType: usual } = this.#context;
+    const fitting = [...catalogue.entries].filter(([, agent]) => knownAgentOf(agent)?.programs.includes(product)).map(([type]) => type);
+    if (fitting.length === 0) this.#warnOnce(entry, `No agent of this gateway runs ${product}, so "${usual}" continues its sessions.`);
+    return fitting.includes(usual) ? usual : (fitting[0] ?? usual);
+  }
+
+  async #sourceOf({ checkout, entry }: LogOrigin): Promise<SessionSource | null> {
+    const { repositories, tenantId } = this.#context;
+    const { folder, branch } = checkout;
+    this.#repositories ??= await repositories.store.all(tenantId);
+    const id = matchingRepository(this.#repositories, checkout)?.id;
+    const ref = isGitReference(branch) ? branch : undefined;
+    const source = id === undefined ? null : ((await this.#find(id, ref)) ?? (await this.#find(id, undefined)));
+    if (source === null && folder !== "") {
+      const remedy = "Register it before the import, or fork a session with a source.";
+      this.#warnOnce(entry, `No available repository matches ${folder}, so its sessions have no code. ${remedy}`);
+    }
+    return source;
+  }
+
+  async #find(repositoryId: string, ref: string | undefined): Promise<SessionSource | null> {
+    const { clones, tenantId, signal } = this.#context;
+    const key = `${repositoryId} ${ref ?? ""}`;
+    const known = this.#sources.get(key);
+    if (known !== undefined) return known;
+    signal.throwIfAborted();
+    const source = await clones.findSource(tenantId, { repositoryId, ...(ref !== undefined && { ref }) }, "").catch((error: unknown) => {
+      if (error instanceof GatewayError) return null;
+      throw error;
+    });
+    this.#sources.set(key, source);
+    return source;
+  }
+
+  #warnOnce(entry: string, message: string): void {
+    if (!this.#warnings.has(message)) this.#context.tally.warn({ entry }, message);
+    this.#warnings.add(message);
+  }
+}
