@@ -26,8 +26,8 @@ export class LoggedSessions {
   }
 
   /** Returns other sessions unchanged. */
-  async complete(sessions: readonly ReadSession[]): Promise<ReadSession[]> {
-    const completed: ReadSession[] = [];
+  async complete<Session extends ReadSession>(sessions: readonly Session[]): Promise<Session[]> {
+    const completed: Session[] = [];
     for (const session of sessions) {
       const { record, log } = session;
       completed.push(record === null || log === undefined ? session : { ...session, record: await this.#completed(record, log) });
