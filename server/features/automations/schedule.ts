@@ -33,11 +33,18 @@ export function nextSlot({ triggers, anchor }: Timetable, after: number): Slot |
 }
 
 /** Returns the next planned times after a time, the first one first. */
-export async function nextSlots(timetable: Timetable, after: number, count: number): Promise<Slot[]> {
+export async function nextSlots({ triggers, anchor }: Timetable, after: number, count: number): Promise<Slot[]> {
   const slots: Slot[] = [];
-  for (let slot = nextSlot(timetable, after); slot !== null && slots.length < count; slot = nextSlot(timetable, slot.time)) {
-    slots.push(slot);
-    await yieldIfBusy();
+  const cursors = triggers.filter(isTimed).map((trigger) => ({ trigger, time: after }));
+  while (slots.length < count) {
+    const last = slots.at(-1)?.time ?? after;
+    for (const cursor of cursors.filter(({ time }) => time <= last)) {
+      await yieldIfBusy();
+      cursor.time = nextOf(cursor.trigger, anchor, last) ?? Number.POSITIVE_INFINITY;
+    }
+    const [first] = cursors.filter(({ time }) => Number.isFinite(time)).sort((left, right) => left.time - right.time);
+    if (first === undefined) break;
+    slots.push({ time: first.time, cause: first.trigger.type });
   }
   return slots;
 }
