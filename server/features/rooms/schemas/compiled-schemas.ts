@@ -1,16 +1,18 @@
-import type { StandardSchemaV1 } from "@standard-schema/spec";
 import { RoomError } from "../../../../packages/rooms/src/core/room-error.ts";
 import { jsonSchema } from "../../../../packages/rooms/src/json-schema.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 
 /* Compiles and applies schemas, which are given as JSON, on the calling thread. */
 
+type Schema = ReturnType<typeof jsonSchema>;
+type Result = Awaited<ReturnType<Schema["~standard"]["validate"]>>;
+
 /** Violations of a schema; undefined if there are none. */
-export type Issues = readonly StandardSchemaV1.Issue[] | undefined;
+export type Issues = Result["issues"];
 
 interface Compiled {
   /** The schema, or the reason why it cannot be used. */
-  readonly result: StandardSchemaV1 | string;
+  readonly result: Schema | string;
   readonly jsonLength: number;
 }
 
@@ -25,7 +27,7 @@ export function schemaProblem(schema: string): string | null {
 export function dataIssues(schema: string, data: unknown): Issues {
   const result = compiled(schema);
   if (typeof result === "string") return uncheckable(result);
-  return (result["~standard"].validate(data) as StandardSchemaV1.Result<unknown>).issues;
+  return (result["~standard"].validate(data) as Result).issues;
 }
 
 export function uncheckable(problem: string): Issues {
