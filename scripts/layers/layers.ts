@@ -23,7 +23,7 @@ const CORE: Layers = [
   [{ name: "request", holds: "the context of a request: caller, membership, errors, pages, ETags" }],
   [
     { name: "platform", holds: "everything above tenants: operators, email domains, the index of members" },
-    { name: "markdown", holds: "conversion of Markdown in threads, and removal of mentions" },
+    { name: "markdown", holds: "conversion of Markdown in threads, and removal of mentions", uses: ["threads"] },
     { name: "threads", holds: "threads that process input of users with limited time and memory" },
     { name: "jobs", holds: "work that runs later or again, and the readers of the journal" },
   ],
