@@ -34,6 +34,7 @@ const FILES: Layers = [
   [
     { name: "workspace", holds: "the files of a session and their versions" },
     { name: "uploads", holds: "uploaded files" },
+    { name: "documents", holds: "extraction of the text of files" },
   ],
 ];
 
