@@ -36,7 +36,7 @@ export class SearchService {
   readonly #indexing: TenantIndexerOptions;
   readonly #queries: LazyThread<QueryCalls>;
   readonly #indexers = new Map<string, TenantIndexer>();
-  readonly #forget: () => void;
+  readonly #forget: readonly (() => void)[];
   #embedAgainAt = 0;
   #isClosed = false;
 
@@ -51,9 +51,15 @@ export class SearchService {
       model: embedding === null ? null : new EmbeddingModel(embedding),
       log,
     };
-    this.#forget = storage.onEntries((tenantId, isOwn) => {
-      if (isOwn && gate.isActive(tenantId)) this.#indexerOf(tenantId).schedule();
-    });
+    this.#forget = [
+      storage.onEntries((tenantId, isOwn) => {
+        if (isOwn && gate.isActive(tenantId)) this.#indexerOf(tenantId).schedule();
+      }),
+      // An import uses all cores, so the index follows when it pauses.
+      storage.onNotification("journal.entry_added", ({ entryType }, { tenantId }) => {
+        if (entryType === "session.imported") this.#indexers.get(tenantId)?.postpone();
+      }),
+    ];
     indexes.onAbandoned?.(async (tenantId) => {
       if (this.#isServed(tenantId)) await this.#indexerOf(tenantId).update();
     });
@@ -88,7 +94,7 @@ export class SearchService {
   /** Ends the indexing and the threads. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    this.#forget();
+    for (const forget of this.#forget) forget();
     this.#indexing.model?.close();
     await Promise.all([...this.#indexers.values()].map((indexer) => indexer.stop()));
     await Promise.all([this.#options.indexes.writer.close(), this.#queries.close()]);

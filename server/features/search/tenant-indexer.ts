@@ -65,6 +65,14 @@ export class TenantIndexer {
     this.#timer = { handle: setTimeout(run, delayMs).unref(), dueAt };
   }
 
+  /** Restarts the delay of an update that is scheduled. */
+  postpone(): void {
+    if (this.#timer === null) return;
+    clearTimeout(this.#timer.handle);
+    this.#timer = null;
+    this.schedule();
+  }
+
   /** Updates the index now, if the tenant has one or is large. Logs failures. */
   update(): Promise<void> {
     return this.#logged("updating the search index failed", async () => {
