@@ -109,8 +109,8 @@ class Answer {
       const isAccepted = ({ name }: { name: string }) => name === FAILED_EVENT || name === ANY_EVENT;
       await this.#send(({ resource }) => (resource.events.some(isAccepted) ? FAILED_EVENT : null), failure, {});
     } catch (error) {
-      // The room does not want the report in this form. The state of the agent has it.
-      if (!(error instanceof RoomError)) throw error;
+      // The room does not want the report in this form, or has no space for it. The state of the agent has it.
+      if (!(error instanceof RoomError || (error instanceof GatewayError && error.code === "QUOTA_EXCEEDED"))) throw error;
     }
     return [endTurn(this.#key, id, { ...failure, at: new Date(this.#options.now()).toISOString() })];
   }

@@ -174,3 +174,14 @@ test("a private room cannot have agents, whichever of the two comes first", asyn
   for (const { body } of answers) expect(body).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/agents" }] });
   expect((await gateway.call(BOB, "PATCH", "/help", { visibility: "private", agents: [] })).status).toBe(200);
 });
+
+test("the state of the agent reports a full quota, although the room cannot store that report either", async () => {
+  const events = [{ name: "ask" }, { name: "*", history: { enabled: true, limit: 10 } }];
+  const { gateway, state, ask, answer } = await start({ events, agents: [{ ...AGENT, answerEvent: "answer" }] });
+  await gateway.request("PATCH", "/api/v1/settings", { token: OWNER, body: { settings: { "files.quotaBytes": 1 } } });
+  // A change of the events makes the room read the quota at once.
+  await gateway.call(BOB, "PATCH", "/help", { events });
+  await ask("First");
+  await answer("One");
+  await expect.poll(state).toMatchObject({ working: false, error: { code: "QUOTA_EXCEEDED" } });
+});
