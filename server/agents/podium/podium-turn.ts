@@ -1,10 +1,14 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PlanEntry } from "../../../generated/gateway/types.ts";
-import type { TurnOutput } from "../runtime/agent-runtime.ts";
+import { hasTooManyValues } from "../../core/util/parsed-json.ts";
+import { AgentError, type TurnOutput } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { type MappedMessage, mapMessage } from "./event-mapper.ts";
 import { EventOrder } from "./event-order.ts";
 import { readMessage } from "./message-fields.ts";
 import { answerQuestion, resolveApproval } from "./outgoing.ts";
+
+const TOO_MANY_VALUES = `The agent wrote a message that exceeds the maximum of ${LIMITS.bulkJsonValues} values.`;
 
 /** A turn of an agent on Podium: applies the agent's messages to the output. */
 export class PodiumTurn {
@@ -59,7 +63,10 @@ export class PodiumTurn {
   /** Applies a message. Messages after the end, and those that are not understood, only count as activity. */
   receive(text: string): void {
     this.output.text("");
-    const message = this.#endedBy === "" ? readMessage(text) : null;
+    if (this.#endedBy !== "") return;
+    const message = readMessage(text);
+    // It may have been a question or the end, without which the turn would never finish.
+    if (message === null && hasTooManyValues(text)) this.fail(new AgentError({ code: "AGENT_FAILED", message: TOO_MANY_VALUES }));
     if (message === null) return;
     const mapped = mapMessage(message, this.#plan);
     const isEnd = mapped.some(({ kind }) => kind === "end");
