@@ -41,6 +41,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
     ...{ copyKey: copyExisting ? job.id : null, added: [...items.earlier("sessions")] },
     keepsModes: keepsAuthors || (await mayChooseModes(run, by.userId)),
     visibility: input.visibility ?? (await run.defaultVisibility(tenantId)),
+    isPrivate: input.visibility === "private",
     next: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
   };
   progress(0, "Reading the file");

@@ -58,6 +58,14 @@ test("sessions are private, each member imports a log once, and they can be expo
   expect((await ada.sessions()).map(({ visibility = "tenant" }) => visibility).sort()).toEqual(["private", "tenant"]);
 });
 
+test("an administrator's import of an archive is private if they ask for it", async () => {
+  const gateway = await useGateway({ withTokens: true });
+  const [ada, bob] = [new TransferClient(gateway), new TransferClient(gateway, "acme~bob")];
+  await ada.import(claudeLog(LOGIN_FIX), { visibility: "tenant" });
+  await ada.import((await ada.export({ what: "sessions" })).archive, { copyExisting: true, visibility: "private" });
+  expect([(await ada.sessions()).length, (await bob.sessions()).length]).toEqual([2, 1]);
+});
+
 test("a tar archive is read, and a bad log in it affects no other", async () => {
   const ada = new TransferClient(await useGateway({ withTokens: true }));
   const tar = pack();

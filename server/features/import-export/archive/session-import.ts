@@ -100,6 +100,7 @@ class SessionImport {
     }
     const [createdAt, updatedAt] = [Date.parse(described.createdAt), Date.parse(described.updatedAt)];
     if (!(createdAt <= LAST_TIME && updatedAt <= LAST_TIME)) throw new TransferError("A time is not a valid date.");
+    const visibility = described.visibility ?? (this.#context.keepsAuthors ? "tenant" : this.#context.visibility);
     const session = {
       ...{ name, agentType, metadata, cwd, projectId: projectId?.toLowerCase() ?? null },
       instructions: described.instructions ?? null,
@@ -107,7 +108,7 @@ class SessionImport {
       repository: repository === undefined ? null : atRest(repository),
       source: described.source === undefined ? null : sourceAtRest(described.source),
       createdBy: this.#context.keepsAuthors ? createdBy : this.#context.userId,
-      visibility: described.visibility ?? (this.#context.keepsAuthors ? "tenant" : this.#context.visibility),
+      visibility: this.#context.isPrivate ? ("private" as const) : visibility,
       members: this.#context.keepsAuthors ? (described.members ?? []) : [],
     };
     return { ...newRecord(id, session, createdAt), archived, updatedAt };
