@@ -4,6 +4,7 @@ import { describeRunning } from "../agents/model/tools/command-output.ts";
 import { csvCell } from "../core/util/csv-cell.ts";
 import { parsedRecord } from "../core/util/parsed-json.ts";
 import { hasNothingToReport } from "../features/automations/answer.ts";
+import { digestOf } from "../features/search/text/output-digest.ts";
 import { rangeOf } from "../files/uploads/byte-range.ts";
 import { removeOverwritten, START } from "../sessions/agent/printed-lines.ts";
 import { titleOf } from "../sessions/session-title.ts";
@@ -22,6 +23,8 @@ test.each<[string, () => unknown]>([
   ["a range of spaces", () => rangeOf(`bytes=${long(" ")}a`, 1)],
   ["a Forwarded header of spaces", () => forwarded({ forwarded: `for=a${long(" ")}a` })],
   ["output of line separators", () => describeRunning(long("\u2028"), 100)],
+  ["output of unfinished terminal titles", () => describeRunning(long("\u001b]0;"), 100)],
+  ["searched output of unfinished terminal titles", () => digestOf(long("\u001b]0;"))],
   ["output of carriage returns", () => removeOverwritten("a\r".repeat(1_000_000), START)],
   ["output of different styles", () => removeOverwritten(Array.from({ length: 11_000 }, (_, n) => `\u001b[${n}m`).join(""), START)],
 ])("%s takes little CPU time", (_name, work) => {

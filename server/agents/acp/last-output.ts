@@ -1,5 +1,5 @@
-import { stripVTControlCharacters } from "node:util";
 import { redactPaths } from "../../core/security/paths.ts";
+import { withoutEscapes } from "../../core/util/without-escapes.ts";
 
 /** Number of lines to keep. */
 const KEPT_LINES = 200;
@@ -40,7 +40,7 @@ export class LastOutput {
   }
 
   push(line: string, at: number): void {
-    const text = stripVTControlCharacters(line);
+    const text = withoutEscapes(line);
     if (UNINFORMATIVE.some((pattern) => pattern.test(text))) return;
     if (this.#lines.at(-1)?.text === text) this.#lines.pop();
     this.#lines.push({ text, at });

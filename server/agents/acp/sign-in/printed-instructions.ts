@@ -1,4 +1,4 @@
-import { stripVTControlCharacters } from "node:util";
+import { withoutEscapes } from "../../../core/util/without-escapes.ts";
 import type { SignInProgress } from "../../runtime/sign-in-context.ts";
 
 const MAX_LINES = 8;
@@ -24,7 +24,7 @@ export class PrintedInstructions {
 
   /** Handles a complete line. */
   line(printed: string): void {
-    const line = stripVTControlCharacters(printed).trim();
+    const line = withoutEscapes(printed).trim();
     if (line === "" || UNRELATED.test(line)) return;
     const url = LINK.exec(line)?.[0];
     // Links in error messages do not replace that of the sign-in. A new attempt has the same address with other parameters.
@@ -37,7 +37,7 @@ export class PrintedInstructions {
 
   /** Handles the text after the last line end. A prompt leaves its line open. */
   openLine(printed: string): void {
-    this.#needsCode ||= CODE_PROMPT.test(stripVTControlCharacters(printed));
+    this.#needsCode ||= CODE_PROMPT.test(withoutEscapes(printed));
   }
 }
 

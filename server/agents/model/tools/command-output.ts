@@ -1,4 +1,4 @@
-import { stripVTControlCharacters } from "node:util";
+import { withoutEscapes } from "../../../core/util/without-escapes.ts";
 import { endOf, withNote } from "./result-text.ts";
 
 /** End of a command. */
@@ -30,7 +30,7 @@ export function describeRunning(output: string, units: number): string {
 }
 
 function plainText(output: string): string {
-  return stripVTControlCharacters(output.replaceAll("\r\n", "\n")).replace(/(?<![^\n])[^\n]*\r/g, "");
+  return withoutEscapes(output.replaceAll("\r\n", "\n")).replace(/(?<![^\n])[^\n]*\r/g, "");
 }
 
 function describeEnd({ exitCode, signal, timedOutAfter }: CommandEnd, isSilent: boolean): string {

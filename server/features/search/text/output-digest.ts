@@ -1,5 +1,5 @@
-import { stripVTControlCharacters } from "node:util";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { withoutEscapes } from "../../../core/util/without-escapes.ts";
 
 /** A line. A long one, such as minified JSON, counts as several, which end between words if possible. */
 const LINE = /\S.{0,399}(?!\S)|\S{1,400}(?![\p{L}\p{N}])|\S{1,400}/gu;
@@ -21,7 +21,7 @@ const TAIL = 5;
 export function linesOf(text: string): string[] {
   return [
     ...new Set(
-      stripVTControlCharacters(text)
+      withoutEscapes(text)
         .match(LINE)
         ?.map((line) => line.trimEnd()),
     ),

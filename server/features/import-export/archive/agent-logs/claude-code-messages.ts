@@ -1,4 +1,4 @@
-import { stripVTControlCharacters } from "node:util";
+import { withoutEscapes } from "../../../../core/util/without-escapes.ts";
 import {
   listIn,
   type Message,
@@ -120,7 +120,7 @@ function reportOf(text: string): ToolPart | null {
   }
   if (!OUTPUT_TAGS.includes(name)) return null;
   const output = OUTPUT_TAGS.map((tag) => tagContent(text, tag)).join("\n");
-  return { ...call, title: "Output of the command", result: { text: stripVTControlCharacters(output).trim() } };
+  return { ...call, title: "Output of the command", result: { text: withoutEscapes(output).trim() } };
 }
 
 /** Restores a slash command or a shell command to the text that the user has typed. */
