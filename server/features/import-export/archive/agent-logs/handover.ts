@@ -1,10 +1,13 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
+import { titleOf } from "../../../../sessions/session-title.ts";
 import { type Message, type Part, textOf } from "../conversations/conversation.ts";
 import { COMPACTION, callsOf } from "./agent-log.ts";
 
 /** Maximum lengths of the sections, in code points. Together they fit into the instructions of a session. */
 const LENGTHS = { folder: 500, files: 3000, request: 2000, summary: 13_000 };
+/** A slash command, a shell command, or a prompt without text. */
+const COMMAND = /^(\/[\w:-]+(\s|$)|! |$)/;
 
 /**
  * Writes the instructions of an imported session. An agent receives only the end of a long conversation, so they preserve its first
@@ -26,16 +29,33 @@ export function handover(messages: readonly Message[], folder: string): string {
   ].join("\n\n");
 }
 
-/** Returns the first prompt that is not a command such as `/clear`, without the context that Codex's editor extension puts before it. */
+/**
+ * Returns the first prompt that states a task, without the context that Codex's editor extension puts before it. A command does so if it
+ * has arguments and the model has answered it, unlike `/clear` or `/model opus`.
+ */
 export function firstRequest(messages: readonly Message[]): string {
-  const prompts = messages.filter(({ side }) => side === "user").map(({ parts }) => textOf(parts));
-  const prompt = prompts.find((text) => !/^(\/[\w:-]+(\s|$)|! |$)/.test(text)) ?? prompts[0] ?? "";
+  const prompts = messages.flatMap(({ side, parts }, at) =>
+    side === "user" ? { text: textOf(parts), isAnswered: isFromModel(messages[at + 1]) } : [],
+  );
+  const task = prompts.find(({ text, isAnswered }) => !COMMAND.test(text) || (isAnswered && /^\/\S+\s+\S/.test(text)));
+  const prompt = (task ?? prompts.find(({ isAnswered }) => isAnswered) ?? prompts[0])?.text ?? "";
   return (
     prompt
       .split(/## My request for Codex:|<\/ide_selection>/)
       .at(-1)
       ?.trim() ?? ""
   );
+}
+
+/** Returns the title of a log that has none. Skips a leading section heading, which all uses of a prompt template share. Pure. */
+export function titleOfRequest(messages: readonly Message[]): string {
+  const request = firstRequest(messages);
+  return titleOf(request.replace(/^#{2,6} .*/, "")) ?? titleOf(request) ?? "";
+}
+
+/** Whether the model has written a message. The program's own reports are calls without input. */
+function isFromModel(message: Message | undefined): boolean {
+  return message?.side === "agent" && message.parts.some((part) => part.type !== "tool" || part.input !== null);
 }
 
 function section(title: string, text: string, length: number): string[] {

@@ -19,7 +19,7 @@ import {
 } from "../../testing/agent-logs.ts";
 import { type Message, OMITTED, type Part } from "../conversations/conversation.ts";
 import { type AgentLog, callsOf, relativePath } from "./agent-log.ts";
-import { handover } from "./handover.ts";
+import { handover, titleOfRequest } from "./handover.ts";
 import { LogFolder } from "./log-folder.ts";
 
 async function read(...files: readonly (string | Buffer)[]) {
@@ -193,4 +193,22 @@ test("the instructions keep the start of a long session, within their limit", as
   const text = handover(messages, long);
   expect(text).toMatch(/src\/auth\/cookie.ts.*First x.*So far x/s);
   expect(text.length).toBeLessThanOrEqual(SCALARS.SessionInstructions.maxLength);
+});
+
+test.for([
+  ["/plan a shop", [user("/plan a shop"), assistant("Done"), user("Thanks")]],
+  ["Fix it", [user("/model opus"), user("<local-command-stdout>Set</local-command-stdout>"), user("Fix it")]],
+  ["Fix it", [user("/compact briefly"), user("So far", { isCompactSummary: true }), user("Fix it")]],
+  ["/review", [user("/login"), user("/review"), ...LS]],
+  ["Add a cart", [user("\n## Task\n\n```text\nAdd a cart\n```")]],
+  ["Add a cart", [user("## Add a cart")]],
+] as const)("a log without a title is named after its task: %s", async ([title, lines]) => {
+  expect(titleOfRequest((await read(claudeLog([...lines]))).messages)).toBe(title);
+});
+
+test("the file of a sub-agent without an ID does not take the place of its session", async () => {
+  const folder = new LogFolder({ limits: LIMITS, tally: new Tally(), onBytes: () => undefined });
+  const files = { "agent-1.jsonl": claudeLog([user("Look"), ...LS], { isSidechain: true }), "f0.jsonl": claudeLog([user("Go")]) };
+  for (const [name, log] of Object.entries(files)) await folder.add({ name, size: log.length, read: () => [Buffer.from(log)] });
+  expect(folder.sessions().map(({ name }) => name)).toEqual(["f0.jsonl"]);
 });

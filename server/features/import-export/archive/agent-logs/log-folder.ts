@@ -49,7 +49,7 @@ export class LogFolder {
     let [isKnown, skipped] = [false, 0];
     await eachLogLine(file, this.#context, (line) => {
       const fields = typeof line === "string" ? {} : line;
-      const header = claudeCodeHeader(fields) ?? codexHeader(fields);
+      const header = claudeCodeHeader(fields, fileName(file)) ?? codexHeader(fields);
       if (header === null && !this.#addTitle(fields)) return ++skipped < HEADER_LINES;
       isKnown = true;
       if (header === null) return true;

@@ -1,12 +1,11 @@
 import { truncate } from "../../../../core/security/error-message.ts";
-import { titleOf } from "../../../../sessions/session-title.ts";
 import { Tally } from "../../tally.ts";
 import { TransferError } from "../../transfer-error.ts";
 import type { Conversation } from "../conversations/conversation.ts";
 import { conversationSession } from "../conversations/conversation-session.ts";
 import type { ExportFile } from "../conversations/nested-archives.ts";
 import type { ImportContext, LogProduct, ReadSession, SessionSource } from "../session-source.ts";
-import { firstRequest, handover } from "./handover.ts";
+import { handover, titleOfRequest } from "./handover.ts";
 import { type KnownLog, LogFolder } from "./log-folder.ts";
 import { firstPiece } from "./log-lines.ts";
 import { UNUSED_SUBAGENTS } from "./subagents.ts";
@@ -89,7 +88,7 @@ export class LogImport {
     const updatedAt = messages.findLast(({ time }) => time !== null)?.time ?? null;
     const conversation: Conversation = {
       ...{ product, id, messages, updatedAt, createdAt: null },
-      title: title || (titleOf(firstRequest(messages)) ?? ""),
+      title: title || titleOfRequest(messages),
       isArchived: /(^|\/)archived_sessions\//.test(entry),
     };
     // Each member gets their own copy, because that of another one is private.
