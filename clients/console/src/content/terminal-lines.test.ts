@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { endOf, MAX_CHARACTERS, MAX_LINES, screenLines } from "./terminal-lines.ts";
+import { endOf, MAX_CHARACTERS, MAX_LINES, plainScreen, screenLines } from "./terminal-lines.ts";
 
 test.each([
   ["plain\ntext\n", ["plain", "text"]],
@@ -25,4 +25,8 @@ test("of a long output, only the last lines and characters are read", () => {
   expect(endOf(progress)).toBe(progress);
   expect(endOf(`x${progress}`)).toBe(progress);
   for (const short of ["", "\n", "a", "\na", "a\n"]) expect(endOf(short)).toBe(short);
+});
+
+test("the result of a command has neither colours nor movements", () => {
+  expect(plainScreen("\u001b[?25l1 %\r\u001b[2K\u001b[1;32mdone\u001b[m\nnext")).toBe("done\nnext");
 });

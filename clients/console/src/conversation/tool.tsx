@@ -6,6 +6,7 @@ import { withoutFence } from "../../../shared/without-fence.ts";
 import { LaterFileDiff } from "../content/later-diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
+import { plainScreen } from "../content/terminal-lines.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { outcomeOf } from "../requests/outcome.ts";
 import { commandOf } from "../requests/subject.ts";
@@ -75,8 +76,8 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
       {terminals.map((terminal) => (
         <Terminal key={terminal.id} terminal={terminal} start={start} />
       ))}
-      {terminals.length === 0 && <Output content={content} output={tool.output} />}
-      {tool.error !== undefined && <p class="bad error">{visibleText(withoutFence(tool.error))}</p>}
+      {terminals.length === 0 && <Output content={content} output={tool.output} isCommand={isCommand} />}
+      {tool.error !== undefined && <p class="bad error">{printed(withoutFence(tool.error), isCommand)}</p>}
     </section>
   );
 });
@@ -137,13 +138,19 @@ function State({ tool, permission }: Omit<ToolProps, "start">): JSX.Element {
   );
 }
 
-function Output({ content, output }: { content: readonly ToolContent[]; output: unknown }): ComponentChildren {
-  if (content.length === 0) return <Value value={output} />;
+interface OutputProps {
+  readonly content: readonly ToolContent[];
+  readonly output: unknown;
+  readonly isCommand?: boolean;
+}
+
+function Output({ content, output, isCommand = false }: OutputProps): ComponentChildren {
+  if (content.length === 0) return <Value value={output} isCommand={isCommand} />;
   return content.map((block, index) => {
     if (block.type !== "text") return null;
     const { media, text: description } = block;
     return media === undefined ? (
-      <Value key={index} value={withoutFence(description)} />
+      <Value key={index} value={withoutFence(description)} isCommand={isCommand} />
     ) : (
       <MediaView key={index} media={media} description={description} />
     );
@@ -153,14 +160,19 @@ function Output({ content, output }: { content: readonly ToolContent[]; output: 
 /** Longest value that is shown, in characters. */
 const MAX_LENGTH = 20_000;
 
-function Value({ value }: { value: unknown }): JSX.Element | null {
+function Value({ value, isCommand = false }: { value: unknown; isCommand?: boolean }): JSX.Element | null {
   if (value === undefined || value === null || value === "") return null;
   const written = typeof value === "string" ? value : JSON.stringify(value, null, 2);
   const shown = written.length > MAX_LENGTH ? `${written.slice(0, MAX_LENGTH)}…` : written;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
     <pre class="value" tabIndex={0}>
-      {visibleText(shown)}
+      {printed(shown, isCommand)}
     </pre>
   );
+}
+
+/** Returns the result of a tool for display. Escape sequences are formatting in that of a command, and content elsewhere. */
+function printed(result: string, isCommand: boolean): ComponentChildren {
+  return visibleText(isCommand ? plainScreen(result) : result);
 }
