@@ -177,6 +177,11 @@ test("commands, errors and changed paths are found by those who see the session,
   await client.turnEnd(turnId);
   const found = async (q: string, filter = {}) => (await search(q, { type: "message", ...filter })).items.map(({ activity }) => activity);
   for (const path of ["tax/rate.js", "rate.js"]) expect(await found(path)).toEqual(["file_change", "tool_call"]);
+  for (const path of ["tax/rate.js:12:3", "rate.js#L7", "/code/node_modules/tax/rate.js", "C:\\code\\node_modules\\tax\\rate.js(1,2)"]) {
+    expect(await found(path)).toEqual(["file_change"]);
+    expect((await search(path, {}, "acme~ben")).total).toBe(0);
+  }
+  expect(await found("/code/other/rate.js")).toEqual([]);
   expect(await found("rate", { activity: "file_change" })).toEqual(["file_change"]);
   expect((await search('"make --jobs" "ENOSPC"')).items).toMatchObject([{ type: "message", role: "agent", sessionId, turnId }]);
   expect((await search("rate.js", {}, "acme~ben")).total).toBe(0);

@@ -7,6 +7,7 @@ import type { FindRequest, ResultPage } from "./calls.ts";
 import { COLUMNS, changeExpression, kindOf, type StoredDocument, sessionOf } from "./document.ts";
 import type { Matcher } from "./engine.ts";
 import { otherForms } from "./other-forms.ts";
+import { changesOfPastedPath } from "./pasted-path.ts";
 import { type Candidate, facetsOf, fuse, newestFirst } from "./ranking.ts";
 
 /** One more than is ranked, which shows that there are more. */
@@ -22,6 +23,7 @@ const PHRASE_WEIGHT = 2;
 export async function find(matcher: Matcher, { text, offset, limit, meaning }: FindRequest): Promise<ResultPage> {
   const query = parseQuery(text);
   const { lists, forms } = await matchWords(matcher, query);
+  lists.push({ ids: await changesOfPastedPath(matcher, text), weight: CHANGE_WEIGHT });
   const needles = [...query.needles, ...forms.map((form): Needle => ({ text: form, place: "whole" }))];
   const firstList = new Map(lists.flatMap(({ ids }, at) => ids.map((id) => [id, at] as const)).reverse());
   const closestFirst = (one: Candidate, other: Candidate) =>

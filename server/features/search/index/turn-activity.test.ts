@@ -50,3 +50,8 @@ test("paths count as changed by events, checkpoints, patches and edits that have
   expect(textsOf(patch, done).changes).toBe("b c.ts");
   expect([textsOf(edit, { type: "tool_error", message: "Rejected" }).changes, textsOf(edit).changes]).toEqual(["", ""]);
 });
+
+test.for(["/code/src/a.ts", "C:\\code\\src\\a.ts"])("a change of %s is listed once", (path) => {
+  const edit = { type: "tool_call_update", kind: "edit", input: { file_path: path } } as const;
+  expect(textsOf({ ...edit, locations: [{ path: "src/a.ts" }] }, { type: "tool_result", output: null }).changes).toBe("src/a.ts");
+});

@@ -1,3 +1,4 @@
+import { win32 } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ToolCallUpdate, ToolKind } from "../../../../generated/gateway/types.ts";
 import { digestOf, linesOf } from "./output-digest.ts";
@@ -33,10 +34,16 @@ export function linesOfTool(tool: ToolState): string[] {
   return [...linesOf(call.replace(ENCODED, "")), ...digestOf([printed, ...returned, message ?? ""].join("\n").replace(ENCODED, ""))];
 }
 
-/** Returns the paths that a tool call has changed, as the agent reports them. Pure. */
+/** Returns the paths that a tool call has changed. A file that it names in both ways has only its relative path. Pure. */
 export function pathsChangedBy(tool: ToolState): string[] {
   if (tool.message !== undefined) return [];
-  return CHANGING.includes(tool.kind) ? pathsOf(tool) : patchedPaths(tool);
+  const paths = new Set(CHANGING.includes(tool.kind) ? pathsOf(tool) : patchedPaths(tool));
+  const location = tool.locations?.[0]?.path;
+  return [...paths].filter((path) => location === undefined || !isAbsoluteOf(path, location));
+}
+
+function isAbsoluteOf(path: string, relative: string): boolean {
+  return win32.isAbsolute(path) && path.replaceAll("\\", "/").endsWith(`/${relative}`);
 }
 
 function pathsOf(tool: ToolState): string[] {
