@@ -21,6 +21,7 @@ const CONTEXT_TAGS = new Set(["system-reminder", "local-command-caveat", "ide_op
 /** Elements with the output of a command that the user has run. */
 const OUTPUT_TAGS = ["local-command-stdout", "local-command-stderr", "bash-stdout", "bash-stderr"];
 const INTERRUPTION = /^\[Request interrupted by user( for tool use)?\]$/;
+const WRAPPED_ERROR = /^<tool_use_error>(.*)<\/tool_use_error>$/s;
 
 /** Converts lines of Claude Code to messages, and adds results to their calls. */
 export class ClaudeCodeMessages {
@@ -96,7 +97,7 @@ export class ClaudeCodeMessages {
     if (isPreview) this.#omit("ends of long outputs that are not in the log");
     if (typeof details["agentId"] === "string") this.delegations.set(details["agentId"], call);
     call.result = {
-      text: (isPreview && textIn(details["stdout"])) || textOf(parts),
+      text: (isPreview && textIn(details["stdout"])) || textOf(parts).replace(WRAPPED_ERROR, "$1"),
       isError,
       diffs: isError ? [] : claudeCodeDiffs(call, details),
       files: parts.filter((part) => part.type === "file"),

@@ -212,3 +212,8 @@ test("the file of a sub-agent without an ID does not take the place of its sessi
   for (const [name, log] of Object.entries(files)) await folder.add({ name, size: log.length, read: () => [Buffer.from(log)] });
   expect(folder.sessions().map(({ name }) => name)).toEqual(["f0.jsonl"]);
 });
+
+test("the error of a tool loses the element around it", async () => {
+  const call = [toolUse("s", "Bash", { command: "ls" }), toolResult("s", "<tool_use_error>No <b>\nhere</tool_use_error>")];
+  expect((await read(claudeLog(call))).texts).toEqual(["ls=No <b>\nhere"]);
+});
