@@ -813,6 +813,7 @@ export function serializeUploadedFilePage(value: UploadedFilePage): string {
 
 export function serializeFileUsage(value: FileUsage): string {
   let json = "{\"quotaBytes\":" + jsonNumber(value.quotaBytes) + ",\"usedBytes\":" + jsonNumber(value.usedBytes) + ",\"deletedBytes\":" + jsonNumber(value.deletedBytes) + ",\"reservedBytes\":" + jsonNumber(value.reservedBytes) + ",\"files\":" + jsonNumber(value.files);
+  if (value.totalBytes !== undefined) json += ",\"totalBytes\":" + jsonNumber(value.totalBytes);
   if (value.importedSessionBytes !== undefined) json += ",\"importedSessionBytes\":" + jsonNumber(value.importedSessionBytes);
   if (value.roomHistoryBytes !== undefined) json += ",\"roomHistoryBytes\":" + jsonNumber(value.roomHistoryBytes);
   return json + "}";

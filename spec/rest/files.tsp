@@ -50,10 +50,13 @@ model UploadedFilePage is Page<UploadedFile>;
 
 /** Storage that counts against the quota of the tenant. All sizes are in bytes. */
 model FileUsage {
-  /** Maximum of `usedBytes`: the tenant's setting `files.quotaBytes`, 10 GiB by default, unless the operator allows less. */
+  /** Maximum of `totalBytes`: the tenant's setting `files.quotaBytes`, 10 GiB by default, unless the operator allows less. */
   quotaBytes: Count;
 
-  /** Size of all files, deleted files, unfinished uploads, imported sessions and room history. Archives of exports are not counted. */
+  /** Size of everything that counts against the quota: files, imported sessions and room history. If absent, it equals `usedBytes`. */
+  totalBytes?: Count;
+
+  /** Size of all files, including deleted files and unfinished uploads. Archives of exports are not counted. */
   usedBytes: Count;
 
   /** Part of `usedBytes` for deleted files that can still be restored. */
@@ -62,10 +65,10 @@ model FileUsage {
   /** Part of `usedBytes` that is reserved for unfinished resumable uploads. */
   reservedBytes: Count;
 
-  /** Part of `usedBytes` for imported sessions, each with its size at the import. */
+  /** Part of `totalBytes` for imported sessions, each with its size at the import. */
   importedSessionBytes?: Count;
 
-  /** Part of `usedBytes` for the history of rooms. It follows new events within seconds. */
+  /** Part of `totalBytes` for the history of rooms. It follows new events within seconds. */
   roomHistoryBytes?: Count;
 
   /** Number of counted files, without deleted ones. */

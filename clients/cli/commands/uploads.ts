@@ -135,8 +135,8 @@ export const COMMANDS = [
       const { body } = await rest.files.usage();
       const { usedBytes, quotaBytes, deletedBytes, reservedBytes, importedSessionBytes = 0, roomHistoryBytes = 0, files } = body;
       const rows = [
-        ["Used", `${sizeText(usedBytes)} of ${sizeText(quotaBytes)}`],
-        [`Files (${files})`, sizeText(usedBytes - deletedBytes - reservedBytes - importedSessionBytes - roomHistoryBytes)],
+        ["Used", `${sizeText(body.totalBytes ?? usedBytes)} of ${sizeText(quotaBytes)}`],
+        [`Files (${files})`, sizeText(usedBytes - deletedBytes - reservedBytes)],
         ["Deleted files", sizeText(deletedBytes)],
         ["Unfinished uploads", sizeText(reservedBytes)],
         ["Imported sessions", sizeText(importedSessionBytes)],

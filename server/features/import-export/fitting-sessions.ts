@@ -11,8 +11,8 @@ export async function fittingSessions({ uploads, tenantId, tally, staging, fileN
     const fitting: MeasuredSession[] = [];
     for (const session of sessions) {
       const { id, originalId, record, bytes } = session;
-      if (record === null || usage.usedBytes + bytes <= usage.quotaBytes) {
-        usage.usedBytes += bytes;
+      if (record === null || usage.totalBytes + bytes <= usage.quotaBytes) {
+        usage.totalBytes += bytes;
         fitting.push(session);
         continue;
       }

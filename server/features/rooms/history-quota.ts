@@ -33,7 +33,7 @@ export class HistoryQuota {
   readonly #update = new CoalescedTask(() => this.#measureChanged());
   /** Logs whose recorded size may be wrong, each with the ID of its room; null if that is unknown. */
   #changed = new Map<string, string | null>();
-  #usage = { quotaBytes: Number.POSITIVE_INFINITY, usedBytes: 0 };
+  #usage = { quotaBytes: Number.POSITIVE_INFINITY, totalBytes: 0 };
   /** Size of the events that `#usage` does not include. */
   #unmeasured = 0;
   /** Time of `performance.now()` until which `#usage` is used without reading it again. */
@@ -78,11 +78,11 @@ export class HistoryQuota {
   }
 
   #fits(bytes: number): boolean {
-    return this.#usage.usedBytes + this.#unmeasured + bytes <= this.#usage.quotaBytes;
+    return this.#usage.totalBytes + this.#unmeasured + bytes <= this.#usage.quotaBytes;
   }
 
   #take(room: Room, bytes: number): void {
-    if (!this.#fits(bytes)) throw quotaExceeded("event", bytes, { ...this.#usage, usedBytes: this.#usage.usedBytes + this.#unmeasured });
+    if (!this.#fits(bytes)) throw quotaExceeded("event", bytes, { ...this.#usage, totalBytes: this.#usage.totalBytes + this.#unmeasured });
     this.#unmeasured += bytes;
     this.markChanged(room);
   }

@@ -21,13 +21,23 @@ export class Quota {
     this.#now = now;
   }
 
-  async usage(tenantId: string): Promise<FileUsage> {
+  async usage(tenantId: string): Promise<Required<FileUsage>> {
     const { sql, params } = usageQuery(this.#now());
     const [[used], quotaBytes] = await Promise.all([
-      this.#storage.query<Omit<FileUsage, "quotaBytes">>({ kind: "registry", tenantId }, sql, params),
+      this.#storage.query<Omit<Required<FileUsage>, "quotaBytes">>({ kind: "registry", tenantId }, sql, params),
       this.limitOf(tenantId),
     ]);
-    return { quotaBytes, usedBytes: 0, deletedBytes: 0, reservedBytes: 0, importedSessionBytes: 0, roomHistoryBytes: 0, files: 0, ...used };
+    return {
+      quotaBytes,
+      totalBytes: 0,
+      usedBytes: 0,
+      deletedBytes: 0,
+      reservedBytes: 0,
+      importedSessionBytes: 0,
+      roomHistoryBytes: 0,
+      files: 0,
+      ...used,
+    };
   }
 
   /**
@@ -43,7 +53,7 @@ export class Quota {
       const { sql, params } = usageQuery(this.#now());
       // Changes a row only if the quota would be exceeded, which rolls the transaction back. It has no other effect.
       const guard: Statement = {
-        sql: `INSERT INTO objects (hash, size) SELECT '', 0 FROM (${sql}) AS used WHERE "usedBytes" + ? > ?`,
+        sql: `INSERT INTO objects (hash, size) SELECT '', 0 FROM (${sql}) AS used WHERE "totalBytes" + ? > ?`,
         params: [...params, bytes, quotaBytes],
         expectChanges: 0,
       };
@@ -74,7 +84,7 @@ export class Quota {
   /** Returns the quota if further bytes fit into it. */
   async #check(tenantId: string, bytes: number, subject: string): Promise<number> {
     const usage = await this.usage(tenantId);
-    if (usage.usedBytes + bytes > usage.quotaBytes) throw quotaExceeded(subject, bytes, usage);
+    if (usage.totalBytes + bytes > usage.quotaBytes) throw quotaExceeded(subject, bytes, usage);
     return usage.quotaBytes;
   }
 }
@@ -88,9 +98,10 @@ function usageQuery(now: number): { sql: string; params: SqlValue[] } {
   const [present, ...params] = isPresent(now);
   return {
     sql: `SELECT stored + "reservedBytes" AS "usedBytes", "deletedBytes", "reservedBytes", files,
+      stored + "reservedBytes" + (SELECT session_bytes + room_bytes FROM file_totals) AS "totalBytes",
       coalesce((SELECT session_bytes FROM file_totals), 0) AS "importedSessionBytes",
       coalesce((SELECT room_bytes FROM file_totals), 0) AS "roomHistoryBytes" FROM
-      (SELECT (SELECT bytes + session_bytes + room_bytes FROM file_totals) + coalesce(sum(size), 0) AS stored,
+      (SELECT (SELECT bytes FROM file_totals) + coalesce(sum(size), 0) AS stored,
         coalesce(sum(size) FILTER (WHERE deleted_at IS NOT NULL), 0) AS "deletedBytes",
         (SELECT files FROM file_totals) + count(*) - count(deleted_at) AS files
         FROM files INDEXED BY files_temporary WHERE is_counted = 1 AND coalesce(deleted_at, expires_at) IS NOT NULL AND ${present}) AS kept,
@@ -103,11 +114,11 @@ function usageQuery(now: number): { sql: string; params: SqlValue[] } {
 export function quotaExceeded(
   subject: string,
   bytes: number,
-  { quotaBytes, usedBytes }: Pick<FileUsage, "quotaBytes" | "usedBytes">,
+  { quotaBytes, totalBytes }: Pick<Required<FileUsage>, "quotaBytes" | "totalBytes">,
 ): GatewayError {
   return new GatewayError(
     "QUOTA_EXCEEDED",
-    `The ${subject} has ${bytes} bytes, but only ${Math.max(0, quotaBytes - usedBytes)} of the tenant's ${quotaBytes} bytes are free. ` +
+    `The ${subject} has ${bytes} bytes, but only ${Math.max(0, quotaBytes - totalBytes)} of the tenant's ${quotaBytes} bytes are free. ` +
       "Delete files permanently, delete imported sessions or rooms, or raise the setting files.quotaBytes.",
   );
 }

@@ -156,7 +156,7 @@ export class Uploads {
     return found.map((row) => ({ number: row.number, file: rows.toUploadedFile(row) }));
   }
 
-  usage(tenantId: string): Promise<FileUsage> {
+  usage(tenantId: string): Promise<Required<FileUsage>> {
     return this.quota.usage(tenantId);
   }
 

@@ -28,7 +28,7 @@ export function StorageCard(): JSX.Element {
       </Section>
     );
   }
-  const { usedBytes, quotaBytes, deletedBytes, reservedBytes, importedSessionBytes = 0, roomHistoryBytes = 0 } = usage;
+  const { totalBytes = usage.usedBytes, quotaBytes, deletedBytes, reservedBytes, importedSessionBytes = 0, roomHistoryBytes = 0 } = usage;
   const parts = [
     deletedBytes > 0 && text.inDeleted(deletedBytes),
     reservedBytes > 0 && text.inUnfinished(reservedBytes),
@@ -46,11 +46,11 @@ export function StorageCard(): JSX.Element {
       <Section title={text.storage}>
         <div class="setting upload">
           <div>
-            <span>{text.used(usedBytes, quotaBytes)}</span>
+            <span>{text.used(totalBytes, quotaBytes)}</span>
             <progress
-              class={usedBytes >= NEARLY_FULL * quotaBytes ? "full" : ""}
+              class={totalBytes >= NEARLY_FULL * quotaBytes ? "full" : ""}
               aria-label={text.storage}
-              value={quotaBytes === 0 ? 1 : usedBytes / quotaBytes}
+              value={quotaBytes === 0 ? 1 : totalBytes / quotaBytes}
             />
             {parts.length > 0 && <p class="soft">{parts.join(" · ")}</p>}
           </div>

@@ -30,8 +30,8 @@ export const files: ArchivePart<"files"> = {
   async importer(context) {
     const { uploads, tenantId, membership, by, authorOf, knownEntries } = context;
     const extract = extractor(context);
-    const { quotaBytes, usedBytes } = await uploads.usage(tenantId);
-    let room = quotaBytes - usedBytes;
+    const { quotaBytes, totalBytes } = await uploads.usage(tenantId);
+    let room = quotaBytes - totalBytes;
     return async ({ id: given, name, mimeType, hash, createdBy, createdAt }) => {
       knownEntries.push(entryOf(hash));
       requirePermission(membership, "file:write");

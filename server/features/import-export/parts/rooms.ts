@@ -37,8 +37,8 @@ export const rooms: ArchivePart<"rooms"> = {
       const history = await call("roomEvents", room.id);
       if (history.length > 0) requirePermission(membership, "room:write");
       const bytes = history.reduce((sum, json) => sum + Buffer.byteLength(json), 0);
-      if (bytes > 0 && usage.usedBytes + bytes > usage.quotaBytes) throw quotaExceeded("history of the room", bytes, usage);
-      usage.usedBytes += bytes;
+      if (bytes > 0 && usage.totalBytes + bytes > usage.quotaBytes) throw quotaExceeded("history of the room", bytes, usage);
+      usage.totalBytes += bytes;
       return async () => {
         const record = await importedRecord(room, authorOf(room.createdBy), { caller: membership, catalogue });
         await withGatewayErrors(() => transfer.create(tenantId, { id: room.id, record, history }));

@@ -15,20 +15,21 @@ export async function fillAndFreeQuota(first: TransferClient, kill: () => Promis
   const send = (event: object = MESSAGE) => client.refusal("POST", "rooms/chat/events", event);
 
   await client.import(conversations("a"));
-  const { importedSessionBytes: ofOne, usedBytes } = await usage();
-  await client.call("PATCH", "settings", { settings: { "files.quotaBytes": usedBytes + ofOne + 20_000 } });
+  const { importedSessionBytes: ofOne, totalBytes } = await usage();
+  await client.call("PATCH", "settings", { settings: { "files.quotaBytes": totalBytes + ofOne + 20_000 } });
   for (const dryRun of [true, false]) {
     const ended = await client.import(conversations("a", "b", "c"), { dryRun });
     expect(countsOf(ended)).toEqual({ sessions: "1 done, 1 existing, 1 failed" });
     expect(ended.problems).toContainEqual(expect.stringContaining("files.quotaBytes"));
   }
 
-  await client.call("PATCH", "settings", { settings: { "files.quotaBytes": (await usage()).usedBytes + 35_000 } });
+  await client.call("PATCH", "settings", { settings: { "files.quotaBytes": (await usage()).totalBytes + 35_000 } });
   await client.call("POST", "rooms", { id: "chat", name: "Chat", events: keeping(10) });
   expect([await send(), await send()]).toEqual([undefined, undefined]);
   client = await kill();
   await expect.poll(storedMessages, { timeout: 30_000 }).toBe(2);
-  expect((await usage()).importedSessionBytes).toBe(2 * ofOne);
+  const { roomHistoryBytes, ...rest } = await usage();
+  expect(rest).toMatchObject({ importedSessionBytes: 2 * ofOne, totalBytes: rest.usedBytes + 2 * ofOne + roomHistoryBytes });
   expect((await Promise.all([send(), send(), send()])).sort()).toEqual(["QUOTA_EXCEEDED", "QUOTA_EXCEEDED", undefined]);
   expect(await send({ ...MESSAGE, event: "typing" })).toBeUndefined();
 
@@ -39,5 +40,5 @@ export async function fillAndFreeQuota(first: TransferClient, kill: () => Promis
 
   await client.call("DELETE", "rooms/chat");
   for (const { id } of await client.sessions()) await client.call("DELETE", `sessions/${id}`);
-  await expect.poll(usage).toMatchObject({ importedSessionBytes: 0, roomHistoryBytes: 0, usedBytes: (await usage()).deletedBytes });
+  await expect.poll(usage).toMatchObject({ importedSessionBytes: 0, roomHistoryBytes: 0, totalBytes: (await usage()).deletedBytes });
 }

@@ -4334,17 +4334,19 @@ class FileUsage(TypedDict):
     """Storage that counts against the quota of the tenant. All sizes are in bytes."""
 
     quotaBytes: Count
-    """Maximum of `usedBytes`: the tenant's setting `files.quotaBytes`, 10 GiB by default, unless the operator allows less."""
+    """Maximum of `totalBytes`: the tenant's setting `files.quotaBytes`, 10 GiB by default, unless the operator allows less."""
+    totalBytes: NotRequired[Count]
+    """Size of everything that counts against the quota: files, imported sessions and room history. If absent, it equals `usedBytes`."""
     usedBytes: Count
-    """Size of all files, deleted files, unfinished uploads, imported sessions and room history. Archives of exports are not counted."""
+    """Size of all files, including deleted files and unfinished uploads. Archives of exports are not counted."""
     deletedBytes: Count
     """Part of `usedBytes` for deleted files that can still be restored."""
     reservedBytes: Count
     """Part of `usedBytes` that is reserved for unfinished resumable uploads."""
     importedSessionBytes: NotRequired[Count]
-    """Part of `usedBytes` for imported sessions, each with its size at the import."""
+    """Part of `totalBytes` for imported sessions, each with its size at the import."""
     roomHistoryBytes: NotRequired[Count]
-    """Part of `usedBytes` for the history of rooms. It follows new events within seconds."""
+    """Part of `totalBytes` for the history of rooms. It follows new events within seconds."""
     files: Count
     """Number of counted files, without deleted ones."""
 
