@@ -1,6 +1,7 @@
 import type { StandardSchemaV1 } from "@standard-schema/spec";
 import { Ajv2020, type ErrorObject } from "ajv/dist/2020.js";
 import { RoomError } from "./core/room-error.ts";
+import { countValues } from "./count-values.ts";
 
 /** Maximum size of a schema as JSON, in bytes. */
 const SCHEMA_BYTES = 16 * 1024;
@@ -8,8 +9,6 @@ const SCHEMA_BYTES = 16 * 1024;
 const SCHEMA_DEPTH = 32;
 /** Maximum product of the numbers of values in a schema and in data. The time of a check can grow with both. */
 const CHECK_COST = 2_000_000;
-/** Length of a text that counts as a further value. */
-const TEXT_PER_VALUE = 64;
 
 /**
  * Keywords that are not supported, because schemas come from users: with them, small data can keep the process busy for minutes, or the
@@ -71,17 +70,6 @@ function checkKeywords(schema: unknown, depth: number): void {
       checkKeywords(value, depth + 1);
     }
   }
-}
-
-/** Counts the values in JSON, at all levels. */
-export function countValues(json: unknown): number {
-  let count = 0;
-  const values = [json];
-  for (const value of values) {
-    count += 1 + (typeof value === "string" ? Math.floor(value.length / TEXT_PER_VALUE) : 0);
-    if (typeof value === "object" && value !== null) for (const each of Object.values(value)) values.push(each);
-  }
-  return count;
 }
 
 function issueOf({ instancePath, message = "is invalid", params, keyword }: ErrorObject): StandardSchemaV1.Issue {

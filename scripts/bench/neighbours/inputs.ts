@@ -1,6 +1,7 @@
 import { match, rejects } from "node:assert/strict";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import { CONTENT_INPUTS } from "./content-inputs.ts";
 import { ROOM_INPUTS } from "./room-inputs.ts";
 import type { Tenant } from "./tenant.ts";
 
@@ -46,4 +47,5 @@ export const INPUTS: Readonly<Record<string, (tenant: Tenant) => Promise<unknown
   "agent: .gitignore with wildcards, then a path search": async (tenant) =>
     tenant.request(200, `sessions/${await tenant.turn("expensive", "gitignore")}/files/matches?query=a`),
   ...ROOM_INPUTS,
+  ...CONTENT_INPUTS,
 };

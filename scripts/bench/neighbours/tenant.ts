@@ -26,11 +26,11 @@ export class Tenant {
     return text;
   }
 
-  /** Runs a turn in a new session, and returns the ID of the session. @param fields further fields of `run_turn` */
-  async turn(agentType: "echo" | "expensive", text: string, fields: object = {}): Promise<string> {
+  /** Runs a turn and returns the ID of its session. @param fields further fields of `run_turn`; without `sessionId`, the session is new */
+  async turn(agentType: "echo" | "expensive", text: string, fields: { sessionId?: string; [name: string]: unknown } = {}): Promise<string> {
     const client = await GatewayClient.connect(this.#port, this.#token);
     try {
-      const sessionId = await client.createSession(agentType);
+      const sessionId = fields.sessionId ?? (await client.createSession(agentType));
       await client.request({ type: "join_session", sessionId });
       await Promise.all([client.event("turn_complete"), client.request({ type: "run_turn", sessionId, text, ...fields })]);
       return sessionId;

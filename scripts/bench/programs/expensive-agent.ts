@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 
@@ -16,6 +16,7 @@ const ACTIONS: Readonly<Record<string, () => void>> = {
   objects: () => call({ rawInput: Array(Math.floor(LINE / 3)).fill({}) }),
   values: () => call({ rawInput: Array.from({ length: LIMITS.bulkJsonValues / 2 - 20 }, (_, index) => ({ [`a${index}`]: 0 })) }),
   text: () => update({ sessionUpdate: "agent_message_chunk", content: { type: "text", text: "word ".repeat(LINE / 5) } }),
+  lines: () => writeFileSync("lines.txt", readFileSync("lines.txt", "utf8").toUpperCase()),
   terminal() {
     call({ _meta: { terminal_info: { terminal_id: "t" } } });
     print(Array.from({ length: 4000 }, (_, index) => `\u001b[38;2;${index >> 8};${index & 255};0ma\r`).join(""));

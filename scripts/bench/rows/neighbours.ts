@@ -1,13 +1,16 @@
 import { execFile } from "node:child_process";
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { SMTPServer } from "smtp-server";
 import { TestIssuer } from "../../../server/test/fixtures/test-issuer.ts";
 import { PER_CONNECTION } from "../echo-turns.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
+import { EMAIL_FILE, REPOSITORIES } from "../neighbours/content-inputs.ts";
 import { INPUTS } from "../neighbours/inputs.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, report } from "../result.ts";
@@ -41,6 +44,17 @@ async function slowestTurn(connect: () => Promise<GatewayClient>, sessionId: str
   return slowest;
 }
 
+/** Starts a mail server that writes each email to a file, and returns its URL. */
+async function receiveEmail(path: string): Promise<string> {
+  const server = new SMTPServer({
+    disabledCommands: ["AUTH", "STARTTLS"],
+    disableReverseLookup: true,
+    onData: (stream, _session, done) => void writeFile(path, stream).then(() => done(), done),
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  return `smtp://127.0.0.1:${(server.server.address() as AddressInfo).port}`;
+}
+
 await inTemporaryFolder(async (folder) => {
   const issuer = await TestIssuer.startWithoutEnd({ path: "" });
   const tokenOf = (tenant: string) => issuer.token({ tenant_id: tenant, aud: AUDIENCE });
@@ -51,7 +65,15 @@ await inTemporaryFolder(async (folder) => {
     JSON.stringify({ expensive: { runtime: "acp", command: process.execPath, args: [AGENT], outlivesGateway: false } }),
   );
   const access = { DEV_MODE: "false", HOST: "127.0.0.1", AUTH_URL: issuer.url, AUTH_AUDIENCE: AUDIENCE };
-  const gateway = await startGateway(join(folder, "data"), 0, { ...access, AGENTS_FILE: agents, SANDBOX: "off" });
+  const email = { SMTP_URL: await receiveEmail(join(folder, EMAIL_FILE)), PUBLIC_URL: "https://gateway.example" };
+  await mkdir(join(folder, REPOSITORIES));
+  const gateway = await startGateway(join(folder, "data"), 0, {
+    ...access,
+    ...email,
+    REPOSITORY_ROOTS: `*=${join(folder, REPOSITORIES)}`,
+    AGENTS_FILE: agents,
+    SANDBOX: "off",
+  });
   const token = await tokenOf("neighbour");
   const connect = () => GatewayClient.connect(gateway.port, token);
   const figures: Figure[] = [];
@@ -60,7 +82,9 @@ await inTemporaryFolder(async (folder) => {
     const sessionId = await client.createSession("echo");
     client.close();
     await slowestTurn(connect, sessionId, delay(0));
-    const sent = promisify(execFile)(process.execPath, [SENDER, String(gateway.port), await tokenOf(`tenant-${figures.length}`), name]);
+    const sent = promisify(execFile)(process.execPath, [SENDER, String(gateway.port), await tokenOf(`tenant-${figures.length}`), name], {
+      cwd: folder,
+    });
     const slowest = await slowestTurn(connect, sessionId, sent);
     const note = (await sent).stdout.trim();
     figures.push({ name, value: note === "" ? slowest : null, unit: "ms", target: { at: "most", value: 100 }, note });

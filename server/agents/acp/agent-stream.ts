@@ -3,13 +3,16 @@ import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk"
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import { hasTooManyValues } from "../../core/util/parsed-json.ts";
+import { SMALL_JSON } from "../../core/util/sliced-json.ts";
+import { decodeInSlices } from "../../core/util/sliced-text.ts";
+import { pauseIfLarge } from "../../core/util/time-slice.ts";
 import { Backpressure } from "../process/backpressure.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { OutputThrottle } from "../terminals/output-throttle.ts";
 import type { AgentLog } from "./agent-log.ts";
 import { textOfError } from "./handle-request.ts";
 import { LineSplitter, LineTooLongError } from "./line-splitter.ts";
-import { classify, type RpcId } from "./rpc-message.ts";
+import { classify, classifyLarge, type RpcId, type RpcMessage } from "./rpc-message.ts";
 
 /** Maximum number of open requests of an agent. */
 const MAX_OPEN_REQUESTS = 256;
@@ -117,9 +120,18 @@ export class AgentStream {
 
   /** Handles a line. Returns a promise if the next line has to wait. */
   #take(line: Buffer, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {
+    if (line.length > SMALL_JSON) return this.#takeLarge(line, incoming);
     const text = line.toString("utf8").trim();
-    if (text === "") return undefined;
-    const message = classify(text);
+    return text === "" ? undefined : this.#handle(classify(text), text, incoming);
+  }
+
+  async #takeLarge(line: Buffer, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> {
+    const text = (await decodeInSlices(line)).trim();
+    if (text !== "") await this.#handle(await classifyLarge(text), text, incoming);
+    await pauseIfLarge(line);
+  }
+
+  #handle(message: RpcMessage, text: string, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {
     switch (message.kind) {
       case "notification":
         this.#options.onNotification?.(message);

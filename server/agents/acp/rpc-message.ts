@@ -1,5 +1,5 @@
 import type { AnyMessage } from "@agentclientprotocol/sdk";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
+import { parsedLargeRecord, parsedRecord } from "../../core/util/parsed-json.ts";
 
 export type RpcId = string | number | null;
 
@@ -14,7 +14,15 @@ const INVALID: RpcMessage = { kind: "invalid" };
 
 /** Classifies a line. Pure. */
 export function classify(line: string): RpcMessage {
-  const value = parsedRecord(line);
+  return toMessage(parsedRecord(line));
+}
+
+/** Classifies a long line, and lets other work run. */
+export async function classifyLarge(line: string): Promise<RpcMessage> {
+  return toMessage(await parsedLargeRecord(line));
+}
+
+function toMessage(value: Record<string, unknown> | null): RpcMessage {
   if (value?.["jsonrpc"] !== "2.0") return INVALID;
   const { id, method, params } = value;
   const raw = value as AnyMessage;

@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isRecord } from "./is-record.ts";
 import { exceededBound } from "./json-bounds.ts";
+import { parseInSlices } from "./sliced-json.ts";
 
 /** Parses JSON from elsewhere. Returns undefined if it is invalid. */
 export function parsedJson(text: string): unknown {
@@ -15,6 +16,12 @@ export function parsedJson(text: string): unknown {
 export function parsedRecord(text: string): Record<string, unknown> | null {
   const value = hasTooManyValues(text) ? null : parsedJson(text);
   return isRecord(value) ? value : null;
+}
+
+/** Does the same as `parsedRecord`, and lets other work run. */
+export async function parsedLargeRecord(text: string): Promise<Record<string, unknown> | null> {
+  const result = await parseInSlices(text, { values: LIMITS.bulkJsonValues, depth: LIMITS.bulkJsonValues });
+  return "value" in result && isRecord(result.value) ? result.value : null;
 }
 
 /** Whether JSON exceeds `bulkJsonValues`, so that parsing it would hold up other tenants. */

@@ -1,7 +1,12 @@
-import { setImmediate as nextIteration } from "node:timers/promises";
+import { setTimeout as delay, setImmediate as nextIteration } from "node:timers/promises";
 
 /** Time that long loops get together in one iteration of the event loop, in ms. A turn needs several iterations. */
 const SLICE_MS = 3;
+
+/** Size from which a step that copies or scans a value is long, in bytes or characters. */
+const LARGE = 2 * 1024 * 1024;
+/** Time in which a turn can finish, in ms. */
+const PAUSE_MS = 15;
 
 let slice: { readonly endsAt: number; readonly next: Promise<void> } | null = null;
 
@@ -10,6 +15,16 @@ export function yieldIfBusy(): Promise<void> | undefined {
   const now = performance.now();
   slice ??= { endsAt: now + SLICE_MS, next: nextIteration().then(endSlice) };
   return now < slice.endsAt ? undefined : slice.next;
+}
+
+/** Separates long steps that cannot be divided. With only one iteration between them, another tenant's turn would wait for each. */
+export function pause(): Promise<void> {
+  return delay(PAUSE_MS);
+}
+
+/** Pauses between two steps on a value if it is large. */
+export function pauseIfLarge({ length }: { readonly length: number }): Promise<void> | undefined {
+  return length < LARGE ? undefined : pause();
 }
 
 function endSlice(): void {

@@ -6,6 +6,7 @@
 const ESCAPE = "\u001b";
 /** Matches a style, an erasure, another control character, or text. */
 const PARTS = new RegExp(`${ESCAPE}\\[([0-9;]{0,64})m|${ESCAPE}\\[([02]?)K|([${ESCAPE}\\b\\t\\v\\f])|[^${ESCAPE}\\b\\t\\v\\f]+`, "gu");
+const PRINTABLE_ASCII = /^[ -~]+$/;
 /** Characters of width zero. */
 const NO_CELL = /[\p{Cc}\p{Mn}\p{Me}\p{Cf}]/gu;
 /** Characters that are two cells wide. */
@@ -98,6 +99,10 @@ function covers(later: Segment, earlier: Segment, isFirst: boolean): boolean {
 
 function measure(text: string, before: Cursor): Segment {
   let { column, styles } = before;
+  if (PRINTABLE_ASCII.test(text)) {
+    column += text.length;
+    return { text, before, after: { column, isFresh: false, styles }, edge: column, clears: false };
+  }
   let edge = column;
   let clears = false;
   for (const [part, style, erasure, control] of text.matchAll(PARTS)) {
@@ -110,7 +115,7 @@ function measure(text: string, before: Cursor): Segment {
       column = Number.POSITIVE_INFINITY;
       edge = column;
     } else {
-      column += part.length - zeroWidthUnits(part) + (part.match(TWO_CELLS)?.length ?? 0);
+      column += PRINTABLE_ASCII.test(part) ? part.length : part.length - zeroWidthUnits(part) + (part.match(TWO_CELLS)?.length ?? 0);
       edge = column;
     }
   }
@@ -131,6 +136,7 @@ function styledBy(styles: readonly string[], sequence: string, codes: string): r
 
 /** Returns the control sequences that change one set of styles into another. */
 function stylesFrom(before: readonly string[], after: readonly string[]): string {
+  if (before === after) return "";
   const isMore = before.every((style, index) => style === after[index]);
   return isMore ? after.slice(before.length).join("") : `${ESCAPE}[0m${after.join("")}`;
 }

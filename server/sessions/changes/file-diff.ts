@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DiffHunk, FileDiff } from "../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { pauseIfLarge } from "../../core/util/time-slice.ts";
 import type { Git } from "../git/git.ts";
 import { decodeLines } from "../git/git-text.ts";
 import { SUBMODULE, type TreeFile } from "./tree-diff.ts";
@@ -28,6 +29,7 @@ export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFil
     before === null || after === null || before.mode === SUBMODULE || after.mode === SUBMODULE
       ? replacement(oldContent ?? "", newContent ?? "")
       : parseHunks(decodeLines(await git.bytes(["diff", "--no-ext-diff", "--no-textconv", "--text", before.id, after.id])));
+  await pauseIfLarge({ length: (oldContent?.length ?? 0) + (newContent?.length ?? 0) });
   return { hunks, binary, ...omitUndefined({ oldContent, newContent }) };
 }
 

@@ -5,6 +5,10 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { codePoints, explain } from "../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { exceededBound, outerFields } from "../../core/util/json-bounds.ts";
+import { parsedJson } from "../../core/util/parsed-json.ts";
+import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
+import { decodeInSlices } from "../../core/util/sliced-text.ts";
+import { pauseIfLarge } from "../../core/util/time-slice.ts";
 
 /** A message that matches its schema. */
 export interface DecodedMessage {
@@ -36,7 +40,17 @@ const SALVAGED_BYTES = 128 * 1024;
  */
 export function decode(frame: Buffer, isBinary: boolean): DecodedMessage | Undecodable {
   if (isBinary) return { refusal: new GatewayError("INVALID_MESSAGE", "Binary frames are not supported. Send messages as text frames.") };
-  const value = parseJson(frame);
+  return toMessage(frame, parseJson(frame));
+}
+
+/** Does the same as `decode` for a large text frame, and lets other work run. */
+export async function decodeLarge(frame: Buffer): Promise<DecodedMessage | Undecodable> {
+  const decoded = toMessage(frame, await parseJsonInSlices(frame));
+  await pauseIfLarge(frame);
+  return decoded;
+}
+
+function toMessage(frame: Buffer, value: unknown): DecodedMessage | Undecodable {
   if (value instanceof GatewayError) return { refusal: value, ...echo(salvage(frame)) };
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
     return { refusal: new GatewayError("INVALID_MESSAGE", "A message must be a JSON object.") };
@@ -46,22 +60,41 @@ export function decode(frame: Buffer, isBinary: boolean): DecodedMessage | Undec
 
 /** Parses JSON. Returns the error instead of throwing it. */
 export function parseJson(bytes: Buffer, maxValues: number = LIMITS.jsonValues): unknown {
-  if (!isUtf8(bytes)) return new GatewayError("INVALID_JSON", "The text is not valid UTF-8.");
-  // A byte order mark stays in place: JSON.parse rejects it, as RFC 8259 section 8.1 forbids it.
-  const text = bytes.toString(isAscii(bytes) ? "latin1" : "utf8");
+  const text = textOf(bytes);
+  if (text instanceof GatewayError) return text;
   const exceeded = exceededBound(text, maxValues, LIMITS.jsonDepth);
-  if (exceeded === "values") {
-    return new GatewayError("INVALID_JSON", `Arrays and objects exceed the maximum of ${maxValues} values. Upload large data as a file.`);
-  }
-  if (exceeded === "depth") {
-    return new GatewayError("INVALID_JSON", `Arrays and objects exceed the maximum nesting depth of ${LIMITS.jsonDepth} levels.`);
-  }
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return new GatewayError("INVALID_JSON", "The text is not valid JSON.");
-  }
+  const value = exceeded === null ? parsedJson(text) : undefined;
+  return value === undefined ? invalidJson(exceeded ?? "syntax", maxValues) : checkUnicode(text, value);
+}
+
+/** Does the same as `parseJson`, and lets other work run if the JSON is large. */
+export async function parseJsonInSlices(bytes: Buffer, maxValues: number = LIMITS.jsonValues): Promise<unknown> {
+  if (bytes.length <= SMALL_JSON) return parseJson(bytes, maxValues);
+  const text = isUtf8(bytes) ? await decodeInSlices(bytes) : invalidUtf8();
+  if (text instanceof GatewayError) return text;
+  const result = await parseInSlices(text, { values: maxValues, depth: LIMITS.jsonDepth });
+  return "problem" in result ? invalidJson(result.problem, maxValues) : checkUnicode(text, result.value);
+}
+
+function textOf(bytes: Buffer): string | GatewayError {
+  // A byte order mark stays in place: JSON.parse rejects it, as RFC 8259 section 8.1 forbids it.
+  return isUtf8(bytes) ? bytes.toString(isAscii(bytes) ? "latin1" : "utf8") : invalidUtf8();
+}
+
+function invalidUtf8(): GatewayError {
+  return new GatewayError("INVALID_JSON", "The text is not valid UTF-8.");
+}
+
+function invalidJson(problem: "values" | "depth" | "syntax", maxValues: number): GatewayError {
+  const messages = {
+    values: `Arrays and objects exceed the maximum of ${maxValues} values. Upload large data as a file.`,
+    depth: `Arrays and objects exceed the maximum nesting depth of ${LIMITS.jsonDepth} levels.`,
+    syntax: "The text is not valid JSON.",
+  };
+  return new GatewayError("INVALID_JSON", messages[problem]);
+}
+
+function checkUnicode(text: string, value: unknown): unknown {
   // Only an escape can bring half a surrogate pair into a text that came as UTF-8.
   if (ESCAPED_SURROGATE.test(text) && !isWellFormed(value)) {
     return new GatewayError("INVALID_JSON", "A string holds half of a surrogate pair, which UTF-8 cannot express.");

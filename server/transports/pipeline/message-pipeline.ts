@@ -9,11 +9,12 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
+import { SMALL_JSON } from "../../core/util/sliced-json.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import { unlessDeleted } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import { type DecodedMessage, decode, type Undecodable } from "./decode.ts";
+import { type DecodedMessage, decode, decodeLarge, type Undecodable } from "./decode.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import type { RateLimitResult } from "./message-rate.ts";
 
@@ -86,7 +87,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
   /** Handles one frame. Resolves with its outcome when it has been answered; never rejects. @param arrivedAt time on the clock of `performance.now()` */
   async receive(connection: Connection, frame: Buffer, isBinary: boolean, arrivedAt: number): Promise<string> {
     const start = performance.now();
-    const decoded = decode(frame, isBinary);
+    const decoded = isBinary || frame.length <= SMALL_JSON ? decode(frame, isBinary) : await decodeLarge(frame);
     const type = "row" in decoded ? decoded.row.type : "";
     const rateLimit = connection.admit(type, arrivedAt);
     const span = this.#options.tracing.start(`ws ${type}`, { "diminuendo.message": type, "diminuendo.client_id": connection.clientId });

@@ -11,6 +11,7 @@ import type { Span, Tracing } from "../../core/observability/tracing.ts";
 import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
+import { pauseIfLarge } from "../../core/util/time-slice.ts";
 import type { RequestAnswers } from "../../features/notifications/requests/answers.ts";
 import { applyTus } from "../../files/uploads/tus-protocol.ts";
 import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
@@ -25,7 +26,7 @@ import { requestIdOf } from "../http/request-id.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere, sendProblem } from "../http/send-problem.ts";
 import { rejectExpectation, rejectRequest, rejectSocket, rejectTunnel, rejectUnreadable } from "../http/unroutable.ts";
-import { parseJson } from "../pipeline/decode.ts";
+import { parseJsonInSlices } from "../pipeline/decode.ts";
 import type { PreviewServer } from "../previews/preview-server.ts";
 import type { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
 import { addWebSocketRoutes, UPGRADE_CONSTRAINT, type WebSocketEndpoint } from "../websocket/websocket-routes.ts";
@@ -149,9 +150,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   app.addContentTypeParser("application/json", { parseAs: "buffer" }, (request, body, done) => {
     // An empty body in chunks is recognized only here.
     if (body.length === 0 && states.get(request)?.takesBody === false) return done(null, undefined);
-    const value = parseJson(body as Buffer);
-    if (value instanceof GatewayError) done(value);
-    else done(null, value);
+    parseJsonInSlices(body as Buffer).then((value) => (value instanceof GatewayError ? done(value) : done(null, value)), done);
   });
   app.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
   app.setNotFoundHandler((request, reply) => reject(nothingHere(), request, reply));
@@ -243,7 +242,11 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
         const { location } = answer.headers;
         if (location !== undefined) reply.header("location", `${proxies.prefixOf(request.raw)}${location}`);
         if (answer.status === 304) return reply.send();
-        if (answer.stream === undefined) return reply.send(answer.body);
+        if (answer.stream === undefined) {
+          const paused = pauseIfLarge(answer.body);
+          if (paused !== undefined) await paused;
+          return reply.send(answer.body);
+        }
         // Do not read a stream only to discard it.
         return reply.send(method === "HEAD" ? Readable.from([]) : Readable.from(answer.stream, { objectMode: false }));
       } finally {

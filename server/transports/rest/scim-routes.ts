@@ -16,7 +16,7 @@ import { Selection } from "../../identity/people/directory/scim/selection.ts";
 import { problemHeaders, toProblem } from "../http/problem.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere, translate } from "../http/send-problem.ts";
-import { parseJson } from "../pipeline/decode.ts";
+import { parseJsonInSlices } from "../pipeline/decode.ts";
 import type { RequestLimits } from "./request-limits.ts";
 
 export interface ScimRoutesOptions {
@@ -105,14 +105,14 @@ function addResources(add: AddRoute, { directories }: Scim, path: string, resour
     return listMessage(shown, page.total, startIndex);
   });
   add("POST", path, async (call, request, reply) => {
-    const attributes = storedAttributes(bodyOf(request));
+    const attributes = storedAttributes(await bodyOf(request));
     const id = await change(call, (current) => resources.create(current, attributes));
     reply.code(201).header("location", `${call.baseUrl}/${path}/${id}`);
     return read(call, id);
   });
   add("GET", `${path}/:id`, (call, request) => read(call, idOf(request)));
   add(["PUT", "PATCH"], `${path}/:id`, async (call, request) => {
-    const [body, isPatch] = [bodyOf(request), request.method === "PATCH"];
+    const [body, isPatch] = [await bodyOf(request), request.method === "PATCH"];
     const changed = (attributes: Attributes) => storedAttributes(isPatch ? applyPatch(attributes, body) : body);
     await change(call, (current) => resources.update(current, idOf(request), changed));
     // A group may have many members, and a directory changes them one by one.
@@ -127,8 +127,8 @@ function idOf({ params }: FastifyRequest): string {
   return (params as { id: string }).id;
 }
 
-function bodyOf({ body }: FastifyRequest): unknown {
-  const value = parseJson(Buffer.isBuffer(body) ? body : Buffer.alloc(0), LIMITS.bulkJsonValues);
+async function bodyOf({ body }: FastifyRequest): Promise<unknown> {
+  const value = await parseJsonInSlices(Buffer.isBuffer(body) ? body : Buffer.alloc(0), LIMITS.bulkJsonValues);
   if (value instanceof GatewayError) throw new ScimError("invalidSyntax", value.message);
   checkAttributeCount(value);
   return value;

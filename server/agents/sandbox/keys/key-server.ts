@@ -93,9 +93,10 @@ export class KeyServer {
     const abandoned = new AbortController();
     response.once("close", () => response.writableEnded || abandoned.abort());
     const received = await readBody(request, take);
+    const counted = call.api && { api: call.api, ...(await prepareRequest(call.api, call.model, received)) };
+    abandoned.signal.throwIfAborted();
     if (this.#open.size >= MAX_REQUESTS)
       throw new KeyProxyError(429, `The session exceeds the maximum of ${MAX_REQUESTS} requests at once.`);
-    const counted = call.api && { api: call.api, ...prepareRequest(call.api, call.model, received) };
     const exchange = new Exchange(response, this.#keys, counted);
     let record: RecordUsage | undefined;
     const end = () => {

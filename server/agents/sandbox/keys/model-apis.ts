@@ -1,7 +1,9 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedLargeRecord, parsedRecord } from "../../../core/util/parsed-json.ts";
+import { SMALL_JSON } from "../../../core/util/sliced-json.ts";
+import { decodeInSlices } from "../../../core/util/sliced-text.ts";
 import {
   ANSWER_TOKENS,
   BYTES_PER_TOKEN,
@@ -93,12 +95,12 @@ export interface PreparedRequest {
 }
 
 /**
- * Makes sure that the response to a request will contain its usage. Pure.
+ * Makes sure that the response to a request will contain its usage.
  *
  * @throws KeyProxyError if it cannot
  */
-export function prepareRequest(api: ModelApi, modelInPath: string | undefined, body: Buffer): PreparedRequest {
-  const request = parsedRecord(body.toString());
+export async function prepareRequest(api: ModelApi, modelInPath: string | undefined, body: Buffer): Promise<PreparedRequest> {
+  const request = body.length <= SMALL_JSON ? parsedRecord(body.toString()) : await parsedLargeRecord(await decodeInSlices(body));
   if (request === null) throw new KeyProxyError(400, `The body must be a JSON object with at most ${LIMITS.bulkJsonValues} values.`);
   if (request["background"]) throw new KeyProxyError(400, "The key proxy cannot count a request in the background. Omit `background`.");
   const named = modelInPath ?? request["model"];
@@ -106,6 +108,11 @@ export function prepareRequest(api: ModelApi, modelInPath: string | undefined, b
   const expected = { model, inputTokens: inputTokensOf(request, body.length), outputTokens: api.hasNoOutput ? 0 : longestAnswer(request) };
   const options = fieldsOf(request["stream_options"]);
   if (!api.needsStreamOptions || !request["stream"] || options["include_usage"] === true) return { body, expected, hidesUsage: false };
+  if (!("stream_options" in request)) {
+    // Serializing a large request again would hold up other tenants.
+    const end = Buffer.from(',"stream_options":{"include_usage":true}}');
+    return { body: Buffer.concat([body.subarray(0, body.lastIndexOf("}")), end]), expected, hidesUsage: true };
+  }
   const asking = { ...request, stream_options: { ...options, include_usage: true } };
   return { body: Buffer.from(JSON.stringify(asking)), expected, hidesUsage: true };
 }

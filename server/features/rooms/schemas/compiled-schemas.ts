@@ -1,6 +1,7 @@
 import { RoomError } from "../../../../packages/rooms/src/core/room-error.ts";
 import { jsonSchema } from "../../../../packages/rooms/src/json-schema.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import { uncheckable } from "./uncheckable.ts";
 
 /* Compiles and applies schemas, which are given as JSON, on the calling thread. */
 
@@ -28,10 +29,6 @@ export function dataIssues(schema: string, data: unknown): Issues {
   const result = compiled(schema);
   if (typeof result === "string") return uncheckable(result);
   return (result["~standard"].validate(data) as Result).issues;
-}
-
-export function uncheckable(problem: string): Issues {
-  return [{ message: `cannot be checked, because the schema ${problem}` }];
 }
 
 function compiled(schema: string): Compiled["result"] {

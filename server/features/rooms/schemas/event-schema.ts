@@ -1,9 +1,11 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { countValues } from "../../../../packages/rooms/src/json-schema.ts";
+import { countValues } from "../../../../packages/rooms/src/count-values.ts";
 import { TaskLimitError } from "../../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
 import { inTenantSlice } from "../../../core/threads/tenant-slice.ts";
-import { dataIssues, type Issues, schemaProblem, uncheckable } from "./compiled-schemas.ts";
+import { pause } from "../../../core/util/time-slice.ts";
+import type { Issues } from "./compiled-schemas.ts";
+import { uncheckable } from "./uncheckable.ts";
 
 /** The functions of `schemas.worker.ts`. Schemas and data are JSON. */
 export interface SchemaTasks {
@@ -21,6 +23,20 @@ const pool = new TaskPool<SchemaTasks>(new URL("./schemas.worker.ts", import.met
   tasksPerTenant: LIMITS.rooms,
 });
 
+type Compiler = typeof import("./compiled-schemas.ts");
+let compiler: Compiler | undefined;
+
+/** Loads Ajv and compiles its meta-schema, each in a separate step. */
+async function loadCompiler(): Promise<Compiler> {
+  await pause();
+  const loaded = await import("./compiled-schemas.ts");
+  await pause();
+  loaded.schemaProblem("{}");
+  await pause();
+  compiler = loaded;
+  return loaded;
+}
+
 /** A tenant's schema of an event. Small checks take less time than a message to a thread; all others run in one. */
 export class EventSchema {
   readonly #tenantId: string;
@@ -37,13 +53,18 @@ export class EventSchema {
 
   /** Returns why it cannot be used, to follow the words "The schema"; null if it can. */
   async problem(): Promise<string | null> {
-    if (this.#isSmall) return inTenantSlice(this.#tenantId, () => schemaProblem(this.#json));
+    if (this.#isSmall) {
+      const { schemaProblem } = compiler ?? (await loadCompiler());
+      return inTenantSlice(this.#tenantId, () => schemaProblem(this.#json));
+    }
     return pool.run(this.#tenantId, "compile", this.#json).catch(exceededLimit);
   }
 
   check(data: unknown): Issues | Promise<Issues> {
     return inTenantSlice(this.#tenantId, () => {
-      if (this.#isSmall && this.#values * countValues(data) <= SMALL.cost) return dataIssues(this.#json, data);
+      if (this.#isSmall && this.#values * countValues(data) <= SMALL.cost) {
+        return compiler === undefined ? loadCompiler().then(() => this.check(data)) : compiler.dataIssues(this.#json, data);
+      }
       const request = { schema: this.#json, data: JSON.stringify(data) };
       return pool.run(this.#tenantId, "check", request).catch((error: unknown) => uncheckable(exceededLimit(error)));
     });
