@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 
 /** Unit of the times in `/proc`, in µs. */
@@ -18,6 +19,11 @@ export async function cpuTime(pids: readonly number[]): Promise<number> {
     }),
   );
   return times.reduce((sum, time) => sum + time, 0);
+}
+
+/** Returns the CPU time that the main thread of a process has used so far, in µs. Only on Linux. */
+export function mainThreadTime(pid: number): number {
+  return Number.parseInt(readFileSync(`/proc/${pid}/schedstat`, "utf8"), 10) / 1000;
 }
 
 async function statusOf(pid: number): Promise<string[]> {

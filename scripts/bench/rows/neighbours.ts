@@ -1,12 +1,14 @@
 import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import type { AddressInfo } from "node:net";
+import { loadavg } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { SMTPServer } from "smtp-server";
 import { TestIssuer } from "../../../server/test/fixtures/test-issuer.ts";
+import { mainThreadTime } from "../cpu-time.ts";
 import { PER_CONNECTION } from "../echo-turns.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
@@ -23,21 +25,35 @@ const AUDIENCE = "bench";
 /** Time between two turns, in ms. A figure can miss that much of a stall. */
 const PAUSE_MS = 5;
 
-/** Runs echo turns until some work has ended, and returns the time of the slowest in ms. Reconnecting counts, so that it hides no stall. */
-async function slowestTurn(connect: () => Promise<GatewayClient>, sessionId: string, work: Promise<unknown>): Promise<number> {
-  let [slowest, isDone] = [0, false];
+/** Maximum times of a turn, in ms. */
+interface Slowest {
+  elapsed: number;
+  /** CPU time of the gateway's main thread, which depends less on the load of the machine. */
+  cpu: number;
+}
+
+/** Runs echo turns until some work has ended. Reconnecting counts, so that it hides no stall. */
+async function slowestTurn(
+  pid: number,
+  connect: () => Promise<GatewayClient>,
+  sessionId: string,
+  work: Promise<unknown>,
+): Promise<Slowest> {
+  const slowest = { elapsed: 0, cpu: 0 };
+  let isDone = false;
   void Promise.allSettled([work]).then(() => {
     isDone = true;
   });
   while (!isDone) {
-    let start = performance.now();
+    let [start, used] = [performance.now(), mainThreadTime(pid)];
     const client = await connect();
     await client.request({ type: "join_session", sessionId });
     for (let turn = 0; turn < PER_CONNECTION; turn++) {
       await client.runTurn(sessionId, "Hello.");
-      slowest = Math.max(slowest, performance.now() - start);
+      slowest.elapsed = Math.max(slowest.elapsed, performance.now() - start);
+      slowest.cpu = Math.max(slowest.cpu, (mainThreadTime(pid) - used) / 1000);
       await delay(PAUSE_MS);
-      start = performance.now();
+      [start, used] = [performance.now(), mainThreadTime(pid)];
     }
     client.close();
   }
@@ -74,6 +90,7 @@ await inTemporaryFolder(async (folder) => {
     AGENTS_FILE: agents,
     SANDBOX: "off",
   });
+  const { pid = 0 } = gateway.child;
   const token = await tokenOf("neighbour");
   const connect = () => GatewayClient.connect(gateway.port, token);
   const figures: Figure[] = [];
@@ -81,13 +98,14 @@ await inTemporaryFolder(async (folder) => {
     const client = await connect();
     const sessionId = await client.createSession("echo");
     client.close();
-    await slowestTurn(connect, sessionId, delay(0));
+    await slowestTurn(pid, connect, sessionId, delay(0));
     const sent = promisify(execFile)(process.execPath, [SENDER, String(gateway.port), await tokenOf(`tenant-${figures.length}`), name], {
       cwd: folder,
     });
-    const slowest = await slowestTurn(connect, sessionId, sent);
-    const note = (await sent).stdout.trim();
-    figures.push({ name, value: note === "" ? slowest : null, unit: "ms", target: { at: "most", value: 100 }, note });
+    const slowest = await slowestTurn(pid, connect, sessionId, sent);
+    const failure = (await sent).stdout.trim();
+    const note = failure || `CPU time ${Math.round(slowest.cpu)} ms, load ${loadavg()[0]?.toFixed(1)}`;
+    figures.push({ name, value: failure === "" ? slowest.elapsed : null, unit: "ms", target: { at: "most", value: 100 }, note });
   }
   await gateway.end("SIGTERM");
   await issuer.stop();

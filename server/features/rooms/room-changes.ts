@@ -12,7 +12,7 @@ import { checkSettings } from "./check-settings.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
 import { userOf } from "./room-user.ts";
-import { isRoomId, violationsOf } from "./rooms-file.ts";
+import { isRoomId, violationsOf } from "./room-violations.ts";
 import type { TenantRooms } from "./tenant-rooms.ts";
 
 /** A member who sets the fields of a room, with the agents that can be chosen. */

@@ -1,16 +1,14 @@
-import { RoomsFile as validateFile } from "../../../generated/gateway/config-validators.js";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import type { ErrorDetail, PredefinedRoom, RoomsFile } from "../../../generated/gateway/types.ts";
-import { explain } from "../../../generated/runtime/validation.ts";
+import type { PredefinedRoom, RoomsFile } from "../../../generated/gateway/types.ts";
 import { ConfigError } from "../../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../../core/config/settings-file.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { settingsProblems } from "./check-settings.ts";
 import { settingsOf } from "./room-record.ts";
+import { isRoomId, violationsOf } from "./room-violations.ts";
 import { schemaProblem } from "./schemas/compiled-schemas.ts";
 
 const VARIABLE = "ROOMS_FILE";
-const ID = new RegExp(SCALARS.RoomId.pattern);
 
 /**
  * Reads the predefined rooms from the file given by `ROOMS_FILE`.
@@ -35,17 +33,6 @@ export function parseRoomsFile(text: string, path: string): RoomsFile {
   );
   if (problems.length > 0) throw new ConfigError(problems);
   return file as RoomsFile;
-}
-
-/** Whether a text can be the ID of a room. */
-export function isRoomId(id: string): boolean {
-  return ID.test(id) && id.length <= SCALARS.RoomId.maxLength && !/^\.{0,2}$/.test(id);
-}
-
-/** Returns the fields of a room that do not match the spec, with paths below it. Pure. */
-export function violationsOf(room: unknown): ErrorDetail[] {
-  if (validateFile({ room })) return [];
-  return explain(validateFile.errors).map(({ path, message }) => ({ path: path.slice("/room".length), message }));
 }
 
 function roomProblems(id: string, room: unknown): string[] {

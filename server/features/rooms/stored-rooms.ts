@@ -20,7 +20,7 @@ import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import type { RecordedDefinition, RoomRecord } from "./room-resource.ts";
 import type { MemberUser } from "./room-user.ts";
-import { isRoomId, violationsOf } from "./rooms-file.ts";
+import { isRoomId, violationsOf } from "./room-violations.ts";
 
 export interface StoredRoomsOptions {
   readonly tenantId: string;
