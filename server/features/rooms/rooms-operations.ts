@@ -113,7 +113,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
 
   #change<Result>(call: Call, run: (changes: RoomChanges) => Promise<Result>): Promise<Result> {
     return this.#in(call, async (tenant) => {
-      // Loaded on demand, because it needs the compiler of schemas.
+      // Loaded on demand, like the rooms themselves.
       const { RoomChanges } = await import("./room-changes.ts");
       return run(new RoomChanges(tenant, call.membership, await this.#options.catalogue.of(call.membership.tenantId)));
     });

@@ -8,6 +8,8 @@ const FORM = { properties: Object.fromEntries(Array.from({ length: 100 }, (_, in
 
 test("only a small schema with small data is checked on this thread", async () => {
   const list = { items: { type: "number" } };
+  // The first small schema loads the compiler.
+  expect(await new EventSchema("first", list).check([1])).toBeUndefined();
   expect(new EventSchema("small", list).check(["a"])).toEqual([{ path: ["0"], message: "must be number" }]);
   await expect(new EventSchema("large data", list).check([...Array(20_000).fill(0), "a"])).resolves.toMatchObject([{ path: ["20000"] }]);
   await expect(new EventSchema("large schema", FORM).check({ p1: "a" })).resolves.toBeUndefined();
