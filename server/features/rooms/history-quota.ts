@@ -1,6 +1,8 @@
 import { setImmediate } from "node:timers/promises";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
-import { storedEvents } from "../../../packages/rooms/src/core/definitions.ts";
+import { ANY_EVENT, type EventDefinition, storedEvents } from "../../../packages/rooms/src/core/definitions.ts";
+import { seqOf } from "../../../packages/rooms/src/core/events.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Logger } from "../../core/observability/logger.ts";
@@ -48,10 +50,10 @@ export class HistoryQuota {
   }
 
   /** Takes space for an event that is about to be stored. Inboxes are exempt: nobody can delete them. @throws GatewayError QUOTA_EXCEEDED */
-  admit(room: Room, bytes: number): void | Promise<void> {
+  admit(room: Room, bytes: number, event: EventDefinition): void | Promise<void> {
     if (room.isInbox) return;
     const isCurrent = performance.now() < this.#freshUntil || this.#update.elapsedMs > WAIT_MS;
-    return isCurrent && this.#fits(bytes) ? this.#take(room, bytes) : this.settle().then(() => this.#take(room, bytes));
+    return isCurrent && this.#fits(bytes) ? this.#take(room, bytes) : this.#measureAndTake(room, bytes, event);
   }
 
   /** Notes that the history of a room may have another size. */
@@ -79,6 +81,27 @@ export class HistoryQuota {
 
   #fits(bytes: number): boolean {
     return this.#usage.totalBytes + this.#unmeasured + bytes <= this.#usage.quotaBytes;
+  }
+
+  async #measureAndTake(room: Room, bytes: number, event: EventDefinition): Promise<void> {
+    await this.settle();
+    const needed = this.#fits(bytes) ? bytes : await this.#growth(room, bytes, event);
+    if (needed > 0) this.#take(room, needed);
+    else this.markChanged(room);
+  }
+
+  /** Returns the size of an event minus that of the history which it displaces. */
+  async #growth({ channel, definition }: Room, bytes: number, event: EventDefinition): Promise<number> {
+    const { logs } = this.#options;
+    const { log } = await channel.open();
+    await log.whenPersisted();
+    const names = event.name === ANY_EVENT ? { except: definition.events.map(({ name }) => name) } : { event: event.name };
+    const end = storedEvents(event);
+    const [oldest] = await logs.history({ logId: channel.logId, ...names, untilSeq: log.lastSeq, start: end - 1, end });
+    // A longer sequence number must not stop a room whose events have a constant size.
+    const displaced = oldest === undefined ? 0 : Buffer.byteLength(oldest) + `${log.lastSeq + 1}`.length - `${seqOf(oldest)}`.length;
+    if (displaced >= bytes) return 0;
+    return Math.min(bytes - displaced, LIMITS.roomHistoryBytes - (await logs.historyBytes(channel.logId, definition)));
   }
 
   #take(room: Room, bytes: number): void {

@@ -47,7 +47,7 @@ export class TenantRooms {
       namespace: tenantId,
       definitions: this.stored,
       permits,
-      admitStored: (room, bytes) => this.quota.admit(room, bytes),
+      admitStored: (room, bytes, event) => this.quota.admit(room, bytes, event),
       hasUser: (userId) => this.hasUser(userId),
       onError: (error, where) => log.warn({ where, error }, "room operation failed"),
     });

@@ -99,7 +99,7 @@ export class EventIntake {
     const { admitStored } = this.#parts;
     if (admitStored === undefined || storedEvents(definition) === 0 || earlier(draft, open) !== undefined) return;
     const json = this.#room.channel.format.write(open.log.lastSeq + 1, open.log.now(), draft, data, meta);
-    return admitStored(this.#room, Buffer.byteLength(json));
+    return admitStored(this.#room, Buffer.byteLength(json), definition);
   }
 
   #append({ draft, data, meta }: CheckedEvent, open: OpenLog): Triggered {

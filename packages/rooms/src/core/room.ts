@@ -1,7 +1,7 @@
 import { notify } from "./audience.ts";
 import { Channel, type ChannelOptions } from "./channel.ts";
 import type { Client, RoomUser } from "./client.ts";
-import type { RoomDefinition } from "./definitions.ts";
+import type { EventDefinition, RoomDefinition } from "./definitions.ts";
 import { EventIntake } from "./event-intake.ts";
 import type { History } from "./history.ts";
 import type { HookRunner } from "./hook-runner.ts";
@@ -15,7 +15,7 @@ export interface RoomParts extends ChannelOptions {
   readonly hooks: HookRunner;
   readonly stored: History;
   /** Called with the size of an event that is about to enter the history of a room. Throws to reject it. */
-  readonly admitStored?: ((room: Room, bytes: number) => void | Promise<void>) | undefined;
+  readonly admitStored?: ((room: Room, bytes: number, event: EventDefinition) => void | Promise<void>) | undefined;
 }
 
 const INBOX = "inbox:";

@@ -33,10 +33,12 @@ export async function fillAndFreeQuota(first: TransferClient, kill: () => Promis
   expect((await Promise.all([send(), send(), send()])).sort()).toEqual(["QUOTA_EXCEEDED", "QUOTA_EXCEEDED", undefined]);
   expect(await send({ ...MESSAGE, event: "typing" })).toBeUndefined();
 
+  await client.call("PATCH", "settings", { settings: { "files.quotaBytes": 1 } });
   await client.call("PATCH", "rooms/chat", { events: keeping(1) });
   await expect.poll(storedMessages).toBe(1);
   // Each event displaces the one before it.
-  for (let count = 0; count < 5; count++) expect(await send()).toBeUndefined();
+  for (let count = 0; count < 7; count++) expect(await send()).toBeUndefined();
+  expect(await send({ ...MESSAGE, data: `${MESSAGE.data}x` })).toBe("QUOTA_EXCEEDED");
 
   await client.call("DELETE", "rooms/chat");
   for (const { id } of await client.sessions()) await client.call("DELETE", `sessions/${id}`);
