@@ -14,3 +14,10 @@ test("the fields of a sign-in are copied and removed, and other fields stay", as
   await copySignInFields(home, { path, fields, source: undefined });
   expect(await read()).toEqual({ theme: "dark", env: { URL: "kept" }, security: {} });
 });
+
+test("large settings with comments keep their fields", async () => {
+  const [path, notes] = ["settings.json", "x".repeat(300_000)];
+  const home = await folderWith({ [path]: `{ /* comment */ "notes": "${notes}", "key": "old", }` });
+  await copySignInFields(home, { path, fields: ["key"], source: undefined });
+  expect(JSON.parse((await readHomeFile(home, path)) ?? "")).toEqual({ notes });
+});

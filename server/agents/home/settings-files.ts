@@ -16,8 +16,8 @@ export async function copySettings(home: string, { path, source }: HomeFile): Pr
 
 /** Sets the fields of a file that belong to a sign-in, and removes those that the session's sign-in lacks. */
 export async function copySignInFields(home: string, { path, fields, source }: SignInFields): Promise<void> {
-  const before = recordIn(await readHomeFile(home, path));
-  const original = source === undefined ? {} : recordIn(await readHomeFile(source.folder, source.path));
+  const before = await recordIn(await readHomeFile(home, path));
+  const original = source === undefined ? {} : await recordIn(await readHomeFile(source.folder, source.path));
   const after = fields.reduce((record, field) => withField(record, original, field.split(".")), before);
   if (!isDeepStrictEqual(before, after)) await writeHomeFile(home, path, JSON.stringify(after, null, 2));
 }
@@ -30,6 +30,6 @@ function withField(record: Fields, original: unknown, [name = "", ...deeper]: re
   return present === undefined && Object.keys(inner).length === 0 ? others : { ...others, [name]: inner };
 }
 
-function recordIn(text: string | null): Fields {
-  return parseSettings(text ?? "") ?? {};
+async function recordIn(text: string | null): Promise<Fields> {
+  return (await parseSettings(text ?? "")) ?? {};
 }

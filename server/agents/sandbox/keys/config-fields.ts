@@ -8,7 +8,7 @@ export async function parseConfig(text: string, path = ""): Promise<Fields | nul
   // Few sessions need this parser.
   const parse = path.endsWith(".toml") ? (await import("smol-toml")).parse : path.endsWith(".env") ? parseEnv : parseSettings;
   try {
-    return parse(text);
+    return await parse(text);
   } catch {
     return null;
   }
