@@ -88,7 +88,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/features/search/index/journal-indexer.ts: AS position FROM",
       "server/features/search/index/read-conversation.ts: FROM said",
       "server/features/search/sqlite/kept-vectors.ts: FROM signs",
-      "server/features/search/sqlite/vectors.ts: DELETE FROM",
     ],
   },
   {

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { COLUMNS, type Document, type StoredDocument, tagsOf, termsOfDocument } from "../../features/search/index/document.ts";
 import type { DocumentWriter } from "../../features/search/index/engine.ts";
-import { embeddedTextOf, MAX_VECTORS } from "../../features/search/index/vectors.ts";
+import { embeddedTextOf } from "../../features/search/index/vectors.ts";
 import type { Query } from "../database/database.ts";
 import { toStored } from "./index-tables.ts";
 import { gramsOf, PostingBatch } from "./postings.ts";
@@ -56,8 +56,6 @@ export class PostgresWriter implements DocumentWriter {
       };
     });
     await this.#query(INSERT, [JSON.stringify(rows)]);
-    const tooOld = rows.map(({ id }) => id - MAX_VECTORS).filter((id) => id > 0);
-    if (tooOld.length > 0) await this.#query(MARK_VECTORS, [tooOld]);
   }
 
   async remove(documents: readonly StoredDocument[]): Promise<void> {

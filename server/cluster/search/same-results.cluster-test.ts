@@ -145,3 +145,21 @@ test.skipIf(!WITH_PGVECTOR)("pgvector is used where it is installed, and finds t
   (await compareMeanings(cluster.databaseUrl)).close();
   await expect.poll(() => cluster.query("SELECT funcname FROM pg_stat_user_functions")).toContainEqual({ funcname: "hamming_distance" });
 });
+
+test("the newest texts keep their vectors, however many tool calls follow them", async () => {
+  const texts: Texts = ["one", "two", "three", ...Array(5).fill({ type: "tool_call", text: "ls" })];
+  const { database, file, replace, compare } = await indexTwice((await startTestCluster()).databaseUrl, texts);
+  const stores: ((request: IndexCalls["embed"]["request"]) => Promise<EmbeddedText[]>)[] = [
+    (request) => changeIndex(file.path, (index) => storeInFile(index, request, 2)),
+    (request) => inTenant(database, "acme", (query) => storeVectors(query, randomUUID(), request, 2)),
+  ];
+  for (const expected of [["two", "three"], ["four"]]) {
+    for (const store of stores) {
+      const next = await store({ tenantId: "acme", model: "m", vectors: [] });
+      expect(next.map(({ text }) => text)).toEqual(expected);
+      await store({ tenantId: "acme", model: "m", vectors: next.map(({ id }) => [id, [1, 1]]) });
+    }
+    expect(await compare("none", { meaning: { minSimilarity: 0.5, model: "m", vector: [1, 1] } })).toBe(2);
+    await replace([...texts, "four"]);
+  }
+});

@@ -16,7 +16,13 @@ import { INDEX_LOCK } from "./index-tables.ts";
 /** Condition on the progress. The vectors of a former model stay for a while, because gateways with both run during a rollout. */
 export const HAS_OUTDATED_VECTORS = "model_changed_at < now() - interval '1 hour'";
 
-const FIRST_KEPT = `(SELECT last_document - ${MAX_VECTORS} FROM tenant_search_progress)`;
+/** Share by which the vectors may exceed their maximum number, so that `LAST_TOO_OLD`, which reads many documents, runs rarely. */
+const SURPLUS = 0.05;
+const LAST_TOO_OLD = "SELECT id FROM tenant_search_documents WHERE hash IS NOT NULL ORDER BY id DESC LIMIT 1 OFFSET $1";
+const REMOVE_OLD = `
+  DELETE FROM tenant_search_vectors AS vectors
+  WHERE document <= $1 AND NOT may_be_unused
+    AND (SELECT 1 FROM tenant_search_documents WHERE hash = vectors.hash AND id > $1 LIMIT 1) IS NULL`;
 /** Stores no vector for a document that was removed meanwhile. */
 const STORE = `
   INSERT INTO search_vectors (hash, model, document, signs, bytes)
@@ -24,7 +30,7 @@ const STORE = `
   FROM tenant_search_documents WHERE id = ANY ($2) ON CONFLICT DO NOTHING`;
 /** Returns no row while another gateway waits for the model. That one continues until no text is left. */
 const POSITION = `
-  SELECT greatest(CASE WHEN model = $2 THEN embedded ELSE 0 END, last_document - ${MAX_VECTORS}) AS embedded,
+  SELECT CASE WHEN model = $2 THEN embedded ELSE 0 END AS embedded, last_document AS last,
     model = $2 AND ${HAS_OUTDATED_VECTORS} AS "hasOutdated"
   FROM tenant_search_progress
   WHERE embedder = $1 OR embedded_at < now() - interval '${EMBEDDING_MS} ms' OR NOT EXISTS (SELECT FROM beats WHERE gateway = embedder)`;
@@ -37,7 +43,7 @@ const ADVANCE = `
     model_changed_at = CASE WHEN model NOT IN ('', $2) THEN now() WHEN NOT ${HAS_OUTDATED_VECTORS} THEN model_changed_at END`;
 const REMOVE_UNUSED = `
   DELETE FROM tenant_search_vectors AS vectors
-  WHERE may_be_unused AND (SELECT 1 FROM tenant_search_documents WHERE hash = vectors.hash AND id > ${FIRST_KEPT} LIMIT 1) IS NULL`;
+  WHERE may_be_unused AND (SELECT 1 FROM tenant_search_documents WHERE hash = vectors.hash LIMIT 1) IS NULL`;
 /** The function of pgvector 0.7 and newer, if the role may call it. */
 const PGVECTOR = `
   SELECT extnamespace::regnamespace || '.hamming_distance' AS name FROM pg_extension JOIN pg_proc ON pronamespace = extnamespace
@@ -51,7 +57,7 @@ const NEAREST = `
     SELECT hash, ${DISTANCE} AS distance FROM tenant_search_vectors WHERE model = $1 AND length(signs) = length($2::varbit)
     ORDER BY distance, document LIMIT ${CANDIDATES}
   ) AS near, LATERAL (
-    SELECT id FROM tenant_search_documents WHERE hash = near.hash AND id > ${FIRST_KEPT} ORDER BY id LIMIT ${CANDIDATES}
+    SELECT id FROM tenant_search_documents WHERE hash = near.hash ORDER BY id LIMIT ${CANDIDATES}
   ) AS documents
   ORDER BY distance, id LIMIT ${CANDIDATES}`;
 
@@ -60,26 +66,40 @@ export async function storeVectors(
   query: Query,
   gateway: string,
   { model, vectors }: IndexCalls["embed"]["request"],
+  maxVectors = MAX_VECTORS,
 ): Promise<EmbeddedText[]> {
   await query(`SELECT pg_advisory_xact_lock(${INDEX_LOCK})`);
   if (vectors.length > 0) {
     const stored = vectors.map(([, vector]) => (vector === null ? { signs: null, bytes: null } : toColumns(vector)));
     await query(STORE, [model, vectors.map(([id]) => id), stored.map(({ signs }) => signs), stored.map(({ bytes }) => bytes)]);
   }
-  const [position] = await query<{ embedded: number; hasOutdated: boolean | null }>(POSITION, [gateway, model]);
+  const [position] = await query<{ embedded: number; last: number; hasOutdated: boolean | null }>(POSITION, [gateway, model]);
   if (position === undefined) return [];
   if (position.hasOutdated) await query("DELETE FROM tenant_search_vectors WHERE model <> $1", [model]);
+  const { embedded, last } = position;
+  const beginsBacklog = vectors.length === 0 && last - embedded > maxVectors;
+  const tooOld = beginsBacklog ? await removeOldVectors(query, maxVectors) : 0;
   const next = await query<Pick<StoredDocument, "id" | "type" | "title" | "text"> & { hash: string }>(WITHOUT_VECTOR, [
     model,
-    position.embedded,
+    Math.max(embedded, tooOld),
   ]);
   await query(ADVANCE, [next.length > 0 ? gateway : null, model, next[0]?.id ?? null]);
+  const reached = next[0] === undefined ? last : next[0].id - 1;
+  const blockOf = (id: number) => Math.floor(id / (SURPLUS * maxVectors));
+  if (!beginsBacklog && last > maxVectors && blockOf(reached) > blockOf(embedded)) await removeOldVectors(query, maxVectors);
   return next
     .filter((document) => next.find(({ hash }) => hash === document.hash) === document)
     .map(({ id, type, title, text }) => ({
       id,
       text: embeddedTextOf({ type, title: fromStoredText(title), text: fromStoredText(text) }) ?? "",
     }));
+}
+
+/** Keeps only the vectors of the newest texts. Returns the ID of the last document that is too old; 0 if there is none. */
+async function removeOldVectors(query: Query, maxVectors: number): Promise<number> {
+  const [tooOld] = await query<{ id: number }>(LAST_TOO_OLD, [maxVectors]);
+  if (tooOld !== undefined) await query(REMOVE_OLD, [tooOld.id]);
+  return tooOld?.id ?? 0;
 }
 
 /** Removes the vectors of removed texts. Call it after the last step, so that a text that is only indexed again keeps its vector. */

@@ -10,7 +10,8 @@ export const BATCH = 32;
 export const EMBEDDING_MS = 120_000;
 /** Length of the beginning of a text that the model receives. */
 const EMBEDDED_LENGTH = 2000;
-/** Number of the newest documents that have a vector, because a search scans all of them. */
+export const TYPES_WITHOUT_VECTOR: readonly Document["type"][] = ["entry", "setting", "tool_call", "file_change"];
+/** Number of the newest documents of the other types that have a vector, because a search scans all of them. */
 export const MAX_VECTORS = 200_000;
 /** Number of vectors that are selected by their signs, and then ordered exactly. */
 export const CANDIDATES = 200;
@@ -19,7 +20,7 @@ const SMALL_INDEX_DISCOUNT = 0.25;
 
 /** Returns the text that the model receives for a document; null if it gets no vector. Pure. */
 export function embeddedTextOf({ type, title, text }: Pick<Document, "type" | "title" | "text">): string | null {
-  if (["entry", "setting", "tool_call", "file_change"].includes(type)) return null;
+  if (TYPES_WITHOUT_VECTOR.includes(type)) return null;
   return beginningOf(`${title} ${beginningOf(text, EMBEDDED_LENGTH)}`.trim(), EMBEDDED_LENGTH);
 }
 

@@ -5,8 +5,12 @@ import { OpenDatabase } from "../../../core/storage/open-database.ts";
 import { openSnapshot } from "../../../core/storage/read-database.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import { FORMAT, type RunSql } from "../index/engine.ts";
+import { TYPES_WITHOUT_VECTOR } from "../index/vectors.ts";
 import { withPlainText } from "./stored-text.ts";
 import { secureDelete, termTable } from "./word-tables.ts";
+
+/** Condition on documents. */
+export const GETS_VECTOR = `type NOT IN ('${TYPES_WITHOUT_VECTOR.join("', '")}')`;
 
 const SCHEMA = `
   -- One row.
@@ -45,6 +49,7 @@ const SCHEMA = `
     text ANY NOT NULL
   ) STRICT;
   CREATE INDEX documents_by_source ON documents (source, seq);
+  CREATE INDEX documents_with_vector ON documents (id) WHERE ${GETS_VECTOR};
 
   -- The range of documents of each day, which limits a search by time.
   CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT;

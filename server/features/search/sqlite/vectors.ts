@@ -2,12 +2,13 @@ import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import type { EmbeddedText, IndexCalls, Meaning } from "../index/calls.ts";
 import type { StoredDocument } from "../index/document.ts";
 import { BATCH, CANDIDATES, embeddedTextOf, MAX_VECTORS, nearestFirst, quantize } from "../index/vectors.ts";
+import { GETS_VECTOR } from "./index-file.ts";
 import { dropKeptVectors } from "./kept-vectors.ts";
 
-const FIRST_KEPT = `(SELECT coalesce(max(id), 0) - ${MAX_VECTORS} FROM documents)`;
+const LAST_TOO_OLD = `SELECT id FROM documents WHERE ${GETS_VECTOR} ORDER BY id DESC LIMIT 1 OFFSET ?`;
 const WITHOUT_VECTOR = `
   SELECT * FROM documents
-  WHERE id > max((SELECT embedded FROM progress), ${FIRST_KEPT}) AND type NOT IN ('entry', 'setting', 'tool_call', 'file_change')
+  WHERE id > max((SELECT embedded FROM progress), ?) AND ${GETS_VECTOR}
     AND id NOT IN (SELECT id FROM signs) ORDER BY id LIMIT ${BATCH}`;
 const NEAREST = `
   WITH candidates AS MATERIALIZED (
@@ -15,12 +16,17 @@ const NEAREST = `
   SELECT id, bytes FROM candidates JOIN vectors USING (id)`;
 
 /** Stores vectors, and returns the next texts that have none. Vectors of another model are removed. */
-export function storeVectors(index: OpenDatabase, { model, vectors }: IndexCalls["embed"]["request"]): EmbeddedText[] {
+export function storeVectors(
+  index: OpenDatabase,
+  { model, vectors }: IndexCalls["embed"]["request"],
+  maxVectors = MAX_VECTORS,
+): EmbeddedText[] {
   const isNewModel = index.statement("UPDATE progress SET model = ?, embedded = 0 WHERE model <> ?").run(model, model).changes > 0;
   const isRebuilt = index.statement("UPDATE progress SET embedded = 0 WHERE embedded < 0").run().changes > 0;
   if (isNewModel) dropKeptVectors(index);
+  const tooOld = index.statement(LAST_TOO_OLD).pluck().get(maxVectors) ?? 0;
   for (const table of ["signs", "vectors"])
-    index.statement(`DELETE FROM ${table} WHERE ${isNewModel ? "TRUE" : `id <= ${FIRST_KEPT}`}`).run();
+    index.statement(`DELETE FROM ${table} WHERE id <= ?`).run(isNewModel ? Number.MAX_SAFE_INTEGER : tooOld);
   // In an index that was rebuilt meanwhile, the IDs mean other documents.
   for (const [id, vector] of isNewModel || isRebuilt ? [] : vectors) {
     index.statement("UPDATE progress SET embedded = ?").run(id);
@@ -29,7 +35,7 @@ export function storeVectors(index: OpenDatabase, { model, vectors }: IndexCalls
     index.statement("INSERT OR REPLACE INTO signs SELECT id, ? FROM documents WHERE id = ?").run(bits, id);
     index.statement("INSERT OR REPLACE INTO vectors SELECT id, ? FROM documents WHERE id = ?").run(bytes, id);
   }
-  const next = index.statement(WITHOUT_VECTOR).all() as StoredDocument[];
+  const next = index.statement(WITHOUT_VECTOR).all(tooOld) as StoredDocument[];
   if (next.length === 0) index.statement("UPDATE progress SET embedded = (SELECT coalesce(max(id), 0) FROM documents)").run();
   return next.map((document) => ({ id: document.id, text: embeddedTextOf(document) ?? "" }));
 }
