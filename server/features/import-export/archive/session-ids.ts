@@ -27,6 +27,7 @@ export interface SessionIdsOptions extends Pick<ThreadContext, "layout" | "usedI
 export class SessionIds {
   readonly #options: SessionIdsOptions;
   readonly #added: Set<string>;
+  readonly #unreported: Set<string>;
   /** Reads the tenant's file, because a question to the main thread for each session slows an import by a quarter. Null in a cluster. */
   readonly #usedInFile: Database.Statement<[string], UsedId> | null;
   #foreign: ReadonlySet<string> = new Set();
@@ -34,6 +35,7 @@ export class SessionIds {
   constructor(options: SessionIdsOptions) {
     this.#options = options;
     this.#added = new Set(options.added);
+    this.#unreported = new Set(options.added);
     const { layout, tenantId } = options;
     this.#usedInFile = layout.hasCopies
       ? null
@@ -61,6 +63,11 @@ export class SessionIds {
   /** Records that the import adds a session. The registry lists it only later. */
   take(id: string): void {
     this.#added.add(id);
+  }
+
+  /** Returns true, once, for a session that an earlier attempt has added. The findings of that attempt are lost. */
+  takeUnreported(id: string): boolean {
+    return this.#unreported.delete(id);
   }
 
   close(): void {

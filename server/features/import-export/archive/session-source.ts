@@ -41,6 +41,8 @@ export interface ReadSession {
   readonly record: SessionRecord | null;
   /** Contents of the pack that waits in that folder. */
   readonly checkpoints?: ArchivedCheckpoints | undefined;
+  /** Whether an earlier attempt of the import has added it, so that its omitted parts belong in the report. */
+  readonly isRecounted?: boolean;
   readonly log?: LogOrigin;
 }
 

@@ -96,8 +96,8 @@ export class LogImport {
     if (session === null) return null;
     const checkout = { folder: shown(folder), branch: shown(branch), remote: shown(remote) };
     const log = { product, entry, checkout, updatedAt };
+    if (session.record !== null || session.isRecounted) this.#context.tally.add(omitted.take());
     if (session.record === null) return { ...session, log };
-    this.#context.tally.add(omitted.take());
     const importedFrom = { product, id: shown(id), folder: checkout.folder, branch: checkout.branch, updatedAt };
     return {
       ...session,

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { rm } from "node:fs/promises";
 import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
 import { inOneLine } from "../../../../core/util/in-one-line.ts";
@@ -34,7 +35,7 @@ export async function conversationSession(
   }
   const key = conversation.id ?? hashOf(conversation);
   const { id, exists } = await ids.choose(`${scope}/${key}`, null);
-  if (exists) return { originalId: null, id, record: null };
+  if (exists && !ids.takeUnreported(id)) return { originalId: null, id, record: null };
   const start = conversation.createdAt ?? messages.find(({ time }) => time !== null)?.time ?? conversation.updatedAt ?? now;
   const metadata = { importedFrom: { product, id: conversation.id?.slice(0, ID_LENGTH).toWellFormed() ?? null } };
   const session = { agentType, name: nameOf(conversation), projectId: null, metadata, cwd: null, createdBy: userId, visibility };
@@ -44,6 +45,11 @@ export async function conversationSession(
     const omit = tally.omit.bind(tally);
     for (const event of conversationEvents(messages, { sessionId: id, userId, start, mediaOf, omit })) append(...event);
   });
+  if (exists) {
+    // It was built only to count what it omits.
+    for (const path of staging.foldersOf(id)) await rm(path, { recursive: true, force: true });
+    return { originalId: null, id, record: null, isRecounted: true };
+  }
   ids.take(id);
   return { originalId: null, id, record: built };
 }

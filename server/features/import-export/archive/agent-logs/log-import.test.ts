@@ -1,0 +1,38 @@
+import { existsSync } from "node:fs";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import { Layout } from "../../../../core/storage/layout.ts";
+import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
+import { Tally } from "../../tally.ts";
+import { assistant, claudeLog, user } from "../../testing/agent-logs.ts";
+import { OMITTED } from "../conversations/conversation.ts";
+import { SessionIds } from "../session-ids.ts";
+import { LogImport } from "./log-import.ts";
+
+const LOG = Buffer.from(claudeLog([user("Go"), assistant("Yes"), user("Wrong"), user("Right", { parentUuid: "u1" })]));
+
+/** @param added sessions of earlier attempts */
+async function attempt(added: string[]) {
+  const root = await temporaryFolder();
+  const layout = new Layout({ root, shared: { root, gatewayId: "a" } });
+  const shared = { layout, tenantId: "acme", usedIds: async () => [] };
+  const tally = new Tally();
+  const logs = new LogImport(
+    {
+      ...{ ...shared, tally, staging: layout, limits: LIMITS, checkAborted: () => undefined, now: 0, next: new Int32Array(1) },
+      ...{ userId: "ada", agentType: "echo", keepsAuthors: false, keepsModes: false, isPrivate: true },
+      visibility: "private",
+      ids: new SessionIds({ ...shared, copyKey: null, added }),
+    },
+    LOG.length,
+  );
+  await logs.open([{ name: "a.jsonl", size: LOG.length, read: () => [LOG] }]);
+  const id = (await Array.fromAsync(logs.sessions()))[0]?.session?.id ?? "";
+  return { id, isStaged: existsSync(layout.session(id)), omitted: tally.findings.omitted };
+}
+
+test("a further attempt reports the omitted parts of the sessions that the first one has added", async () => {
+  const first = await attempt([]);
+  expect(first).toMatchObject({ isStaged: true, omitted: [{ reason: OMITTED.branches, count: 1 }] });
+  expect(await attempt([first.id])).toEqual({ ...first, isStaged: false });
+});
