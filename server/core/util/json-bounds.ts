@@ -22,6 +22,24 @@ const END_BYTES = 4096;
  */
 export function exceededBound(text: string, maxValues: number, maxDepth = maxValues): "values" | "depth" | null {
   if (text.length <= Math.min(maxValues, maxDepth)) return null;
+  const count = countValues(text, maxValues, maxDepth);
+  return typeof count === "number" ? null : count;
+}
+
+/** Whether texts have more than a number of values together. */
+export function hasMoreValues(texts: readonly string[], maxValues: number): boolean {
+  if (texts.reduce((sum, { length }) => sum + length, 0) <= maxValues) return false;
+  let left = maxValues;
+  for (const text of texts) {
+    const count = countValues(text, left, left);
+    if (typeof count !== "number") return true;
+    left -= count;
+  }
+  return false;
+}
+
+/** Returns the number of values, or the first limit that is exceeded. */
+function countValues(text: string, maxValues: number, maxDepth: number): number | "values" | "depth" {
   let depth = 0;
   let values = 0;
   let strings = 0;
@@ -29,16 +47,16 @@ export function exceededBound(text: string, maxValues: number, maxDepth = maxVal
     const unit = text.charCodeAt(at);
     if (unit === QUOTE) {
       // A value has at most a name and a text. Beyond that, parsing fails here at the latest.
-      if (++strings > 2 * values + 1) return null;
+      if (++strings > 2 * values + 1) return values;
       at = endOfString(text, at);
     } else if (unit === COMMA || isOpening(unit)) {
       if (unit !== COMMA && ++depth > maxDepth) return "depth";
       if (++values > maxValues) return "values";
     } else if (isClosing(unit)) {
-      if (--depth <= 0) return null;
+      if (--depth <= 0) return values;
     } else if (text.charCodeAt(at + 1) !== QUOTE) at = endOf(FILLER, text, at) - 1;
   }
-  return null;
+  return values;
 }
 
 /** Returns a JSON object with the short fields at the start and end of a large one, where clients put the type and ID of a message. */

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts";
+import { asBuffer } from "../../core/threads/as-buffer.ts";
 import { TaskLimitError } from "../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
 import { invalidSkill } from "./invalid-skill.ts";
@@ -42,6 +43,5 @@ export function packSkill(
 
 /** Restores the class of a file's content, which arrives from another thread as a `Uint8Array`. */
 export function withBuffer(file: RawFile): RawFile {
-  const { buffer, byteOffset, byteLength } = file.content;
-  return { ...file, content: Buffer.from(buffer, byteOffset, byteLength) };
+  return { ...file, content: asBuffer(file.content) };
 }

@@ -1,3 +1,4 @@
+import { asBuffer } from "../../core/threads/as-buffer.ts";
 import { serveTasks } from "../../core/threads/serve-tasks.ts";
 import { cutTo, type ExtractedText } from "./extracted-text.ts";
 import { TextCollector } from "./text-collector.ts";
@@ -14,10 +15,6 @@ export interface DocumentTasks {
   text: Extraction;
   decode: { request: Uint8Array; result: TextDocument | null };
   encode: { request: TextDocument; result: Uint8Array | null };
-}
-
-function asBuffer({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
-  return Buffer.from(buffer, byteOffset, byteLength);
 }
 
 serveTasks<DocumentTasks>({

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import type { ArchiveManifest } from "../../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import { hasMoreValues } from "../../../core/util/json-bounds.ts";
 import { giveWay } from "../../../core/util/thread-priority.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roomEventsEntry, sessionEntries } from "./archive-format.ts";
 import { linePieces, readFilePieces } from "./file-pieces.ts";
-import { hasMoreValues } from "./json-values.ts";
 import { exportSession, type PackedCheckpoints } from "./session-export.ts";
 import type { ThreadContext } from "./thread-context.ts";
 import { type ZipPart, ZipWriter } from "./zip-writer.ts";

@@ -3,6 +3,7 @@ import * as validators from "../../../../generated/gateway/archive-validators.js
 import type { ImportFormat } from "../../../../generated/gateway/types.ts";
 import type { Validator } from "../../../../generated/runtime/validation.ts";
 import { type Folders, Layout } from "../../../core/storage/layout.ts";
+import { hasMoreValues } from "../../../core/util/json-bounds.ts";
 import { giveWay } from "../../../core/util/thread-priority.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
@@ -14,7 +15,6 @@ import { ConversationImport } from "./conversations/conversation-import.ts";
 import { type ExportFile, hasConversations, NestedArchives } from "./conversations/nested-archives.ts";
 import { hasRoom } from "./disk-room.ts";
 import { eachLine, readFilePieces } from "./file-pieces.ts";
-import { hasMoreValues } from "./json-values.ts";
 import { ListedEntries } from "./listed-entries.ts";
 import { roomEventReader } from "./room-events.ts";
 import { SessionIds, type SessionIdsOptions } from "./session-ids.ts";

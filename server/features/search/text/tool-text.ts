@@ -1,6 +1,7 @@
 import { win32 } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ToolCallUpdate, ToolKind } from "../../../../generated/gateway/types.ts";
+import { PATCHED_FILE } from "../../../core/util/patched-file.ts";
 import { digestOf, linesOf } from "./output-digest.ts";
 import { beginningOf } from "./words.ts";
 
@@ -17,8 +18,6 @@ const CHANGING: readonly (ToolKind | undefined)[] = ["edit", "delete", "move"];
 /** Kinds of tools whose results repeat files, pages or thoughts. */
 const QUOTING: readonly (ToolKind | undefined)[] = [...CHANGING, "read", "search", "fetch", "think"];
 const PATH_FIELD = /paths?$|^file(_?name)?s?$|_file$|^(source|destination)$/i;
-/** Header of a file in the input of `apply_patch`, which also runs as a command. */
-const PATCHED_FILE = /^\*\*\* (?:(?:Add|Update|Delete) File|Move to): (.+)$/gm;
 /** Images and other binary data in Base64. */
 const ENCODED = /(?<![\w+/])[\w+/]{200}[\w+/]*/g;
 const MAX_DEPTH = 8;
@@ -51,7 +50,7 @@ function pathsOf(tool: ToolState): string[] {
 }
 
 function patchedPaths({ input, content = [] }: ToolState): string[] {
-  const headers = textsIn(input).flatMap((text) => Array.from(text.matchAll(PATCHED_FILE), ([, path = ""]) => path));
+  const headers = textsIn(input).flatMap((text) => Array.from(text.matchAll(PATCHED_FILE), ([, , path = ""]) => path));
   return [...headers, ...content.flatMap((block) => (block.type === "diff" ? block.path : []))];
 }
 

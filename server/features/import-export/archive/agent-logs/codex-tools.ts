@@ -1,8 +1,8 @@
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { PATCHED_FILE } from "../../../../core/util/patched-file.ts";
 import { type Diff, listIn, recordIn, type ToolOutcome, type ToolPart, textIn } from "../conversations/conversation.ts";
 import { type Fields, relativePath } from "./agent-log.ts";
 
-const PATCHED_FILE = /^\*\*\* (Add File|Update File|Delete File|Move to): (.+)$/m;
 const EXIT_CODE = /^(?:Exit code:|Process exited with code) (-?\d+)$/m;
 const FAILURE = /^(aborted|Script failed|apply_patch verification failed|failed |execution error|(exec command|patch) rejected)/;
 

@@ -2,12 +2,12 @@ import { pipeline, Readable } from "node:stream";
 import { createGunzip, createZstdDecompress } from "node:zlib";
 import { encodingOf } from "../../../../../packages/text-files/decode-text.ts";
 import { isRecord } from "../../../../core/util/is-record.ts";
+import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
 import { TransferError } from "../../transfer-error.ts";
 import type { ArchiveLimits } from "../archive-format.ts";
 import type { ExportFile } from "../conversations/nested-archives.ts";
 import { eachLine } from "../file-pieces.ts";
-import { hasMoreValues } from "../json-values.ts";
 import type { Fields } from "./agent-log.ts";
 
 /** Decompressors by the first bytes of their input. */

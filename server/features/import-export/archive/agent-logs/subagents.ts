@@ -1,4 +1,4 @@
-import { type Message, type OmitParts, recordIn, type ToolPart, textOf } from "../conversations/conversation.ts";
+import { type Message, mergedByTime, type OmitParts, recordIn, type ToolPart, textOf } from "../conversations/conversation.ts";
 import { type AgentLog, callsOf } from "./agent-log.ts";
 
 export const UNUSED_SUBAGENTS = "sub-agents that belong to no imported turn";
@@ -38,15 +38,4 @@ function promptOf({ input }: ToolPart): unknown {
 
 function timeOrZero(message: Message | undefined): number {
   return message?.time ?? 0;
-}
-
-/** Merges two lists, and keeps the order of each. */
-function mergedByTime(messages: readonly Message[], added: readonly Message[]): Message[] {
-  let next = 0;
-  const merged = messages.flatMap((message) => {
-    const first = next;
-    while (next < added.length && timeOrZero(added[next]) < timeOrZero(message)) next++;
-    return [...added.slice(first, next), message];
-  });
-  return [...merged, ...added.slice(next)];
 }

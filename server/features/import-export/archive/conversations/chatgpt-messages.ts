@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { ToolKind } from "../../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../../core/util/is-record.ts";
+import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
-import { hasMoreValues } from "../json-values.ts";
 import type { Canvas } from "./chatgpt-canvas.ts";
 import { contentOf, searchResults } from "./chatgpt-content.ts";
 import { resolveMarks, withoutPrivateCharacters } from "./chatgpt-marks.ts";

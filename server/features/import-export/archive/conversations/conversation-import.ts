@@ -1,9 +1,9 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { isRecord } from "../../../../core/util/is-record.ts";
+import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
 import type { Location } from "../../tally.ts";
 import { TransferError } from "../../transfer-error.ts";
-import { hasMoreValues } from "../json-values.ts";
 import type { ImportContext, ReadSession, SessionSource } from "../session-source.ts";
 import { chatGptConversation } from "./chatgpt-export.ts";
 import { claudeConversation } from "./claude-export.ts";

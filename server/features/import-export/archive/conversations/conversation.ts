@@ -147,3 +147,14 @@ export function recordIn(value: unknown): Record<string, unknown> {
 export function listIn(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
+
+/** Inserts messages by their time. The others keep their order. */
+export function mergedByTime(messages: readonly Message[], added: readonly Message[]): Message[] {
+  let latest = 0;
+  const timed = messages.map((message) => {
+    latest = Math.max(latest, message.time ?? 0);
+    return { message, at: latest };
+  });
+  const all = [...timed, ...added.map((message) => ({ message, at: message.time ?? latest }))];
+  return all.sort((one, other) => one.at - other.at).map(({ message }) => message);
+}

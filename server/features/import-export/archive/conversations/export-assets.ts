@@ -2,11 +2,11 @@ import { posix } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
 import type { Tally } from "../../tally.ts";
 import { TransferError } from "../../transfer-error.ts";
-import { hasMoreValues } from "../json-values.ts";
-import { type Conversation, filesOf, type Json, listIn, type Message, recordIn, textIn, timeOf } from "./conversation.ts";
+import { type Conversation, filesOf, type Json, listIn, type Message, mergedByTime, recordIn, textIn, timeOf } from "./conversation.ts";
 import type { ExportFile } from "./nested-archives.ts";
 
 /** ID with which ChatGPT begins the name of an upload, an image or a recording. */
@@ -55,7 +55,7 @@ export class ExportAssets {
     const known = new Set(filesOf(conversation.messages).map(({ id }) => id));
     const images = (this.#images.get(conversation.id) ?? []).filter((image) => !known.has(textIn(image["file_id"])));
     this.#images.delete(conversation.id);
-    const messages = merged(conversation.messages, images.map(imageMessage));
+    const messages = mergedByTime(conversation.messages, images.map(imageMessage));
     for (const file of filesOf(messages).flatMap(({ id }) => this.find(id) ?? [])) this.#unused.delete(file);
     return { ...conversation, messages };
   }
@@ -86,15 +86,4 @@ export class ExportAssets {
 
 function imageMessage({ file_id, file_name, file_upload_time }: Json): Message {
   return { side: "agent", parts: [{ type: "file", id: textIn(file_id), name: textIn(file_name) }], time: timeOf(file_upload_time) };
-}
-
-/** Inserts messages by their time. The others keep their order. */
-function merged(messages: readonly Message[], added: readonly Message[]): Message[] {
-  let latest = 0;
-  const timed = messages.map((message) => {
-    latest = Math.max(latest, message.time ?? 0);
-    return { message, at: latest };
-  });
-  const all = [...timed, ...added.map((message) => ({ message, at: message.time ?? latest }))];
-  return all.sort((one, other) => one.at - other.at).map(({ message }) => message);
 }
