@@ -9,7 +9,7 @@ export const LIMITS = {
   jsonDepth: 64,
   /** Maximum number of array items and object members in a frame or JSON body. An empty array or object counts as having one. In values. */
   jsonValues: 100000,
-  /** Maximum number of array items and object members in a body of SCIM, a message of an agent, or a request of an agent to a model. In values. */
+  /** Maximum number of array items and object members in a body of SCIM or a webhook, a message of an agent, or a request of an agent to a model. In values. */
   bulkJsonValues: 250000,
   /** Maximum number of lines of a file whose diff is shown. In lines. */
   diffLines: 100000,

@@ -17,7 +17,7 @@ enum Limit {
   /** Maximum number of array items and object members in a frame or JSON body. An empty array or object counts as having one. */
   @unit("values") jsonValues: 100000,
 
-  /** Maximum number of array items and object members in a body of SCIM, a message of an agent, or a request of an agent to a model. */
+  /** Maximum number of array items and object members in a body of SCIM or a webhook, a message of an agent, or a request of an agent to a model. */
   @unit("values") bulkJsonValues: 250000,
 
   /** Maximum number of lines of a file whose diff is shown. */

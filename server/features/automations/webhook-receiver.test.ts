@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Automation, RecordedRunPage } from "../../../generated/gateway/types.ts";
 import { SIGNATURE_SECONDS, type SignedRequest } from "../../core/security/signature-schemes.ts";
 import { received, SIGNERS } from "../../core/security/testing/signers.ts";
@@ -74,13 +75,18 @@ test("only requests that meet the conditions start runs", async () => {
   ];
   const body = { name: "Triage", agentType: "echo", prompt: "Go", triggers: [{ type: "webhook", scheme: "none", conditions }] };
   const { id, webhookUrl = "" } = (await (await gateway.request("POST", "/api/v1/automations", { body })).json()) as Automation;
-  const send = async (number: unknown, event = "issues") => {
+  const send = async (number: unknown, event = "issues", values = 0) => {
     const headers = { "content-type": "application/json", "x-github-event": event };
-    const response = await fetch(webhookUrl, { method: "POST", headers, body: JSON.stringify({ issue: { number } }) });
+    const response = await fetch(webhookUrl, {
+      method: "POST",
+      headers,
+      body: JSON.stringify({ issue: { number }, pad: Array(values).fill(0) }),
+    });
     return [response.status, await response.text()];
   };
   expect(await send(7)).toEqual([202, ""]);
-  expect(await send("8")).toEqual([202, ""]);
+  expect(await send("8", "issues", LIMITS.bulkJsonValues - 3)).toEqual([202, ""]);
+  expect(await send(7, "issues", LIMITS.bulkJsonValues - 2)).toEqual([400, expect.stringContaining("exceeds the maximum")]);
   expect(await send(9)).toEqual([200, "No run was started: body.issue.number does not meet the condition."]);
   expect(await send(undefined)).toMatchObject([200, expect.stringContaining("body.issue.number")]);
   expect(await send(7, "issue_comment")).toMatchObject([200, expect.stringContaining("headers.x-github-event")]);

@@ -51,7 +51,7 @@ export class WebhookReceiver {
    * Handles a request to `/hooks/{automationId}/{secret}`. A delivery starts one run, and another one only if that has failed.
    *
    * @throws GatewayError NOT_FOUND for a wrong URL; AUTH_FAILED for a wrong signature; INVALID_STATE if the automation is paused;
-   *   RATE_LIMITED if its queue is full
+   *   RATE_LIMITED if its queue is full; INVALID_JSON if its JSON exceeds a limit
    */
   async receive(automationId: string, secret: string, request: SignedRequest): Promise<WebhookAnswer> {
     const { storage, runs, now } = this.#options;
@@ -118,7 +118,7 @@ function keyOf({ headers }: SignedRequest): string | null {
   return key === undefined ? null : createHash("sha256").update(key).digest("base64url");
 }
 
-/** Returns the data of a request for the prompt: its body, parsed if it is a form or JSON within the limits, and some of its headers. */
+/** Returns the data of a request for the prompt: its body, parsed if it is a form or JSON, and some of its headers. */
 function inputOf({ headers, body }: SignedRequest): { body: unknown; headers: Record<string, unknown> } {
   const text = body.toString("utf8");
   const form = headers["content-type"]?.startsWith("application/x-www-form-urlencoded")
@@ -126,7 +126,10 @@ function inputOf({ headers, body }: SignedRequest): { body: unknown; headers: Re
     : null;
   // GitHub and Slack send JSON in a field of a form.
   const json = form?.["payload"] ?? text;
-  const isParsed = exceededBound(json, LIMITS.jsonValues, LIMITS.jsonDepth) === null;
-  const parsed = (isParsed ? parsedJson(json) : undefined) ?? form ?? text;
+  if (/^\s*[[{]/.test(json) && exceededBound(json, LIMITS.bulkJsonValues, LIMITS.jsonDepth) !== null) {
+    const maximum = `${LIMITS.bulkJsonValues} values or ${LIMITS.jsonDepth} levels`;
+    throw new GatewayError("INVALID_JSON", `The JSON of the request exceeds the maximum of ${maximum}. Send less data.`);
+  }
+  const parsed = parsedJson(json) ?? form ?? text;
   return { body: parsed, headers: Object.fromEntries(Object.entries(headers).filter(([name]) => SHOWN_HEADER.test(name))) };
 }

@@ -17,7 +17,7 @@ JSON_VALUES: Final = 100000
 """Maximum number of array items and object members in a frame or JSON body. An empty array or object counts as having one. In values."""
 
 BULK_JSON_VALUES: Final = 250000
-"""Maximum number of array items and object members in a body of SCIM, a message of an agent, or a request of an agent to a model. In values."""
+"""Maximum number of array items and object members in a body of SCIM or a webhook, a message of an agent, or a request of an agent to a model. In values."""
 
 DIFF_LINES: Final = 100000
 """Maximum number of lines of a file whose diff is shown. In lines."""
