@@ -8,10 +8,10 @@ import { giveWay } from "../../../core/util/thread-priority.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
 import { isLogName } from "./agent-logs/log-folder.ts";
-import { LogImport } from "./agent-logs/log-import.ts";
+import type { LogImport } from "./agent-logs/log-import.ts";
 import { type ListName, listEntry, MANIFEST, roomEventsEntry } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
-import { ConversationImport } from "./conversations/conversation-import.ts";
+import type { ConversationImport } from "./conversations/conversation-import.ts";
 import { type ExportFile, hasConversations, NestedArchives } from "./conversations/nested-archives.ts";
 import { hasRoom } from "./disk-room.ts";
 import { eachLine, readFilePieces } from "./file-pieces.ts";
@@ -190,15 +190,15 @@ export class ArchiveImport {
       zip.entries.find(({ name }) => name === MANIFEST) ?? zip.entries.find(({ name }) => name.slice(name.indexOf("/") + 1) === MANIFEST);
     const isOwn = zip.entries.some(({ name }) => /(^|\/)sessions\/[^/]+\/session\.json$/.test(name));
     const named = isOwn || zip.entries.some(hasConversations) ? [] : zip.entries.filter(({ name }) => isLogName(name));
-    if (await this.#openLogs((logs) => logs.open(named.map((entry) => ({ ...entry, read: () => zip.read(entry) }))))) return;
+    const logFiles = named.map((entry) => ({ ...entry, read: () => zip.read(entry) }));
+    if (logFiles.length > 0 && (await this.#openLogs((logs) => logs.open(logFiles)))) return;
     this.#nested = new NestedArchives(statSync(this.#request.path).size, this.#context);
     const isForeign = !isOwn && (manifest === undefined || zip.entries.some(hasConversations));
     const all = isForeign ? await this.#nested.files(zip) : [];
     const { files, others } = Object.groupBy(all, (file) => (hasConversations(file) ? "files" : "others"));
     if (files !== undefined) {
       files.sort((a, b) => (a.name < b.name ? -1 : 1));
-      this.#openConversations(files, others);
-      return;
+      return this.#openConversations(files, others);
     }
     if (manifest === undefined) {
       throw new TransferError(
@@ -216,11 +216,12 @@ export class ArchiveImport {
   }
 
   async #openFile(file: ExportFile): Promise<void> {
-    if (!(await this.#openLogs((logs) => logs.openFile(file)))) this.#openConversations([file]);
+    if (!(await this.#openLogs((logs) => logs.openFile(file)))) await this.#openConversations([file]);
   }
 
   /** Returns whether `open` has found logs of coding agents. */
   async #openLogs(open: (logs: LogImport) => Promise<boolean>): Promise<boolean> {
+    const { LogImport } = await import("./agent-logs/log-import.ts");
     const logs = new LogImport(this.#context, statSync(this.#request.path).size);
     if (!(await open(logs))) return false;
     this.#bytes = logs.bytes;
@@ -229,7 +230,8 @@ export class ArchiveImport {
     return true;
   }
 
-  #openConversations(files: readonly ExportFile[], others: readonly ExportFile[] = []): void {
+  async #openConversations(files: readonly ExportFile[], others: readonly ExportFile[] = []): Promise<void> {
+    const { ConversationImport } = await import("./conversations/conversation-import.ts");
     this.#bytes = files.reduce((sum, { size }) => sum + size, 0);
     this.#conversations = new ConversationImport(files, this.#context, others);
     this.#source = this.#conversations.sessions();

@@ -21,11 +21,16 @@ export function checkedJson<Value>(text: string | null, validate: Validator): Va
   const value = parsedJson(text);
   if (value === undefined) throw new TransferError("The text is not valid JSON.");
   // Values from clients have this limit, and events and records put a few levels around them.
-  if (typeof value === "object" && value !== null && isDeeper(value, 2 * LIMITS.jsonDepth))
+  if (isNested(text) && typeof value === "object" && value !== null && isDeeper(value, 2 * LIMITS.jsonDepth))
     throw new TransferError(`The JSON is nested more than ${2 * LIMITS.jsonDepth} levels deep.`);
   if (validate(value)) return value as Value;
   const [{ path, message } = { path: "", message: "is not valid" }] = explain(validate.errors);
   throw new TransferError(`${path === "" ? "The value" : `The field ${path}`} ${truncate(message, REASON_LENGTH)}.`);
+}
+
+/** Whether JSON may have more than one level. */
+function isNested(text: string): boolean {
+  return text.includes("{", 1) || text.includes("[", 1);
 }
 
 export function isDeeper(value: object, levels: number): boolean {

@@ -178,9 +178,11 @@ function defectOf(entry: Entry, { archiveEntryBytes, archiveRatio }: ArchiveLimi
   return compressedSize > 2 * size + 1024 ? "The compressed data is much larger than the content." : null;
 }
 
-/** Reads the central directory without the thread pool, whose round trips take most of the time. */
+/** Reads the central directory in large pieces and without the thread pool, whose round trips take most of the time. */
 class SynchronousReader extends RandomAccessReader {
   readonly #file: number;
+  #ahead: Buffer = Buffer.alloc(0);
+  #start = 0;
 
   constructor(file: number) {
     super();
@@ -190,7 +192,12 @@ class SynchronousReader extends RandomAccessReader {
   override read(buffer: Buffer, offset: number, length: number, position: number, done: (error: Error | null) => void): void {
     let failure: Error | null = null;
     try {
-      if (readSync(this.#file, buffer, offset, length, position) < length) failure = new Error("unexpected end of file");
+      if (position < this.#start || position + length > this.#start + this.#ahead.length) {
+        this.#ahead = Buffer.concat([...readPieces(this.#file, Math.max(length, PIECE_BYTES), position)]);
+        this.#start = position;
+      }
+      const from = position - this.#start;
+      if (this.#ahead.copy(buffer, offset, from, from + length) < length) failure = new Error("unexpected end of file");
     } catch (error) {
       failure = error as Error;
     }
