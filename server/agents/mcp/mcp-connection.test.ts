@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { McpConnection, type McpServerPlace } from "./mcp-connection.ts";
 
 const outputSchema = { type: "object", properties: { word: { type: "string", pattern: "^(a+)+$" } } };
@@ -19,4 +20,14 @@ test("the patterns in the output schema of a tool are not run", async ({ signal 
   const connection = await McpConnection.open({ type: "http", name: "words", url: "http://mcp.test/", headers: [] }, place, signal);
   onTestFinished(() => connection.close());
   expect(await connection.call("word", {}, signal)).toMatchObject({ structuredContent: { word: "aaa!" } });
+});
+
+test.for(["application/json", "text/event-stream"])("a result with too many values fails its call: %s", async (type, { signal }) => {
+  const json = JSON.stringify({ result: Array(LIMITS.jsonValues).fill({}) });
+  const large = new Response(type === "application/json" ? json : `data: ${json}\n\n`, { headers: { "content-type": type } });
+  const fetch: typeof answer = async (url, init) => (String(init?.body).includes("tools/call") ? large : answer(url, init));
+  const place = { fetch } as McpServerPlace;
+  const connection = await McpConnection.open({ type: "http", name: "words", url: "http://mcp.test/", headers: [] }, place, signal);
+  await expect(connection.call("word", {}, signal)).rejects.toThrow(`maximum of ${LIMITS.jsonValues} values`);
+  expect(connection.isOpen).toBe(false);
 });

@@ -12,6 +12,7 @@ import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/
 import type { StreamingFetch } from "../../../packages/network/fetch.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { Sandbox } from "../process/sandbox.ts";
+import { withMessageLimit } from "./message-limit.ts";
 import { ProcessTransport } from "./process-transport.ts";
 
 /** Maximum time in ms until a server is ready. `npx` may have to download it first. */
@@ -44,12 +45,15 @@ export class McpConnection {
   readonly name: string;
   readonly tools: readonly McpTool[];
   readonly #client: Client;
+  /** Aborted, with the reason, when the connection ends because of a message of the server. */
+  readonly #unreadable: AbortSignal;
   #isOpen = true;
 
-  private constructor(name: string, client: Client, tools: readonly McpTool[]) {
+  private constructor(name: string, client: Client, tools: readonly McpTool[], unreadable: AbortSignal) {
     this.name = name;
     this.#client = client;
     this.tools = tools;
+    this.#unreadable = unreadable;
     client.onclose = () => {
       this.#isOpen = false;
     };
@@ -64,20 +68,23 @@ export class McpConnection {
    */
   static async open(server: McpServer, place: McpServerPlace, signal: AbortSignal, timeoutMs = START_MS): Promise<McpConnection> {
     const client = new Client({ name: "diminuendo", version: "1" }, { capabilities: {}, logger: {}, jsonSchemaValidator: UNCHECKED });
-    const transport = transportTo(server, place);
+    const unreadable = new AbortController();
+    unreadable.signal.addEventListener("abort", () => void client.close().catch(() => undefined));
+    const transport = transportTo(server, place, (error) => unreadable.abort(error));
     const limitMs = Math.min(timeoutMs, START_MS);
     const late = new AbortController();
     const stopWaiting = startTimeout(limitMs, () => late.abort());
-    const options = { signal: AbortSignal.any([signal, late.signal]), timeout: CALL_MS };
+    const options = { signal: AbortSignal.any([signal, late.signal, unreadable.signal]), timeout: CALL_MS };
     try {
       // The transport `sse` ignores the signal while it waits for its first event.
       await untilAborted(client.connect(transport, options), options.signal);
       const { tools } = client.getServerCapabilities()?.tools === undefined ? { tools: [] } : await client.listTools(undefined, options);
-      return new McpConnection(server.name, client, tools);
+      return new McpConnection(server.name, client, tools, unreadable.signal);
     } catch (error) {
       const exit = transport instanceof ProcessTransport ? transport.exit : null;
       const reason = exit ?? (late.signal.aborted ? `It was not ready within ${limitMs / 1000} s.` : null);
       await client.close().catch(() => undefined);
+      unreadable.signal.throwIfAborted();
       throw reason === null ? error : new Error(reason);
     } finally {
       stopWaiting();
@@ -91,10 +98,11 @@ export class McpConnection {
 
   /** @throws Error if the server does not answer, or rejects the call */
   call(name: string, input: Record<string, unknown>, signal: AbortSignal): Promise<CallToolResult> {
-    return this.#client.callTool(
-      { name, arguments: input },
-      { signal, timeout: CALL_MS, resetTimeoutOnProgress: true, onprogress: () => undefined },
-    );
+    return this.#client
+      .callTool({ name, arguments: input }, { signal, timeout: CALL_MS, resetTimeoutOnProgress: true, onprogress: () => undefined })
+      .catch((error: unknown) => {
+        throw this.#unreadable.reason ?? error;
+      });
   }
 
   async close(): Promise<void> {
@@ -102,13 +110,21 @@ export class McpConnection {
   }
 }
 
-function transportTo(server: McpServer, { sandbox, root, environment, fetch }: McpServerPlace): Transport {
+function transportTo(
+  server: McpServer,
+  { sandbox, root, environment, fetch }: McpServerPlace,
+  onUnreadable: (error: unknown) => void,
+): Transport {
   if (!("type" in server)) {
     const { command, args, env } = server;
-    return new ProcessTransport(sandbox, { command, args, cwd: root, env: { ...environment, ...valuesOf(env) }, shell: false });
+    return new ProcessTransport(
+      sandbox,
+      { command, args, cwd: root, env: { ...environment, ...valuesOf(env) }, shell: false },
+      onUnreadable,
+    );
   }
   // The transports follow redirects within the origin only, each by another call of `fetch`.
-  const options = { requestInit: { headers: valuesOf(server.headers) }, fetch };
+  const options = { requestInit: { headers: valuesOf(server.headers) }, fetch: withMessageLimit(fetch, onUnreadable) };
   const url = new URL(server.url);
   return server.type === "sse" ? new SSEClientTransport(url, options) : new StreamableHTTPClientTransport(url, options);
 }

@@ -2,6 +2,7 @@ import { type JSONRPCMessage, ReadBuffer, serializeMessage, type Transport } fro
 import { OutputTail } from "../process/output-tail.ts";
 import type { Command, RunningProcess } from "../process/process-group.ts";
 import type { Sandbox } from "../process/sandbox.ts";
+import { MessageLimit } from "./message-limit.ts";
 
 /** Time in ms in which a server has to exit after its input was closed. */
 const EXIT_MS = 2_000;
@@ -16,12 +17,16 @@ export class ProcessTransport implements Transport {
   readonly #sandbox: Sandbox;
   readonly #command: Command;
   readonly #received = new ReadBuffer();
+  readonly #limit = new MessageLimit("lines");
+  readonly #onUnreadable: (error: unknown) => void;
   readonly #stderr = new OutputTail(STDERR_BYTES);
   #group: RunningProcess | undefined;
   #isClosing = false;
   #hasExited = false;
 
-  constructor(sandbox: Sandbox, command: Command) {
+  /** @param onUnreadable called with the reason if the program is killed because of its output */
+  constructor(sandbox: Sandbox, command: Command, onUnreadable: (error: unknown) => void) {
+    this.#onUnreadable = onUnreadable;
     this.#sandbox = sandbox;
     this.#command = command;
   }
@@ -62,10 +67,11 @@ export class ProcessTransport implements Transport {
 
   #receive(chunk: Buffer): void {
     try {
+      this.#limit.check(chunk);
       this.#received.append(chunk);
       for (let message = this.#received.readMessage(); message !== null; message = this.#received.readMessage()) this.onmessage?.(message);
     } catch (error) {
-      this.onerror?.(error as Error);
+      this.#onUnreadable(error);
       void this.#group?.kill();
     }
   }
