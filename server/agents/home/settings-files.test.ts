@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { readHomeFile } from "./home-files.ts";
 import { copySignInFields } from "./settings-files.ts";
 import { folderWith } from "./testing/folder-with.ts";
@@ -20,4 +21,11 @@ test("large settings with comments keep their fields", async () => {
   const home = await folderWith({ [path]: `{ /* comment */ "notes": "${notes}", "key": "old", }` });
   await copySignInFields(home, { path, fields: ["key"], source: undefined });
   expect(JSON.parse((await readHomeFile(home, path)) ?? "")).toEqual({ notes });
+});
+
+test("settings with too many values are reported, and not overwritten", async () => {
+  const [path, text] = ["settings.json", JSON.stringify({ history: Array(LIMITS.bulkJsonValues).fill(0) })];
+  const [home, folder] = [await folderWith({ [path]: text }), await folderWith({ [path]: '{ "key": "new" }' })];
+  await expect(copySignInFields(home, { path, fields: ["key"], source: { folder, path } })).rejects.toThrow("values");
+  expect(await readHomeFile(home, path)).toBe(text);
 });

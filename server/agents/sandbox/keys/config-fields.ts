@@ -3,12 +3,17 @@ import { isRecord } from "../../../core/util/is-record.ts";
 import { parseSettings } from "../../home/parse-settings.ts";
 import { type Fields, fieldsOf } from "./model-apis.ts";
 
-/** Parses TOML, variables or JSON, by the file's name. Returns null for invalid text, which the agent reports itself. */
+/**
+ * Parses TOML, variables or JSON, by the file's name. Returns null for invalid text, which the agent reports itself.
+ *
+ * @throws what `parseSettings` throws
+ */
 export async function parseConfig(text: string, path = ""): Promise<Fields | null> {
+  if (!/\.(?:toml|env)$/.test(path)) return parseSettings(text);
   // Few sessions need this parser.
-  const parse = path.endsWith(".toml") ? (await import("smol-toml")).parse : path.endsWith(".env") ? parseEnv : parseSettings;
+  const parse = path.endsWith(".toml") ? (await import("smol-toml")).parse : parseEnv;
   try {
-    return await parse(text);
+    return parse(text);
   } catch {
     return null;
   }
