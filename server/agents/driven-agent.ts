@@ -1,5 +1,6 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
+import { pause } from "../core/util/time-slice.ts";
 import type { ModelClient } from "./model/requests/model-client.ts";
 import type { PodiumAccess } from "./podium/podium.ts";
 import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime } from "./runtime/agent-runtime.ts";
@@ -41,12 +42,24 @@ export function drivenAgent(entry: AgentConfig | undefined, services: SharedServ
   };
 }
 
+let acpRuntime: ReturnType<typeof loadAcpRuntime> | undefined;
+
+/** Loads the SDK and the runtime, each in a separate step. */
+async function loadAcpRuntime(): Promise<typeof import("./acp/acp-runtime.ts").AcpRuntime> {
+  await import("@agentclientprotocol/sdk");
+  await pause();
+  const { AcpRuntime } = await import("./acp/acp-runtime.ts");
+  await pause();
+  return AcpRuntime;
+}
+
 async function runtimeOf(entry: AgentConfig, { models, podium }: SharedServices): Promise<AgentRuntime> {
   switch (entry.runtime) {
     case "demo":
       return entry.script === "echo" ? (await import("./demo/echo.ts")).echo : (await import("./demo/coding-agent.ts")).codingAgent;
     case "acp": {
-      const { AcpRuntime } = await import("./acp/acp-runtime.ts");
+      acpRuntime ??= loadAcpRuntime();
+      const AcpRuntime = await acpRuntime;
       return new AcpRuntime(entry);
     }
     case "ensemble": {

@@ -11,6 +11,7 @@ const HEADER = "---\nname: large\ndescription: A large skill.\n";
 const filled = (unit: string, bytes: number) => unit.repeat(bytes / Buffer.byteLength(unit));
 const many = <T>(length: number, item: (index: number) => T) => Array.from({ length }, (_, index) => item(index));
 const withJson = (json: string) => `{"agentType":"echo","extra":${json}}`;
+const distinctNames = (values: number) => `{${many(values / 2, (n) => `"a${n}":{"b${n}":0}`)}}`;
 
 function form(files: Readonly<Record<string, string>>): FormData {
   const data = new FormData();
@@ -25,8 +26,17 @@ export const INPUTS: Readonly<Record<string, (tenant: Tenant) => Promise<unknown
   "JSON: 16 MiB of empty objects in a frame": (tenant) =>
     rejects(tenant.turn("echo", "Hello.", { extra: Array(Math.floor(FRAME / 3)).fill({}) }), /INVALID_JSON/),
   "JSON: 16 MiB of escapes": (tenant) => tenant.request(201, "sessions", withJson(`"${filled('\\"[', FRAME)}"`)),
-  "JSON: most values, all names different": (tenant) =>
-    tenant.request(201, "sessions", withJson(`{${many(LIMITS.jsonValues / 2 - 2, (n) => `"a${n}":{"b${n}":0}`)}}`)),
+  "JSON: most values, all names different": (tenant) => tenant.request(201, "sessions", withJson(distinctNames(LIMITS.jsonValues - 4))),
+  "JSON: most values for /acp": (tenant) => {
+    const params = `{"protocolVersion":1,"_meta":${distinctNames(LIMITS.jsonValues - 10)}}`;
+    return tenant.request(200, "/acp", `{"jsonrpc":"2.0","id":1,"method":"initialize","params":${params}}`);
+  },
+  "JSON: most values and most names for a webhook": async (tenant) => {
+    const automation = { name: "Hook", agentType: "echo", prompt: "Hello.", triggers: [{ type: "webhook", scheme: "none" }] };
+    const { pathname } = new URL(JSON.parse(await tenant.request(201, "automations", automation)).webhookUrl);
+    await tenant.request(202, pathname, Array(LIMITS.bulkJsonValues / 2).fill({}));
+    await tenant.request(202, pathname, distinctNames(90_000));
+  },
   "prompt: largest attachment": (tenant) =>
     tenant.turn("echo", "Hello.", { attachments: [{ name: "a.png", mimeType: "image/png", data: filled("AAAA", FRAME) }] }),
   "prompt: unfinished markup for the title": (tenant) => tenant.turn("echo", filled(`${"[".repeat(6000)}\n`, SCALARS.Prompt.maxLength)),

@@ -11,13 +11,13 @@ export class Tenant {
   }
 
   /**
-   * Sends a request below `/api/v1`, by `POST` if it has a body, and returns the response's body.
+   * Sends a request to a path that is relative to `/api/v1/`, by `POST` if it has a body, and returns the response's body.
    *
    * @throws Error for another status, so that an input that is rejected by mistake does not count as cheap
    */
   async request(status: number, path: string, body?: string | FormData | object): Promise<string> {
     const isForm = body instanceof FormData;
-    const response = await fetch(`http://127.0.0.1:${this.#port}/api/v1/${path}`, {
+    const response = await fetch(new URL(path, `http://127.0.0.1:${this.#port}/api/v1/`), {
       headers: { authorization: `Bearer ${this.#token}`, ...(!isForm && { "content-type": "application/json" }) },
       ...(body !== undefined && { method: "POST", body: isForm || typeof body === "string" ? body : JSON.stringify(body) }),
     });

@@ -2,16 +2,18 @@ import type { Readable, Writable } from "node:stream";
 import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import { hasTooManyValues } from "../../core/util/parsed-json.ts";
 import { SMALL_JSON } from "../../core/util/sliced-json.ts";
 import { decodeInSlices } from "../../core/util/sliced-text.ts";
-import { pauseIfLarge } from "../../core/util/time-slice.ts";
+import { pause, pauseIfLarge } from "../../core/util/time-slice.ts";
 import { Backpressure } from "../process/backpressure.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { OutputThrottle } from "../terminals/output-throttle.ts";
 import type { AgentLog } from "./agent-log.ts";
 import { textOfError } from "./handle-request.ts";
 import { LineSplitter, LineTooLongError } from "./line-splitter.ts";
+import { splitLongText } from "./long-text.ts";
 import { classify, classifyLarge, type RpcId, type RpcMessage } from "./rpc-message.ts";
 
 /** Maximum number of open requests of an agent. */
@@ -135,7 +137,7 @@ export class AgentStream {
     switch (message.kind) {
       case "notification":
         this.#options.onNotification?.(message);
-        if (message.method === methods.client.session.update) return this.#options.onUpdate(message.params);
+        if (message.method === methods.client.session.update) return this.#update(message.params);
         if (message.method === methods.protocol.cancelRequest) incoming.enqueue(message.raw);
         return undefined;
       case "request":
@@ -149,6 +151,18 @@ export class AgentStream {
           throw failed(`The agent wrote a message that exceeds the maximum of ${LIMITS.bulkJsonValues} values.`);
         this.#drop(text);
         return undefined;
+    }
+  }
+
+  #update(params: unknown): Promise<void> | undefined {
+    const pieces = isRecord(params) ? splitLongText(params["update"])?.map((update) => ({ ...params, update })) : undefined;
+    return pieces === undefined ? this.#options.onUpdate(params) : this.#updateInSteps(pieces);
+  }
+
+  async #updateInSteps(pieces: readonly object[]): Promise<void> {
+    for (const piece of pieces) {
+      await this.#options.onUpdate(piece);
+      await pause();
     }
   }
 

@@ -20,8 +20,14 @@ export function parsedRecord(text: string): Record<string, unknown> | null {
 
 /** Does the same as `parsedRecord`, and lets other work run. */
 export async function parsedLargeRecord(text: string): Promise<Record<string, unknown> | null> {
+  const value = await parsedLargeJson(text);
+  return isRecord(value) ? value : null;
+}
+
+/** Parses JSON from elsewhere, and lets other work run. Returns undefined if it is invalid or has too many values. */
+export async function parsedLargeJson(text: string): Promise<unknown> {
   const result = await parseInSlices(text, { values: LIMITS.bulkJsonValues, depth: LIMITS.bulkJsonValues });
-  return "value" in result && isRecord(result.value) ? result.value : null;
+  return "value" in result ? result.value : undefined;
 }
 
 /** Whether JSON exceeds `bulkJsonValues`, so that parsing it would hold up other tenants. */

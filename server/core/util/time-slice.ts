@@ -22,6 +22,11 @@ export function pause(): Promise<void> {
   return delay(PAUSE_MS);
 }
 
+/** Like `yieldIfBusy`, for a loop whose single steps can take longer than a slice. */
+export function pauseIfBusy(): Promise<void> | undefined {
+  return yieldIfBusy()?.then(pause);
+}
+
 /** Pauses between two steps on a value if it is large. */
 export function pauseIfLarge({ length }: { readonly length: number }): Promise<void> | undefined {
   return length < LARGE ? undefined : pause();

@@ -2,11 +2,12 @@ import { v7 as uuidv7 } from "uuid";
 import type { ErrorCode, RunCause, RunStatus } from "../../../generated/gateway/types.ts";
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
 import type { JobType } from "../../core/jobs/job.ts";
-import { type Columns, flag, fromRows, group, json } from "../../core/storage/columns.ts";
+import { type Columns, flag, fromRow, group, json, type Row } from "../../core/storage/columns.ts";
 import { BY_GATEWAY, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { shortened } from "../../core/util/shortened.ts";
+import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
 import { hasNothingToReport } from "./answer.ts";
 import type { Definition, StoredAutomation, StoredRun } from "./automation.ts";
 import { endSteps, forgetAnswers } from "./steps/step-store.ts";
@@ -344,6 +345,17 @@ export class RunStore {
   }
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredRun[]> {
-    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
+    const runs: StoredRun[] = [];
+    for (const row of await this.#storage.query({ kind: "registry", tenantId }, sql, params)) runs.push(await runOf(row));
+    return runs;
   }
+}
+
+/** Converts a row. Its input can be the large body of a webhook, which is parsed in slices. */
+async function runOf(row: Row): Promise<StoredRun> {
+  const text = String(row["input"]);
+  if (text.length <= SMALL_JSON) return fromRow(COLUMNS, row);
+  const input = await parseInSlices(text, { values: Number.POSITIVE_INFINITY, depth: Number.POSITIVE_INFINITY });
+  if ("problem" in input) throw new Error("The input of a run is not valid JSON.");
+  return { ...fromRow(COLUMNS, { ...row, input: "{}" }), input: input.value as StoredRun["input"] };
 }

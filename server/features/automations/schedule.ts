@@ -1,5 +1,5 @@
 import type { AutomationTrigger, IntervalTrigger, ScheduleTrigger } from "../../../generated/gateway/types.ts";
-import { yieldIfBusy } from "../../core/util/time-slice.ts";
+import { pauseIfBusy } from "../../core/util/time-slice.ts";
 import { activeTimes } from "./active-hours.ts";
 import { cronSchedule } from "./cron-schedule.ts";
 
@@ -39,7 +39,7 @@ export async function nextSlots({ triggers, anchor }: Timetable, after: number, 
   while (slots.length < count) {
     const last = slots.at(-1)?.time ?? after;
     for (const cursor of cursors.filter(({ time }) => time <= last)) {
-      await yieldIfBusy();
+      await pauseIfBusy();
       cursor.time = nextOf(cursor.trigger, anchor, last) ?? Number.POSITIVE_INFINITY;
     }
     const [first] = cursors.filter(({ time }) => Number.isFinite(time)).sort((left, right) => left.time - right.time);

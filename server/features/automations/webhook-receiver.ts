@@ -7,8 +7,8 @@ import { isSameSecret } from "../../core/security/is-same-secret.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../../core/security/signature-schemes.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { exceededBound } from "../../core/util/json-bounds.ts";
-import { parsedJson } from "../../core/util/parsed-json.ts";
+import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
+import { pause } from "../../core/util/time-slice.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { StoredAutomation } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
@@ -62,7 +62,8 @@ export class WebhookReceiver {
     if (!check.isValid) throw new GatewayError("AUTH_FAILED", check.fault);
     if (check.testAnswer !== null) return { status: 200, body: check.testAnswer };
     const delivery = check.delivery ?? keyOf(request);
-    const input = inputOf(request);
+    const input = await inputOf(request);
+    if (request.body.length > SMALL_JSON) await pause();
     const conditions = (trigger?.type === "webhook" ? trigger.conditions : undefined) ?? [];
     const unmet = conditions.find(({ field, values }) => !values.includes(textOfField(field, input)));
     if (unmet !== undefined) return { status: 200, body: `No run was started: ${unmet.field} does not meet the condition.` };
@@ -119,17 +120,18 @@ function keyOf({ headers }: SignedRequest): string | null {
 }
 
 /** Returns the data of a request for the prompt: its body, parsed if it is a form or JSON, and some of its headers. */
-function inputOf({ headers, body }: SignedRequest): { body: unknown; headers: Record<string, unknown> } {
+async function inputOf({ headers, body }: SignedRequest): Promise<{ body: unknown; headers: Record<string, unknown> }> {
   const text = body.toString("utf8");
   const form = headers["content-type"]?.startsWith("application/x-www-form-urlencoded")
     ? Object.fromEntries(new URLSearchParams(text))
     : null;
   // GitHub and Slack send JSON in a field of a form.
   const json = form?.["payload"] ?? text;
-  if (/^\s*[[{]/.test(json) && exceededBound(json, LIMITS.bulkJsonValues, LIMITS.jsonDepth) !== null) {
+  const result = await parseInSlices(json, { values: LIMITS.bulkJsonValues, depth: LIMITS.jsonDepth });
+  if (/^\s*[[{]/.test(json) && "problem" in result && result.problem !== "syntax") {
     const maximum = `${LIMITS.bulkJsonValues} values or ${LIMITS.jsonDepth} levels`;
     throw new GatewayError("INVALID_JSON", `The JSON of the request exceeds the maximum of ${maximum}. Send less data.`);
   }
-  const parsed = parsedJson(json) ?? form ?? text;
+  const parsed = ("value" in result ? result.value : null) ?? form ?? text;
   return { body: parsed, headers: Object.fromEntries(Object.entries(headers).filter(([name]) => SHOWN_HEADER.test(name))) };
 }

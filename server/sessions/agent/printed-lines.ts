@@ -67,24 +67,25 @@ export function completeLength(text: string): number {
 
 function shownLine(line: string, cursor: Cursor): { text: string; cursor: Cursor } {
   if (!line.includes("\r")) return { text: line, cursor: measure(line, cursor).after };
-  const kept: Segment[] = [];
+  /** Visible segments, each with the cursor before the segments that it hides. */
+  const kept: { segment: Segment; before: Cursor }[] = [];
   let last = cursor;
   let isWhole = true;
   for (const [index, text] of line.split("\r").entries()) {
     const segment = measure(text, index === 0 ? cursor : { ...last, column: 0 });
     last = segment.after;
     let { before } = segment;
-    for (let top = kept.at(-1); top !== undefined && covers(segment, top, cursor.isFresh && kept.length === 1); top = kept.at(-1)) {
+    for (let top = kept.at(-1); top !== undefined && covers(segment, top.segment, cursor.isFresh && kept.length === 1); top = kept.at(-1)) {
       kept.pop();
       before = top.before;
       if (kept.length === 0) isWhole = false;
     }
-    const styled = before === segment.before ? text : stylesFrom(before.styles, segment.before.styles) + text;
-    kept.push({ ...segment, text: styled, before });
+    kept.push({ segment, before });
   }
   // If the first segment was removed, the cursor still has to return to the start of the line.
   const start = isWhole || cursor.column === 0 ? "" : "\r";
-  return { text: start + kept.map(({ text }) => text).join("\r"), cursor: last };
+  const texts = kept.map(({ segment, before }) => stylesFrom(before.styles, segment.before.styles) + segment.text);
+  return { text: start + texts.join("\r"), cursor: last };
 }
 
 /**

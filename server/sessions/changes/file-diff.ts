@@ -1,13 +1,14 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DiffHunk, FileDiff } from "../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
-import { pauseIfLarge } from "../../core/util/time-slice.ts";
+import { pauseIfLarge, yieldIfBusy } from "../../core/util/time-slice.ts";
 import type { Git } from "../git/git.ts";
 import { decodeLines } from "../git/git-text.ts";
 import { SUBMODULE, type TreeFile } from "./tree-diff.ts";
 
 /** Git treats a file as binary if it has a NUL among this many first bytes. */
 const SNIFFED_BYTES = 8000;
+const PIECE_BYTES = 64 * 1024;
 const LINE_FEED = 0x0a;
 const HUNK_HEADER = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/;
 
@@ -28,7 +29,7 @@ export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFil
   const hunks =
     before === null || after === null || before.mode === SUBMODULE || after.mode === SUBMODULE
       ? replacement(oldContent ?? "", newContent ?? "")
-      : parseHunks(decodeLines(await git.bytes(["diff", "--no-ext-diff", "--no-textconv", "--text", before.id, after.id])));
+      : await parseHunks(await git.bytes(["diff", "--no-ext-diff", "--no-textconv", "--text", before.id, after.id]));
   await pauseIfLarge({ length: (oldContent?.length ?? 0) + (newContent?.length ?? 0) });
   return { hunks, binary, ...omitUndefined({ oldContent, newContent }) };
 }
@@ -61,17 +62,25 @@ async function readVersion(git: Git, { mode, id }: TreeFile): Promise<Version> {
   return { bytes, isTooLarge: true };
 }
 
-/** Parses the unified diff of one file. Pure. */
-function parseHunks(diff: string): DiffHunk[] {
+/** Parses the unified diff of one file, and lets other work run. */
+async function parseHunks(diff: Buffer): Promise<DiffHunk[]> {
   const hunks: DiffHunk[] = [];
-  for (const line of diff.split("\n")) {
+  for (let start = 0, end = 0; start < diff.length; start = end) {
+    await yieldIfBusy();
+    end = diff.indexOf(LINE_FEED, start + PIECE_BYTES) + 1 || diff.length;
+    addLines(hunks, decodeLines(diff.subarray(start, end)));
+  }
+  return hunks;
+}
+
+function addLines(hunks: DiffHunk[], lines: string): void {
+  for (const line of lines.split("\n")) {
     const header = HUNK_HEADER.exec(line);
     if (header !== null) {
       const number = (group: number) => Number(header[group] ?? 1);
       hunks.push({ oldStart: number(1), oldLines: number(2), newStart: number(3), newLines: number(4), lines: [] });
     } else if (line !== "") hunks.at(-1)?.lines.push(line);
   }
-  return hunks;
 }
 
 /** Returns the hunk that replaces all of a text. Pure. */

@@ -1,7 +1,7 @@
 import type { CallId } from "../../../generated/runtime/rpc.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { isLegible, parseJson, salvage } from "../pipeline/decode.ts";
+import { isLegible, parseJson, parseJsonInSlices, salvage } from "../pipeline/decode.ts";
 
 /** A JSON-RPC 2.0 message from a client. */
 export type RpcMessage =
@@ -30,7 +30,15 @@ const ID_LENGTH = 1024;
 
 /** Parses a JSON-RPC message. Pure. */
 export function readRpcMessage(frame: Buffer): RpcMessage {
-  const value = parseJson(frame);
+  return messageOf(frame, parseJson(frame));
+}
+
+/** Does the same as `readRpcMessage`, and lets other work run if the message is large. */
+export async function readRpcMessageInSlices(frame: Buffer): Promise<RpcMessage> {
+  return messageOf(frame, await parseJsonInSlices(frame));
+}
+
+function messageOf(frame: Buffer, value: unknown): RpcMessage {
   if (value instanceof GatewayError) return { kind: "refused", id: salvagedId(frame), rejection: value };
   if (Array.isArray(value)) return rejected(null, "Batches are not supported. Send one message at a time.");
   if (!isRecord(value)) return rejected(null, "The message must be a JSON object.");

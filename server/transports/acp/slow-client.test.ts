@@ -60,3 +60,11 @@ function said({ heard }: RawClient): string {
   });
   return texts.join("");
 }
+
+test("a small message does not overtake a large one", async () => {
+  const client = await RawClient.initialized((await scriptedSession()).gateway.url);
+  const answered: number[] = [];
+  await Promise.all([90_000, 1].map((size) => client.call("unknown", { list: Array(size).fill(0) }).then(() => answered.push(size))));
+  expect(answered).toEqual([90_000, 1]);
+  expect(await client.call("unknown", {})).toHaveProperty("error");
+});

@@ -244,8 +244,7 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
         if (answer.status === 304) return reply.send();
         if (answer.stream === undefined) {
           const paused = pauseIfLarge(answer.body);
-          if (paused !== undefined) await paused;
-          return reply.send(answer.body);
+          return reply.send(paused === undefined ? answer.body : await paused.then(() => Buffer.from(answer.body)));
         }
         // Do not read a stream only to discard it.
         return reply.send(method === "HEAD" ? Readable.from([]) : Readable.from(answer.stream, { objectMode: false }));

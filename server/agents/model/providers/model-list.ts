@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { ListedModel, ModelList, ModelListRequest } from "../../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { parsedLargeJson } from "../../../core/util/parsed-json.ts";
 import { addressOf, PROVIDERS } from "./providers.ts";
 
 const MAX_MODELS = 1000;
@@ -131,7 +132,7 @@ async function readPage(response: Response, format: Format, key: string | null):
   // Google rejects a key with the status 400.
   if (status === 401 || status === 403 || (status === 400 && /API[_ ]KEY/i.test(text))) throw keyRejection(key, status);
   if (status === 429 || status >= 500) throw new ModelListError(`The provider is not available (HTTP ${status}). Try again later.`);
-  const page = status === 200 ? format.page.safeParse(parseJson(text)).data : undefined;
+  const page = status === 200 ? format.page.safeParse(await parsedLargeJson(text)).data : undefined;
   if (page !== undefined) return page;
   throw new ModelListError(`The URL has no list of models (HTTP ${status}). Check it and its path, which often ends with /v1.`);
 }
@@ -143,12 +144,4 @@ function keyRejection(key: string | null, status: number): ModelListError {
 
 function modelOf(model: string, title: string | undefined, contextTokens: number | undefined): ListedModel {
   return { model, title: title && title.length <= MAX_NAME_LENGTH ? title : model, ...omitUndefined({ contextTokens }) };
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

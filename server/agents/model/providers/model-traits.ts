@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { parsedLargeJson } from "../../../core/util/parsed-json.ts";
 import type { ModelEndpoint, ModelTraits } from "../model-request.ts";
 import { fetchWithin } from "./fetch-within.ts";
 import { withHeaders } from "./language-model.ts";
@@ -42,7 +43,9 @@ const SOURCES: Readonly<Record<NonNullable<Provider["traits"]>, (endpoint: Model
       redirect: "error",
       signal: AbortSignal.timeout(TIMEOUT_MS),
     });
-    const { default_generation_settings: settings, chat_template_caps: template } = LlamaProps.parse(await response.json());
+    const { default_generation_settings: settings, chat_template_caps: template } = LlamaProps.parse(
+      await parsedLargeJson(await response.text()),
+    );
     // The server can turn reasoning off by itself. Other efforts are up to the model's template.
     return { contextTokens: settings.n_ctx, efforts: template?.supports_reasoning_effort ? PROVIDERS["llama.cpp"].efforts : ["none"] };
   },

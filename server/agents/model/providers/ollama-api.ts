@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { outgoingFetch } from "../../../../packages/network/fetch.ts";
+import { parsedLargeJson } from "../../../core/util/parsed-json.ts";
 
 /** Time in which Ollama must describe its models, in ms. */
 const ANSWER_MS = 3_000;
@@ -70,8 +71,9 @@ export class OllamaApi {
   async #call(path: string, body?: object, timeoutMs = ANSWER_MS): Promise<unknown> {
     const post = body === undefined ? {} : { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
     const response = await this.#fetch(`${this.#url}/api/${path}`, { ...post, redirect: "error", signal: AbortSignal.timeout(timeoutMs) });
-    const answer: unknown = await response.json();
+    const answer = await parsedLargeJson(await response.text());
     if (!response.ok) throw new Error(`Ollama answered with status ${response.status}.`);
+    if (answer === undefined) throw new Error("The answer of Ollama is not JSON, or has too many values.");
     return answer;
   }
 }

@@ -81,7 +81,7 @@ export class Exchange {
       if (size > MAX_BODY_BYTES) throw new KeyProxyError(400, `The response exceeds the maximum size of ${MAX_BODY_BYTES} bytes.`);
       const end = chunk.lastIndexOf(NEWLINE) + 1;
       if (end > 0) {
-        const hasRoom = this.#pass(Buffer.concat([...incomplete, chunk.subarray(0, end)]));
+        const hasRoom = await this.#pass(Buffer.concat([...incomplete, chunk.subarray(0, end)]));
         incomplete = [];
         const signal = hasRoom ? null : AbortSignal.any([abandoned, this.#ended.signal]);
         if (signal !== null) await once(this.#response, "drain", { signal }).catch(() => undefined);
@@ -89,17 +89,18 @@ export class Exchange {
       incomplete.push(chunk.subarray(end));
     }
     const rest = Buffer.concat(incomplete);
-    if (rest.length > 0) this.#pass(rest);
+    if (rest.length > 0) await this.#pass(rest);
+    await this.#counter?.parseLargeDocument();
   }
 
   /** Returns whether the program takes more. */
-  #pass(lines: Buffer): boolean {
+  async #pass(lines: Buffer): Promise<boolean> {
     this.#ended.signal.throwIfAborted();
     const clean = Buffer.from(this.#keys.removeFromFile(lines)).toString();
     const shown = this.#counted?.hidesUsage ? withoutUsageEvent(clean) : clean;
-    const hasRoom = this.#response.destroyed || this.#response.write(shown);
-    this.#counter?.read(clean);
-    return hasRoom;
+    if (!this.#response.destroyed) this.#response.write(shown);
+    await this.#counter?.read(clean);
+    return !this.#response.writableNeedDrain;
   }
 
   #headersOf(headers: IncomingHttpHeaders): OutgoingHttpHeaders {

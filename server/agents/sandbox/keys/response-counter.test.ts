@@ -3,10 +3,10 @@ import { type ModelApi, modelCallOf } from "./model-apis.ts";
 import { ResponseCounter } from "./response-counter.ts";
 import { events } from "./testing/mock-provider.ts";
 
-function count(path: string, body: string) {
+async function count(path: string, body: string) {
   const api = modelCallOf("POST", path, new URLSearchParams())?.api as ModelApi;
   const counter = new ResponseCounter(api, { model: "asked", inputTokens: 777, outputTokens: 4000 });
-  for (const line of body.split(/(?<=\n)/)) counter.read(line);
+  for (const line of body.split(/(?<=\n)/)) await counter.read(line);
   return counter.end();
 }
 
@@ -42,14 +42,22 @@ test.each([
   ],
   ["/v1beta/models/g:streamGenerateContent", events(...GEMINI_PARTS), READ],
   ["/v1beta/models/g:streamGenerateContent", JSON.stringify(GEMINI_PARTS, null, 2), READ],
-])("counts the tokens of %s exactly (%#)", (path, body, usage) => {
-  expect(count(path, body)).toEqual(usage);
+])("counts the tokens of %s exactly (%#)", async (path, body, usage) => {
+  expect(await count(path, body)).toEqual(usage);
 });
 
-test("estimates what a broken stream or a silent provider has not reported", () => {
+test("estimates what a broken stream or a silent provider has not reported", async () => {
   const delta = { type: "content_block_delta", delta: { text: "x".repeat(400) } };
-  expect(count("/v1/messages", events(START, delta, delta))).toEqual({ ...WRITTEN, outputTokens: 200 });
+  expect(await count("/v1/messages", events(START, delta, delta))).toEqual({ ...WRITTEN, outputTokens: 200 });
   const estimate = { model: "asked", inputTokens: 777, outputTokens: 2 };
-  expect(count("/chat/completions", events({ choices: [{ delta: { content: "12345678" } }] }))).toEqual(estimate);
-  expect(count("/chat/completions", '{"choices":[{"message":{"content":"12345678"}}]}')).toEqual(estimate);
+  expect(await count("/chat/completions", events({ choices: [{ delta: { content: "12345678" } }] }))).toEqual(estimate);
+  expect(await count("/chat/completions", '{"choices":[{"message":{"content":"12345678"}}]}')).toEqual(estimate);
+});
+
+test("large embeddings are counted as reported", async () => {
+  const api = modelCallOf("POST", "/embeddings", new URLSearchParams())?.api as ModelApi;
+  const counter = new ResponseCounter(api, { model: "asked", inputTokens: 777, outputTokens: 0 });
+  await counter.read(JSON.stringify({ data: [{ embedding: Array(300_000).fill(0) }], usage: { prompt_tokens: 8 } }));
+  await counter.parseLargeDocument();
+  expect(counter.end()).toMatchObject({ inputTokens: 8 });
 });

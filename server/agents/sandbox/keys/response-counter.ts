@@ -1,6 +1,8 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson, parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedJson, parsedLargeRecord, parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parseInSlices, SMALL_JSON } from "../../../core/util/sliced-json.ts";
 import { BYTES_PER_TOKEN, MAX_MODEL_LENGTH } from "../../runtime/token-counts.ts";
 import { type Fields, fieldsOf, type ModelApi } from "./model-apis.ts";
 
@@ -15,8 +17,11 @@ export class ResponseCounter {
   readonly #expected: ModelUsage;
   /** Text outside of server-sent events. */
   #document = "";
+  #parsed: { readonly value: unknown } | null = null;
   /** Data of the current event, as long as it is not complete JSON. */
   #data = "";
+  /** Events whose tokens are estimated only if the provider reports none, because that takes long. */
+  readonly #largeEvents: Fields[] = [];
   #usage: Fields | null = null;
   #model: string | undefined;
   #isFinal = false;
@@ -28,35 +33,48 @@ export class ResponseCounter {
   }
 
   /** Reads whole lines of the body. */
-  read(lines: string): void {
+  async read(lines: string): Promise<void> {
     for (const line of lines.replace(/\r?\n$/, "").split(/\r?\n/)) {
-      if (line === "") this.#readEvent(true);
-      else if (!STREAM_LINE.test(line)) this.#document += line;
+      let mayBeComplete = line === "";
+      if (!STREAM_LINE.test(line)) this.#document += line;
       else if (line.startsWith("data:")) {
-        const isFirst = this.#data === "";
-        this.#data += line.slice("data:".length);
         // Parsing after each further line would take quadratic time.
-        if (isFirst) this.#readEvent(false);
+        mayBeComplete = this.#data === "";
+        this.#data += line.slice("data:".length);
       }
+      if (!mayBeComplete || this.#data === "") continue;
+      this.#readEvent(this.#data.length > SMALL_JSON ? await parsedLargeRecord(this.#data) : parsedRecord(this.#data), line === "");
     }
   }
 
-  #readEvent(hasEnded: boolean): void {
-    const event = this.#data === "" ? null : parsedRecord(this.#data);
+  #readEvent(event: Fields | null, hasEnded: boolean): void {
+    const isLarge = this.#data.length > SMALL_JSON;
     if (hasEnded || event !== null) this.#data = "";
-    if (event !== null) this.#add(event);
+    if (event === null) return;
+    this.#add(event);
+    if (isLarge) this.#largeEvents.push(event);
+    else this.#estimate(event);
+  }
+
+  /** Parses a complete body in slices, so that `end` need not. The values are not limited, because embeddings have millions. */
+  async parseLargeDocument(): Promise<void> {
+    if (this.#document.length <= SMALL_JSON) return;
+    const result = await parseInSlices(this.#document, { values: Number.POSITIVE_INFINITY, depth: LIMITS.bulkJsonValues });
+    this.#parsed = "value" in result ? result : { value: undefined };
   }
 
   /** Returns the usage of what was read. Call it once. */
   end(): ModelUsage {
-    this.#readEvent(true);
-    const document = parsedJson(this.#document);
+    this.#readEvent(parsedRecord(this.#data), true);
+    const document = this.#parsed === null ? parsedJson(this.#document) : this.#parsed.value;
     if (document === undefined) this.#generatedTokens += Math.ceil(this.#document.length / BYTES_PER_TOKEN);
     // Without `alt=sse`, Gemini streams an array.
-    for (const part of [document].flat()) if (isRecord(part)) this.#add(part);
+    const parts = [document].flat().filter(isRecord);
+    for (const part of parts) this.#add(part);
     const reported = this.#usage === null ? null : this.#api.tokens(this.#usage);
     const model = this.#model ?? this.#expected.model;
     if (reported !== null && (this.#isFinal || document !== undefined)) return { model, ...reported };
+    for (const part of [...this.#largeEvents, ...parts]) this.#estimate(part);
     return {
       model,
       ...reported,
@@ -73,6 +91,9 @@ export class ResponseCounter {
     const model = answer["model"] ?? answer["modelVersion"];
     if (typeof model === "string" && model !== "") this.#model = model.slice(0, MAX_MODEL_LENGTH);
     this.#isFinal ||= this.#api.isFinal(event);
+  }
+
+  #estimate(event: Fields): void {
     // The Responses API repeats each text when it is done.
     if (!String(event["type"]).endsWith(".done")) this.#generatedTokens += Math.ceil(generatedBytes(event) / BYTES_PER_TOKEN);
   }

@@ -3,7 +3,7 @@ import { countValues } from "../../../../packages/rooms/src/count-values.ts";
 import { TaskLimitError } from "../../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
 import { inTenantSlice } from "../../../core/threads/tenant-slice.ts";
-import { pause } from "../../../core/util/time-slice.ts";
+import { pause, pauseIfBusy } from "../../../core/util/time-slice.ts";
 import type { Issues } from "./compiled-schemas.ts";
 import { uncheckable } from "./uncheckable.ts";
 
@@ -55,6 +55,7 @@ export class EventSchema {
   async problem(): Promise<string | null> {
     if (this.#isSmall) {
       const { schemaProblem } = compiler ?? (await loadCompiler());
+      await pauseIfBusy();
       return inTenantSlice(this.#tenantId, () => schemaProblem(this.#json));
     }
     return pool.run(this.#tenantId, "compile", this.#json).catch(exceededLimit);

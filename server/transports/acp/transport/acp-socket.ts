@@ -21,6 +21,8 @@ export class AcpSocket implements AcpChannel, WatchedConnection {
   #isClosed = false;
   #isCorked = false;
   #isPaused = false;
+  #queued = 0;
+  #queue = Promise.resolve();
   #drained: (() => void)[] = [];
 
   /** @param address IP address of the client */
@@ -78,7 +80,21 @@ export class AcpSocket implements AcpChannel, WatchedConnection {
   resume(): void {
     this.#isPaused = false;
     this.heard();
-    this.#webSocket.resume();
+    if (!this.hasQueue) this.#webSocket.resume();
+  }
+
+  get hasQueue(): boolean {
+    return this.#queued > 0;
+  }
+
+  /** Parses a message after those before it. Reading pauses meanwhile. `parse` must never reject. */
+  enqueue(parse: () => Promise<void>): void {
+    this.#queued++;
+    this.#webSocket.pause();
+    this.#queue = this.#queue.then(parse).then(() => {
+      this.#queued--;
+      if (!this.#isPaused) this.resume();
+    });
   }
 
   close(code: number, reason: string): void {

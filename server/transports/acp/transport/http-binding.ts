@@ -9,7 +9,7 @@ import type { AccessHolder, Authenticated, OpenAccess } from "../../../identity/
 import type { UpgradeGuard } from "../../websocket/upgrade-guard.ts";
 import type { AcpConnection } from "../acp-connection.ts";
 import type { AcpGateway } from "../acp-gateway.ts";
-import { type RpcMessage, readRpcMessage } from "../json-rpc.ts";
+import { type RpcMessage, readRpcMessageInSlices } from "../json-rpc.ts";
 import { rejectionFrame } from "../rpc-error.ts";
 import { HttpChannel, type StreamResponse } from "./http-channel.ts";
 
@@ -108,7 +108,7 @@ export class AcpHttpBinding {
    * @throws GatewayError INVALID_MESSAGE if a header is missing or invalid, NOT_FOUND if the connection does not exist
    */
   async post({ headers, body, address }: PostedMessage, caller: Authenticated | null): Promise<PostAnswer> {
-    const message = readRpcMessage(body);
+    const message = await readRpcMessageInSlices(body);
     if (message.kind === "refused") return { status: 400, json: rejectionFrame(message.id, message.rejection) };
     if (message.kind === "request" && message.method === "initialize") {
       if (headers[CONNECTION_HEADER] !== undefined)

@@ -5,6 +5,7 @@ import type { WebSocket } from "ws";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SOCKETS } from "../../../../generated/gateway/sockets.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { SMALL_JSON } from "../../../core/util/sliced-json.ts";
 import type { Heartbeat } from "../../websocket/heartbeat.ts";
 import { mustNameSubprotocol, negotiate, offeredSubprotocols } from "../../websocket/negotiation.ts";
 import { limitPayload } from "../../websocket/payload-limit.ts";
@@ -12,7 +13,7 @@ import type { UpgradeGuard } from "../../websocket/upgrade-guard.ts";
 import type { AcceptedUpgrade, WebSocketEndpoint } from "../../websocket/websocket-routes.ts";
 import type { AcpConnection } from "../acp-connection.ts";
 import type { AcpGateway } from "../acp-gateway.ts";
-import { type RpcMessage, readRpcMessage } from "../json-rpc.ts";
+import { type RpcMessage, readRpcMessage, readRpcMessageInSlices } from "../json-rpc.ts";
 import { AcpSocket } from "./acp-socket.ts";
 
 /** Response header with the ID of the connection. */
@@ -68,9 +69,14 @@ export class AcpWebSocketBinding implements WebSocketEndpoint {
       limitPayload(webSocket, () => (connection.membership === null ? LIMITS.unauthenticatedFrameBytes : LIMITS.acpFrameBytes));
     }
     heartbeat.add(channel);
-    webSocket.on("message", (frame, isBinary) => {
+    const receive = (message: RpcMessage) => {
+      if (channel.isOpen) void gateway.receive(connection, message);
+    };
+    webSocket.on("message", (frame: Buffer, isBinary) => {
       channel.heard();
-      if (channel.isOpen) void gateway.receive(connection, isBinary ? BINARY : readRpcMessage(frame as Buffer));
+      if (!channel.isOpen) return;
+      if (frame.length <= SMALL_JSON && !channel.hasQueue) receive(isBinary ? BINARY : readRpcMessage(frame));
+      else channel.enqueue(async () => receive(isBinary ? BINARY : await readRpcMessageInSlices(frame)));
     });
     webSocket.on("pong", () => channel.heard());
     // The `close` event that follows does all cleanup.
