@@ -7001,7 +7001,7 @@ export interface SearchPage {
   nextCursor: Cursor | null;
   /** Number of results on all pages, at most `searchMatches`. */
   total: Count;
-  /** Whether there are more matches than `total`. Only the newest are ranked and counted; use filters to reach the others. */
+  /** Whether there may be more matches than `total`. Only the newest are ranked and counted; use filters to reach the others. */
   truncated: boolean;
   facets: SearchFacets;
   /** False while the index lacks some data, for example because it is being built. Repeat the request to get more results. */

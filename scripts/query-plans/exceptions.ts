@@ -87,6 +87,8 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: [
       "server/features/search/index/journal-indexer.ts: AS position FROM",
       "server/features/search/index/read-conversation.ts: FROM said",
+      "server/features/search/index/turn-parts.ts: FROM said",
+      "server/features/search/sqlite/document-writer.ts: FROM vocabulary WHERE id > ?",
       "server/features/search/sqlite/kept-vectors.ts: FROM signs",
     ],
   },

@@ -140,7 +140,7 @@ model SearchPage {
   /** Number of results on all pages, at most `searchMatches`. */
   total: Count;
 
-  /** Whether there are more matches than `total`. Only the newest are ranked and counted; use filters to reach the others. */
+  /** Whether there may be more matches than `total`. Only the newest are ranked and counted; use filters to reach the others. */
   truncated: boolean;
 
   facets: SearchFacets;

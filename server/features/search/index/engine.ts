@@ -37,6 +37,8 @@ export interface DocumentWriter {
 
 /** Finder of the documents that pass the filter of one search. */
 export interface Matcher {
+  /** Whether `newest` has left out older documents for lack of time. */
+  readonly isCutShort?: boolean;
   /**
    * Returns the IDs of the matches that were added last, in descending order. Ranking all matches would take time in proportion to the
    * size of the index.

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { SearchHit } from "../../../../generated/gateway/types.ts";
+import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { type Expression, exactly, type Needle, type Phrase, parseQuery, type Query } from "../text/query.ts";
 import { markText, snippetOf } from "../text/snippet.ts";
 import type { FindRequest, ResultPage } from "./calls.ts";
@@ -40,11 +41,15 @@ export async function find(matcher: Matcher, { text, offset, limit, meaning }: F
   ]);
   const ranked = fused.slice(0, LIMITS.searchMatches);
   const shown = ranked.slice(offset, offset + limit).map(({ id }) => id);
-  const documents = await matcher.read(shown, ["id", ...COLUMNS]);
+  const items: SearchHit[] = [];
+  for (const document of await matcher.read(shown, ["id", ...COLUMNS])) {
+    await yieldIfBusy();
+    items.push(hitOf(document, needles, byWords.has(document.id) ? "words" : "meaning"));
+  }
   return {
-    items: documents.map((document) => hitOf(document, needles, byWords.has(document.id) ? "words" : "meaning")),
+    items,
     total: ranked.length,
-    truncated: fused.length > ranked.length || lists.some(({ ids }) => ids.length === MAX_MATCHES),
+    truncated: matcher.isCutShort === true || fused.length > ranked.length || lists.some(({ ids }) => ids.length === MAX_MATCHES),
     facets: facetsOf(ranked),
   };
 }
@@ -80,6 +85,7 @@ async function widen(matcher: Matcher, { conditions }: Query): Promise<{ widest:
   const widest: Phrase[][] = [];
   const forms: string[] = [];
   for (const { loose, inner, isProse } of conditions) {
+    await yieldIfBusy();
     const own = inner !== null && isProse ? await otherForms(matcher, inner) : [];
     const containing = inner === null ? [] : await matcher.containing(inner);
     widest.push([...loose, ...[...own, ...containing].map((term) => exactly(term))]);

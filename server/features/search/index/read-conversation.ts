@@ -4,7 +4,8 @@ import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import { CONVERSATION, HAS_TEXT, SEPARATED_TURNS, TURN_PARTS, TURN_START } from "../../../sessions/history/history.ts";
 import { separate } from "../../../sessions/state/turn-text.ts";
 import type { Document } from "./document.ts";
-import { ACTIVITY_EVENTS, type ActivityEvent, activityOf } from "./turn-activity.ts";
+import { activityOf } from "./turn-activity.ts";
+import { PART_LENGTH, readTurnPart } from "./turn-parts.ts";
 
 type Message = Pick<Document, "type" | "seq" | "time" | "turnId" | "userId" | "role" | "text">;
 
@@ -14,6 +15,8 @@ export interface Reading {
   readonly keptSeq: number;
   /** The last message that was read. Files that were saved after it are read again the next time. */
   readonly readSeq: number;
+  /** The event after which the work of the turn that ends at `readSeq` is still unread; null if all of it was read. */
+  readonly resumeSeq: number | null;
   readonly messages: readonly Message[];
   readonly hasMore: boolean;
   readonly lastSeq: number;
@@ -30,43 +33,47 @@ const MESSAGES = `
   FROM ${CONVERSATION} WHERE seq > ? AND ${HAS_TEXT} ORDER BY seq`;
 /** A rewind removes the end of the conversation, so the messages up to this one are unchanged. */
 const KEPT = "SELECT coalesce(max(seq), 0) FROM said WHERE seq <= ?";
-const ACTIVITY = `SELECT json FROM events WHERE seq BETWEEN ${TURN_START} AND ? AND type IN (SELECT value FROM json_each(?)) ORDER BY seq`;
+const STREAMED = `SELECT 1 FROM events WHERE seq BETWEEN ${TURN_START} AND ? AND type = 'text_delta' LIMIT 1`;
 const SAVED = "SELECT json FROM events WHERE seq > ? AND seq <= ? AND type IN ('file_saved', 'session_rewound') ORDER BY seq";
 
 /** Reads where the index continues in a conversation, without any messages. */
-export function readPosition(session: OpenDatabase, afterSeq: number): Reading {
+export function readPosition(session: OpenDatabase, afterSeq: number, resumeSeq: number | null): Reading {
   const keptSeq = session.statement(KEPT).pluck().get(afterSeq) as number;
   const lastSeq = (session.statement("SELECT last_seq FROM session").pluck().get() as number | undefined) ?? 0;
-  return { keptSeq, readSeq: keptSeq, messages: [], hasMore: true, lastSeq };
+  return { keptSeq, readSeq: keptSeq, resumeSeq: keptSeq === afterSeq ? resumeSeq : null, messages: [], hasMore: true, lastSeq };
 }
 
 /** Reads the next messages, with the tool calls and changed files of the turns that end among them. */
-export function readConversation(session: OpenDatabase, afterSeq: number): Reading {
-  const { keptSeq, lastSeq } = readPosition(session, afterSeq);
+export function readConversation(session: OpenDatabase, afterSeq: number, savedResumeSeq: number | null): Reading {
+  const position = readPosition(session, afterSeq, savedResumeSeq);
+  const { keptSeq, lastSeq } = position;
   const messages: Message[] = [];
-  let [length, readSeq, hasMore] = [0, keptSeq, false];
-  const rows = session.statement(MESSAGES).iterate(keptSeq) as Iterable<Omit<Message, "type" | "role"> & { type: string }>;
-  for (const row of rows) {
-    hasMore = messages.length >= READ_MESSAGES || length > READ_LENGTH;
+  let { readSeq, resumeSeq } = position;
+  let [length, eventLength, hasMore] = [0, 0, false];
+  const add = (message: Message) => {
+    messages.push(message);
+    length += message.text.length;
+  };
+  const rows = session.statement(MESSAGES).iterate(resumeSeq === null ? keptSeq : keptSeq - 1);
+  for (const row of rows as Iterable<Omit<Message, "type" | "role"> & { type: string }>) {
+    hasMore = messages.length >= READ_MESSAGES || length > READ_LENGTH || eventLength > PART_LENGTH;
     if (hasMore) break;
-    const message: Message = { ...row, type: "message", role: "user" };
-    const isByUser = row.type === "turn_started" || row.type === "steered";
-    for (const next of isByUser ? [message] : workOf(session, message, row.type === "turn_error")) {
-      messages.push(next);
-      length += next.text.length;
-    }
     readSeq = row.seq;
+    if (row.type === "turn_started" || row.type === "steered") {
+      add({ ...row, type: "message", role: "user" });
+      continue;
+    }
+    const answer: Message = { ...row, type: "message", role: "agent", userId: null };
+    const part = readTurnPart(session, row.seq, resumeSeq);
+    for (const activity of activityOf(part.events)) add({ ...answer, ...activity });
+    eventLength += part.length;
+    resumeSeq = part.resumeSeq;
+    if (resumeSeq !== null) break;
+    add({ ...answer, text: answerOf(session, row, row.type === "turn_error") });
   }
+  hasMore ||= resumeSeq !== null;
   const all = [...messages, ...savedFiles(session, keptSeq, hasMore ? readSeq : lastSeq)];
-  return { keptSeq, readSeq, messages: all.filter(({ text }) => text !== ""), hasMore, lastSeq };
-}
-
-/** Returns what the agent has done and answered in the turn that ends at an event. */
-function workOf(session: OpenDatabase, end: Message, hasFailed: boolean): Message[] {
-  const answer: Message = { ...end, role: "agent", userId: null, text: answerOf(session, end, hasFailed) };
-  const rows = session.statement(ACTIVITY).pluck().iterate(end.seq, end.seq, JSON.stringify(ACTIVITY_EVENTS));
-  const events = Iterator.from(rows).map((json) => JSON.parse(json as string) as ActivityEvent);
-  return [...activityOf(events).map((activity) => ({ ...answer, ...activity })), answer];
+  return { keptSeq, readSeq, resumeSeq, messages: all.filter(({ text }) => text !== ""), hasMore, lastSeq };
 }
 
 /** Returns the files that users have saved in a range of the log, unless that was rewound. */
@@ -82,7 +89,7 @@ function savedFiles(session: OpenDatabase, afterSeq: number, untilSeq: number): 
 
 /** Returns the separated text of the turn that ends at an event. The final event of a failed turn does not contain its text. */
 function answerOf(session: OpenDatabase, { seq, text }: Pick<Message, "seq" | "text">, hasFailed: boolean): string {
-  if (!hasFailed && session.statement(SEPARATED_TURNS).get(seq, seq) === undefined) return text;
+  if (!hasFailed && [STREAMED, SEPARATED_TURNS].some((sql) => session.statement(sql).get(seq, seq) === undefined)) return text;
   const parts = session.statement(TURN_PARTS).pluck().all(seq, seq, LIMITS.eventBytes) as string[];
   return separate(parts) ?? (hasFailed ? parts.join("") : text);
 }

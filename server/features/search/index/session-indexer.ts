@@ -29,7 +29,11 @@ export interface SessionIndexerOptions {
   readonly onFault: (sessionId: string, error: StorageError) => void;
 }
 
-const NOTHING: Reading = { keptSeq: 0, readSeq: 0, messages: [], hasMore: false, lastSeq: 0 };
+/** The last message that was read, and the progress within its turn. */
+type Position = { readonly seq: number } & Pick<Reading, "resumeSeq">;
+
+const START: Position = { seq: 0, resumeSeq: null };
+const NOTHING: Reading = { keptSeq: 0, readSeq: 0, resumeSeq: null, messages: [], hasMore: false, lastSeq: 0 };
 const OUTDATED = "SELECT seq FROM documents WHERE source = ? AND seq > ? ORDER BY seq LIMIT 1";
 const SAVE = `
   INSERT INTO sessions (source, seq, stamp) VALUES (?, ?, ?) ON CONFLICT (source) DO UPDATE SET seq = excluded.seq, stamp = excluded.stamp`;
@@ -54,10 +58,10 @@ export class SessionIndexer {
     if (row.isCopying) return "waiting";
     const readers = readersOf(row);
     const stamp = JSON.stringify([row.epoch, row.agentType, row.projectId, ...(readers ?? [])]);
-    const [known] = await index<{ seq: number }>("SELECT seq FROM sessions WHERE source = ? AND stamp = ?", source, stamp);
+    const known = await this.#position(source, stamp);
     // Removing takes many calls, each of which would read the same messages.
     const isRemoving = (await index(OUTDATED, source, known?.seq ?? 0)).length > 0;
-    const reading = this.#read(sessionId, known?.seq ?? 0, isRemoving ? readPosition : readConversation);
+    const reading = this.#read(sessionId, known ?? START, isRemoving ? readPosition : readConversation);
     if (reading === null) return "done";
     // In a cluster the database is a copy, which may be missing, or older than the one that was indexed last.
     if (!isApplied && reading.lastSeq < Math.max(known?.seq ?? 0, layout.hasCopies ? row.lastSeq : 0)) return "behind";
@@ -72,16 +76,23 @@ export class SessionIndexer {
       source,
       reading.messages.map((message): Document => ({ ...shared, ...message })),
     );
-    if (reading.readSeq > reading.keptSeq) await index(SAVE, source, reading.readSeq, stamp);
+    await index(SAVE, source, reading.readSeq, `${stamp}${reading.resumeSeq ?? ""}`);
     if (reading.hasMore) return "more";
     return reading.lastSeq < row.lastSeq ? "behind" : "done";
   }
 
+  /** Returns null if the session is new or has another stamp. While a turn is partly indexed, `resumeSeq` follows the stored stamp. */
+  async #position(source: string, stamp: string): Promise<Position | null> {
+    const [row] = await this.#options.index<{ seq: number; stamp: string }>("SELECT seq, stamp FROM sessions WHERE source = ?", source);
+    if (!row?.stamp.startsWith(stamp)) return null;
+    return { seq: row.seq, resumeSeq: row.stamp === stamp ? null : Number(row.stamp.slice(stamp.length)) };
+  }
+
   /** Returns null if the session cannot be read. Its errors must not be taken for damage of the index. */
-  #read(sessionId: string, afterSeq: number, read: typeof readConversation): Reading | null {
+  #read(sessionId: string, { seq, resumeSeq }: Position, read: typeof readConversation): Reading | null {
     const { layout, onFault } = this.#options;
     try {
-      return readDatabase(layout.sessionDatabase(sessionId), (session) => read(session, afterSeq)) ?? NOTHING;
+      return readDatabase(layout.sessionDatabase(sessionId), (session) => read(session, seq, resumeSeq)) ?? NOTHING;
     } catch (error) {
       const failure = toStorageError(error);
       if (failure.failure === "full") throw failure;

@@ -15,7 +15,7 @@ const segmenter = new Intl.Segmenter(undefined, { granularity: "word" });
 
 /** Completes the last word of a query. Takes the words from matches and not from the vocabulary, which ignores permissions. */
 export async function suggest(matcher: Matcher, { text, limit }: QueryRequest): Promise<string[]> {
-  const last = [...wordsOf(text)].at(-1);
+  const last = wordsOf(text).at(-1);
   if (last === undefined || last.start + last.text.length < text.length || [...last.folded].length < SHORTEST_PREFIX) return [];
   const expression = parseQuery(text).conditions.map(({ loose }) => loose);
   const counts = new Map<string, { spelling: string; count: number }>();

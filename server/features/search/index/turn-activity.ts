@@ -1,5 +1,4 @@
 import type { DurableEvent, SearchActivity } from "../../../../generated/gateway/types.ts";
-import { digestOf } from "../text/output-digest.ts";
 import { linesOfTool, pathsChangedBy, type ToolState } from "../text/tool-text.ts";
 import type { Document } from "./document.ts";
 
@@ -24,8 +23,6 @@ type Position = Pick<ActivityEvent, "seq" | "ts">;
 
 /** Length after which a further document begins. Marking a result and removing it take time in proportion. */
 const DOCUMENT_LENGTH = 16_000;
-/** Length of the output of a terminal at which it is reduced, which bounds the memory. */
-const PRINTED_LENGTH = 2_000_000;
 
 /**
  * Returns the texts by which the work of a turn is found. Its tool calls share documents, in which each line occurs once: agents repeat
@@ -42,7 +39,7 @@ export function activityOf(events: Iterable<ActivityEvent>): Activity[] {
     const id = event.type === "terminal.stream" ? (event.toolCallId ?? event.terminalId) : event.toolCallId;
     const { start, tool } = open.get(id) ?? { start: event, tool: {} as ToolState };
     open.set(id, { start, tool });
-    if (event.type === "terminal.stream") tool.printed = bounded((tool.printed ?? "") + event.data);
+    if (event.type === "terminal.stream") tool.printed = (tool.printed ?? "") + event.data;
     else Object.assign(tool, event);
     if (event.type !== "tool_result" && event.type !== "tool_error") continue;
     open.delete(id);
@@ -51,13 +48,6 @@ export function activityOf(events: Iterable<ActivityEvent>): Activity[] {
   }
   for (const { start, tool } of open.values()) calls.add(start, linesOfTool(tool));
   return [...calls.documents, ...changes.documents];
-}
-
-/** Reduces a long output. Its end stays as it is, because the next event may continue a word or a colour. */
-function bounded(printed: string): string {
-  if (printed.length < PRINTED_LENGTH) return printed;
-  const end = Math.max(printed.lastIndexOf("\n"), printed.length - DOCUMENT_LENGTH);
-  return digestOf(printed.slice(0, end)).join("\n") + printed.slice(end);
 }
 
 /** Collects lines in documents of a limited length. */

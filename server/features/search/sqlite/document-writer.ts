@@ -9,8 +9,11 @@ export const DAY_MS = 24 * 60 * 60 * 1000;
 
 const INSERT = `INSERT INTO documents (source, ${COLUMNS.join(", ")}) VALUES (?${", ?".repeat(COLUMNS.length)})`;
 const EXTEND_DAY = "INSERT INTO days VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET last = excluded.last";
-/** An upsert with `RETURNING` would create a temporary table for each word. */
-const COUNT_USES = "UPDATE vocabulary SET uses = uses + ? WHERE term = ?";
+/** Takes all words as one JSON object, because a call for each costs more than its change. */
+const COUNT_USES = `
+  INSERT INTO vocabulary (term, uses) SELECT key, value FROM json_each(?) WHERE value <> 0
+  ON CONFLICT (term) DO UPDATE SET uses = uses + excluded.uses`;
+const UNUSED = "FROM vocabulary WHERE term IN (SELECT value FROM json_each(?)) AND uses = 0";
 /** Length of the texts that are held back at most. */
 const BUFFER_LENGTH = 200_000;
 
@@ -25,7 +28,7 @@ export class SqliteWriter implements DocumentWriter {
   /** ID of the last document that was added; 0 if there is none. */
   #newest = 0;
   /** Changes of the numbers of documents that contain a word. */
-  readonly #uses = new Map<string, number>();
+  readonly #uses = new Map<string, { change: number }>();
 
   constructor(index: OpenDatabase) {
     this.#index = index;
@@ -47,23 +50,19 @@ export class SqliteWriter implements DocumentWriter {
     this.#writeAdded();
     const index = this.#index;
     mergeFullTable(index, this.#newest);
-    const created: [id: bigint, term: string][] = [];
-    const unused: [id: bigint, term: string][] = [];
-    for (const [term, change] of this.#uses) {
-      if (change === 0) continue;
-      if (index.statement(COUNT_USES).run(change, term).changes === 0) {
-        const { lastInsertRowid } = index.statement("INSERT INTO vocabulary (term, uses) VALUES (?, ?)").run(term, change);
-        created.push([BigInt(lastInsertRowid), term]);
-      } else if (change < 0) {
-        const id = index.statement("SELECT id FROM vocabulary WHERE term = ? AND uses = 0").pluck().get(term) as number | undefined;
-        if (id !== undefined) unused.push([BigInt(id), term]);
-      }
+    if (this.#uses.size === 0) return;
+    const changes: string[] = [];
+    const reduced: string[] = [];
+    for (const [term, { change }] of this.#uses) {
+      changes.push(`${JSON.stringify(term)}:${change}`);
+      if (change < 0) reduced.push(term);
     }
     this.#uses.clear();
-    for (const [id] of unused) index.statement("DELETE FROM vocabulary WHERE id = ?").run(id);
-    unused.sort(([one], [other]) => Number(one - other));
-    for (const row of unused) index.statement("INSERT INTO grams (grams, rowid, term) VALUES ('delete', ?, ?)").run(...row);
-    for (const row of created) index.statement("INSERT INTO grams (rowid, term) VALUES (?, ?)").run(...row);
+    const lastId = index.statement("SELECT coalesce(max(id), 0) FROM vocabulary").pluck().get();
+    index.statement(COUNT_USES).run(`{${changes.join()}}`);
+    index.statement(`INSERT INTO grams (grams, rowid, term) SELECT 'delete', id, term ${UNUSED} ORDER BY id`).run(JSON.stringify(reduced));
+    index.statement(`DELETE ${UNUSED}`).run(JSON.stringify(reduced));
+    index.statement("INSERT INTO grams (rowid, term) SELECT id, term FROM vocabulary WHERE id > ? ORDER BY id").run(lastId);
   }
 
   remove(documents: readonly StoredDocument[]): void {
@@ -97,6 +96,10 @@ export class SqliteWriter implements DocumentWriter {
     const { all, names, vocabulary } = termsOfDocument(document);
     write(wordTableOf(id), all);
     if (names !== null) write("names", names);
-    for (const term of vocabulary) this.#uses.set(term, (this.#uses.get(term) ?? 0) + change);
+    for (const term of vocabulary) {
+      const uses = this.#uses.get(term);
+      if (uses === undefined) this.#uses.set(term, { change });
+      else uses.change += change;
+    }
   }
 }

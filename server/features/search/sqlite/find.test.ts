@@ -3,9 +3,12 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { changeRows, readRows } from "../../../test/fixtures/disk-state.ts";
+import { find } from "../index/find.ts";
 import { FOUND } from "../testing/found-texts.ts";
-import { indexTexts } from "../testing/indexed-texts.ts";
+import { indexTexts, REQUEST } from "../testing/indexed-texts.ts";
 import { DAY_MS } from "./document-writer.ts";
+import { readIndex } from "./index-file.ts";
+import { SqliteMatcher } from "./matcher.ts";
 import { TABLE_SIZE } from "./word-tables.ts";
 
 test("words are found as people type them, in code and in every script", async () => {
@@ -70,6 +73,8 @@ test("documents are found and removed on both sides of the border between two ta
   expect(await snippets("heron")).toEqual(["[heron] old"]);
   await replace(["heron old", "heron again"]);
   expect(await snippets("heron")).toEqual(["[heron] again", "[heron] old"]);
+  const late = await readIndex(path, (index) => find(new SqliteMatcher(index, REQUEST.filter, -1), { ...REQUEST, text: "heron" }));
+  expect(late, "after the deadline").toMatchObject({ total: 1, truncated: true });
 });
 
 test("suggestions complete the last word by those that go with the other words", async () => {

@@ -74,7 +74,7 @@ const DAMAGE = /^(no such table|invalid fts5 file format|vtable constructor fail
 
 /*
  * Every call opens the databases that it needs and closes them again. That takes about a millisecond, and in return no file of a tenant
- * stays open when it is removed or replaced. Calls wait for nothing but microtasks, so those of a thread never overlap.
+ * stays open when it is removed or replaced. Changes wait for nothing but microtasks, so they never overlap.
  */
 
 /**

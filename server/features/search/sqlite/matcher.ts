@@ -1,4 +1,5 @@
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import type { Meaning } from "../index/calls.ts";
 import { type DocumentFilter, filterExpression, type StoredDocument } from "../index/document.ts";
 import {
@@ -26,10 +27,14 @@ const CONTAINING = `
 const INDEXED_PREFIX = 3;
 const MAX_EXPANDED = 16;
 const EXPANDED = `SELECT term FROM vocabulary WHERE term BETWEEN ? AND ? LIMIT ${MAX_EXPANDED + 1}`;
+/** Time after which a search reads only the newest table, in ms. The thread that writes indexes waits for its snapshot to close. */
+const DURATION_MS = 3000;
 const LATEST = Number.MAX_SAFE_INTEGER;
 
 /** Finds the documents that match expressions and a filter, with FTS5. */
 export class SqliteMatcher implements Matcher {
+  isCutShort = false;
+  readonly #deadline: number;
   readonly #index: OpenDatabase;
   readonly #filter: string;
   /** JSON array of the subjects that are left out; null if there are none. */
@@ -39,8 +44,9 @@ export class SqliteMatcher implements Matcher {
   /** Range of the IDs that can match. */
   readonly #range = { first: 0, last: LATEST };
 
-  constructor(index: OpenDatabase, filter: DocumentFilter) {
+  constructor(index: OpenDatabase, filter: DocumentFilter, durationMs = DURATION_MS) {
     const { from = 0, to = LATEST } = filter;
+    this.#deadline = performance.now() + durationMs;
     this.#index = index;
     this.#filter = toFts(filterExpression(filter));
     this.#hidden = filter.hidden?.length ? JSON.stringify(filter.hidden) : null;
@@ -50,11 +56,17 @@ export class SqliteMatcher implements Matcher {
     this.#range = index.statement(sql).get(Math.floor(from / DAY_MS), Math.floor(to / DAY_MS)) as { first: number; last: number };
   }
 
-  newest(place: "words" | "names", expression: Expression, limit: number, lowest = 0): number[] {
+  async newest(place: "words" | "names", expression: Expression, limit: number, lowest = 0): Promise<number[]> {
     const [first, last] = [Math.max(lowest, this.#range.first), this.#range.last];
     const words = toFts(expression.map((phrases) => phrases.flatMap((phrase) => this.#expand(phrase))));
     const ids: number[] = [];
-    for (const table of place === "names" ? [place] : wordTablesOf(this.#index, first, last)) {
+    const tables = place === "names" ? [place] : wordTablesOf(this.#index, first, last);
+    for (const table of tables) {
+      if (table !== tables[0] && performance.now() > this.#deadline) {
+        this.isCutShort = true;
+        break;
+      }
+      await yieldIfBusy();
       ids.push(...this.#match(table, `${words} AND ${this.#filter}`, first, last, limit - ids.length));
       if (ids.length === limit) break;
     }

@@ -5,6 +5,7 @@ import { toStorageError } from "../../../../packages/event-log/storage-error.ts"
 import { Layout } from "../../../core/storage/layout.ts";
 import type { ThreadOptions } from "../../../core/storage/requests.ts";
 import { post, serveCalls } from "../../../core/storage/thread.ts";
+import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import type { FindRequest, QueryCalls, QueryRequest } from "../index/calls.ts";
 import { find } from "../index/find.ts";
 import { suggest } from "../index/suggest.ts";
@@ -12,12 +13,15 @@ import { readIndex } from "./index-file.ts";
 import { SqliteMatcher } from "./matcher.ts";
 
 const layout = new Layout((workerData as ThreadOptions).root);
+/** Searches of different tenants take turns. Those of one tenant wait for each other, so that it gets one share of the thread. */
+const searches = new SerialQueue();
+const read: typeof readIndex = (path, search) => searches.run(path, () => readIndex(path, search));
 let hasVectorFunctions = true;
 
 serveCalls<QueryCalls>({
   ping: () => null,
   find(request: FindRequest) {
-    return readIndex(layout.searchIndex(request.tenantId), (index, database) =>
+    return read(layout.searchIndex(request.tenantId), (index, database) =>
       find(
         new SqliteMatcher(index, request.filter),
         request.meaning === null || loadVectorFunctions(database) ? request : { ...request, meaning: null },
@@ -25,7 +29,7 @@ serveCalls<QueryCalls>({
     );
   },
   suggest(request: QueryRequest) {
-    return readIndex(layout.searchIndex(request.tenantId), (index) => suggest(new SqliteMatcher(index, request.filter), request));
+    return read(layout.searchIndex(request.tenantId), (index) => suggest(new SqliteMatcher(index, request.filter), request));
   },
 });
 

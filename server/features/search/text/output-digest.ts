@@ -57,10 +57,14 @@ export function digestOf(output: string): string[] {
 
 /** Orders the positions of lines by how rare their words are in the other lines. */
 function unusualFirst(lines: readonly string[]): number[] {
-  const words = lines.map((line): string[] => line.match(LETTERS) ?? []);
-  const counts = new Map<string, number>();
-  for (const line of words) for (const word of line) counts.set(word, (counts.get(word) ?? 0) + 1);
-  const rarity = words.map((line) => line.reduce((sum, word) => sum + 1 / (counts.get(word) ?? 1), 0) / (line.length + 1));
+  const counters = new Map<string, { count: number }>();
+  const counted = (word: string) => {
+    const counter = counters.get(word) ?? { count: 0 };
+    if (counter.count++ === 0) counters.set(word, counter);
+    return counter;
+  };
+  const words = lines.map((line) => line.match(LETTERS)?.map(counted) ?? []);
+  const rarity = words.map((line) => line.reduce((sum, { count }) => sum + 1 / count, 0) / (line.length + 1));
   return range(0, lines.length).sort((one, other) => (rarity[other] ?? 0) - (rarity[one] ?? 0));
 }
 

@@ -55,7 +55,7 @@ export function parseQuery(text: string): Query {
   const needles: Needle[] = [];
   const pieces = text.split(QUOTES);
   for (const [index, piece] of pieces.entries()) {
-    const words = [...wordsOf(piece)];
+    const words = wordsOf(piece);
     // While the closing quote is not typed yet, the words count as ordinary ones.
     const isQuoted = index % 2 === 1 && index < pieces.length - 1;
     if (isQuoted && words.length > 0) conditions.push(only(phraseOf(words)));
@@ -64,13 +64,22 @@ export function parseQuery(text: string): Query {
       needles.push(...needlesOf(word, isQuoted));
     }
   }
-  const distinct = [...new Map(conditions.map((condition) => [JSON.stringify(condition.loose), condition])).values()];
+  const distinct = distinctBy(conditions, ({ loose }) => loose);
   const paths = text
     .split(/\s+/)
-    .map((part) => (PATH.test(part) ? [...wordsOf(part)] : []))
+    .map((part) => (PATH.test(part) ? wordsOf(part) : []))
     .filter((words) => words.length > 0)
     .map(phraseOf);
-  return { conditions: distinct, paths, phrase: distinct.length > 1 ? phraseOf([...wordsOf(text)]) : null, needles };
+  return {
+    conditions: distinct,
+    paths,
+    phrase: distinct.length > 1 ? phraseOf(wordsOf(text)) : null,
+    needles: distinctBy(needles, (needle) => needle),
+  };
+}
+
+function distinctBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T[] {
+  return [...new Map(items.map((item) => [JSON.stringify(keyOf(item)), item])).values()];
 }
 
 function conditionOf(word: Word, text: string): Condition {

@@ -2,10 +2,13 @@ import type { MarkedText } from "../../../../generated/gateway/types.ts";
 import type { Needle } from "./query.ts";
 import { beginningOf, foldWord, partsOf, type Word, wordsOf } from "./words.ts";
 
-/** A match in a text. */
-interface Mark {
+interface Range {
   readonly start: number;
   readonly end: number;
+}
+
+/** A match in a text. */
+interface Mark extends Range {
   readonly needle: Needle;
 }
 
@@ -26,19 +29,28 @@ export function markText(text: string, needles: readonly Needle[]): MarkedText[]
 export function snippetOf(whole: string, needles: readonly Needle[]): MarkedText[] {
   const text = whole.replace(/[\s\p{Cc}]+/gu, " ").trim();
   const marks = marksOf(text, needles);
-  const variety = ({ start }: Mark) =>
-    new Set(marks.filter((mark) => mark.start >= start && mark.end <= start + LENGTH - LEAD).map(({ needle }) => needle)).size;
-  let best = { start: 0, variety: 0 };
-  for (const mark of marks) {
-    const found = variety(mark);
-    if (found > best.variety) best = { start: mark.start, variety: found };
-  }
-  const start = best.start <= LEAD ? 0 : wordStartAfter(text, best.start - LEAD, best.start);
+  const best = mostVariedStart(marks);
+  const start = best <= LEAD ? 0 : wordStartAfter(text, best - LEAD, best);
   const end = start + beginningOf(text.slice(start), LENGTH).length;
   const pieces = piecesOf(text, marks, start, end);
   if (start > 0) pieces.unshift({ text: "…", marked: false });
   if (end < text.length) pieces.push({ text: "…", marked: false });
   return joined(pieces);
+}
+
+/** Returns the start of the first match from which a snippet shows the most different words. */
+function mostVariedStart(marks: readonly Mark[]): number {
+  let best = { start: 0, variety: 0 };
+  for (const [first, { start }] of marks.entries()) {
+    if (marks[first - 1]?.start === start) continue;
+    const end = start + LENGTH - LEAD;
+    const shown = new Set<Needle>();
+    for (let at = first, mark = marks[at]; mark !== undefined && mark.start < end; mark = marks[++at]) {
+      if (mark.end <= end) shown.add(mark.needle);
+    }
+    if (shown.size > best.variety) best = { start, variety: shown.size };
+  }
+  return best.start;
 }
 
 /** Returns the start of the first word in a range, or of the first character if the range has no space. */
@@ -51,11 +63,20 @@ function wordStartAfter(text: string, from: number, to: number): number {
 function marksOf(text: string, needles: readonly Needle[]): Mark[] {
   const marks: Mark[] = [];
   const left = new Map(needles.map((needle) => [needle, MAX_MARKS]));
+  // Folded words have no ASCII punctuation, so there is nothing to escape.
+  const anyNeedle = new RegExp(needles.map((needle) => needle.text).join("|"));
   for (const word of wordsOf(text)) {
+    if (!anyNeedle.test(word.folded)) continue;
+    let [parts, characters]: [string[]?, Range[]?] = [];
+    const getParts = () => (parts ??= partsOf(word));
     for (const [needle, count] of left) {
-      const found = offsetsOf(word, needle, count);
+      const found = offsetsOf(word, getParts, needle, count);
       if (found.length === 0) continue;
-      for (const offset of found) marks.push({ ...rangeOf(word, offset, offset + needle.text.length), needle });
+      characters ??= charactersOf(word);
+      for (const offset of found) {
+        const [first, last] = [characters[offset] ?? characters.at(-1), characters[offset + needle.text.length - 1]];
+        marks.push({ start: first?.start ?? word.start, end: last?.end ?? word.start + word.text.length, needle });
+      }
       if (count > found.length) left.set(needle, count - found.length);
       else left.delete(needle);
     }
@@ -65,8 +86,7 @@ function marksOf(text: string, needles: readonly Needle[]): Mark[] {
 }
 
 /** Returns the offsets of a needle in a folded word. */
-function offsetsOf(word: Word, { text, place }: Needle, most: number): number[] {
-  const { folded } = word;
+function offsetsOf({ folded }: Word, getParts: () => readonly string[], { text, place }: Needle, most: number): number[] {
   if (!folded.includes(text)) return [];
   const offsets: number[] = [];
   if (place === "anywhere") {
@@ -76,23 +96,22 @@ function offsetsOf(word: Word, { text, place }: Needle, most: number): number[] 
   const fits = (part: string) => (place === "whole" ? part === text : part.startsWith(text));
   if (fits(folded)) return [0];
   let offset = 0;
-  for (const part of partsOf(word)) {
+  for (const part of getParts()) {
     if (fits(part)) return [offset];
     offset += part.length;
   }
   return [];
 }
 
-/** Converts a range of a folded word to the range of whole characters in the text. */
-function rangeOf(word: Word, from: number, to: number): { start: number; end: number } {
-  let start = word.start;
-  let reached = 0;
+/** Returns, for each code unit of a folded word, the range of its whole character in the text. */
+function charactersOf(word: Word): Range[] {
+  const ranges: Range[] = [];
   for (const { 0: character, index } of word.text.matchAll(CHARACTER)) {
-    if (reached <= from) start = word.start + index;
-    reached += foldWord(character).length;
-    if (reached >= to) return { start, end: word.start + index + character.length };
+    const range = { start: word.start + index, end: word.start + index + character.length };
+    const { length } = word.text === word.folded ? character : foldWord(character);
+    for (let unit = 0; unit < length; unit++) ranges.push(range);
   }
-  return { start, end: word.start + word.text.length };
+  return ranges;
 }
 
 function piecesOf(text: string, marks: readonly Mark[], start: number, end: number): MarkedText[] {

@@ -30,9 +30,13 @@ export function termsOf(text: string): Terms {
     }
     const term = termOf(word.folded);
     all.push(term);
-    const parts = partsOf(word).map(termOf);
-    for (const each of [term, ...parts]) if (each.length >= SHORTEST_INNER) vocabulary.add(each);
-    if (parts.length > 0) further.push(GAP, ...parts);
+    if (term.length >= SHORTEST_INNER) vocabulary.add(term);
+    const parts = partsOf(word);
+    if (parts.length > 0) further.push(GAP);
+    for (const part of parts) {
+      further.push(termOf(part));
+      if (part.length >= SHORTEST_INNER) vocabulary.add(termOf(part));
+    }
     const language = languageNameOf(word, text);
     if (language !== null) further.push(GAP, language);
   }

@@ -50,7 +50,9 @@ function pathsOf(tool: ToolState): string[] {
 }
 
 function patchedPaths({ input, content = [] }: ToolState): string[] {
-  const headers = textsIn(input).flatMap((text) => Array.from(text.matchAll(PATCHED_FILE), ([, , path = ""]) => path));
+  const headers = textsIn(input)
+    .filter((text) => text.includes("*** "))
+    .flatMap((text) => Array.from(text.matchAll(PATCHED_FILE), ([, , path = ""]) => path));
   return [...headers, ...content.flatMap((block) => (block.type === "diff" ? block.path : []))];
 }
 

@@ -16,12 +16,12 @@ const UNSPACED_SCRIPTS = ["Han", "Hiragana", "Katakana", "Hangul", "Thai", "Lao"
 /** Includes the marks for long and voiced sounds, which both kinds of kana share. */
 const UNSPACED = `[[${UNSPACED_SCRIPTS.map((name) => `\\p{sc=${name}}`).join("")}ーｰﾞﾟ]&&[\\p{L}\\p{N}]]`;
 const SPACED = `[[\\p{L}\\p{N}]--${UNSPACED}]`;
+const MAX_REPEATED = 9999;
 /** Invisible characters (`DI`) do not end a word. Repetitions are bounded, because each one takes space on the stack. */
 const WORD = new RegExp(
-  `(${UNSPACED}[${UNSPACED}\\p{M}\\p{DI}]{0,9999})|${SPACED}[${SPACED}\\p{M}\\p{DI}]{0,9999}|\\p{Extended_Pictographic}`,
+  `(${UNSPACED}[${UNSPACED}\\p{M}\\p{DI}]{0,${MAX_REPEATED}})|${SPACED}[${SPACED}\\p{M}\\p{DI}]{0,${MAX_REPEATED}}|\\p{Extended_Pictographic}`,
   "gv",
 );
-const ASCII_WORD = /[A-Za-z0-9]+/g;
 const NOT_ASCII = /\P{ASCII}/u;
 /** The Arabic tatweel only stretches a word. Soft hyphens, zero-width characters and marks of direction are invisible. */
 const IGNORED = /\u0640|\p{DI}/gu;
@@ -38,12 +38,30 @@ export function foldWord(word: string): string {
 }
 
 /** Splits a text into words. Pure. */
-export function* wordsOf(text: string): Generator<Word> {
-  const isAscii = !NOT_ASCII.test(text);
-  for (const match of text.matchAll(isAscii ? ASCII_WORD : WORD)) {
-    const folded = isAscii ? match[0].toLowerCase() : foldWord(match[0]);
-    if (folded !== "") yield { text: match[0], start: match.index, folded, isUnspaced: match[1] !== undefined };
+export function wordsOf(text: string): Word[] {
+  const words: Word[] = [];
+  const longest = NOT_ASCII.test(text) ? MAX_REPEATED : text.length;
+  for (let at = 0; at < text.length; ) {
+    const start = at;
+    while (at < text.length && isAlphanumeric(text.charCodeAt(at))) at++;
+    // Most words are ASCII, for which the pattern is several times slower.
+    if (at - start <= longest && (at === text.length || text.charCodeAt(at) < 0x80)) {
+      const word = text.slice(start, at++);
+      if (word !== "") words.push({ text: word, start, folded: word.toLowerCase(), isUnspaced: false });
+      continue;
+    }
+    WORD.lastIndex = start;
+    const match = WORD.exec(text);
+    if (match === null) break;
+    at = WORD.lastIndex;
+    const folded = foldWord(match[0]);
+    if (folded !== "") words.push({ text: match[0], start: match.index, folded, isUnspaced: match[1] !== undefined });
   }
+  return words;
+}
+
+function isAlphanumeric(code: number): boolean {
+  return (code >= 0x61 && code <= 0x7a) || (code >= 0x41 && code <= 0x5a) || (code >= 0x30 && code <= 0x39);
 }
 
 /** Returns the folded parts of a name like `createReadStream`; none if it has only one. Pure. */

@@ -7213,7 +7213,7 @@ class SearchPage(TypedDict):
     total: Count
     """Number of results on all pages, at most `searchMatches`."""
     truncated: bool
-    """Whether there are more matches than `total`. Only the newest are ranked and counted; use filters to reach the others."""
+    """Whether there may be more matches than `total`. Only the newest are ranked and counted; use filters to reach the others."""
     facets: SearchFacets
     complete: bool
     """False while the index lacks some data, for example because it is being built. Repeat the request to get more results."""
