@@ -1,8 +1,8 @@
 import type { Mutant } from "./mutant.ts";
 import { onHttp } from "./tamper.ts";
 
-/** Changes a text in the requests that start exports or imports. */
-function replacing(path: "exports" | "imports", text: string | RegExp, by: string): Parameters<typeof onHttp>[1] {
+/** Changes a text in the requests that upload files, or start exports or imports. */
+function replacing(path: "files" | "exports" | "imports", text: string | RegExp, by: string): Parameters<typeof onHttp>[1] {
   return () => ({
     request: (request) =>
       request.path === `/api/v1/${path}` ? { ...request, body: Buffer.from(request.body.toString().replace(text, by)) } : request,
@@ -26,6 +26,10 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
   onHttp(
     { name: "import-shares-logs", rule: "REST-LOGS-1", about: "Shows the sessions of imported logs to the tenant." },
     replacing("imports", /^\{/, '{"visibility":"tenant",'),
+  ),
+  onHttp(
+    { name: "import-drops-sources", rule: "REST-SOURCES-1", about: "Ignores the sources of ChatGPT's answers." },
+    replacing("files", "content_references", "ignored_references"),
   ),
   onHttp(
     { name: "export-guesses-the-session", rule: "REST-TRANSFER-4", about: "Exports all sessions if none is named." },

@@ -47,6 +47,9 @@ export const UPLOAD_MUTANTS: readonly Mutant[] = [
     request: (request) =>
       request.method === "DELETE" ? { ...request, path: request.path.replace("/rooms/full", "/rooms/empty") } : request,
   })),
+  onHttp({ name: "final-slash-unknown", rule: "REST-UPLOAD-9", about: "Has no tus endpoint at the path with a final slash." }, () => ({
+    request: (request) => (request.path === "/api/v1/uploads/" ? { ...request, path: "/api/v1/unknown" } : request),
+  })),
   onServerFrame(
     { name: "rewind-keeps-the-files", rule: "WS-REWIND-1", about: "Files keep their content when turns are rewound." },
     (frame) => (frame["type"] === "file_content" && frame["content"] === "one" ? changed(frame, { content: "two" }) : frame),

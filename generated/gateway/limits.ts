@@ -290,10 +290,14 @@ export const LIMITS = {
   archiveItems: 100000,
   /** Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. In bytes. */
   archiveJsonBytes: 67108864,
-  /** Maximum size of the logs of one session of Claude Code or Codex after decompression, including those of its sub-agents. In bytes. */
-  agentLogBytes: 1073741824,
   /** Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. In values. */
   archiveJsonValues: 4000000,
+  /** Maximum size of the logs of one session of Claude Code or Codex after decompression, including those of its sub-agents. In bytes. */
+  agentLogBytes: 1073741824,
+  /** Maximum number of archives within an export of another product. Together they must keep the limits of one archive. In archives. */
+  nestedArchives: 100,
+  /** Maximum nesting depth of archives within an export of another product. In levels. */
+  nestedArchiveDepth: 2,
   /** Maximum number of archives that are kept for a member. A further export removes the oldest one. In archives. */
   keptExports: 3,
   /** Time for which the archive of an export is kept. In ms. */

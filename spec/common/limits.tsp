@@ -425,11 +425,17 @@ enum Limit {
   /** Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. */
   @unit("bytes") archiveJsonBytes: 67108864,
 
+  /** Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. */
+  @unit("values") archiveJsonValues: 4000000,
+
   /** Maximum size of the logs of one session of Claude Code or Codex after decompression, including those of its sub-agents. */
   @unit("bytes") agentLogBytes: 1073741824,
 
-  /** Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. */
-  @unit("values") archiveJsonValues: 4000000,
+  /** Maximum number of archives within an export of another product. Together they must keep the limits of one archive. */
+  @unit("archives") nestedArchives: 100,
+
+  /** Maximum nesting depth of archives within an export of another product. */
+  @unit("levels") nestedArchiveDepth: 2,
 
   /** Maximum number of archives that are kept for a member. A further export removes the oldest one. */
   @unit("archives") keptExports: 3,

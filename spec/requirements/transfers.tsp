@@ -19,4 +19,7 @@ enum TransferRules {
 
   /** The log of a coding agent is imported as a private session, unless the request names another visibility. */
   `REST-LOGS-1`,
+
+  /** An imported answer of ChatGPT has links to its sources in place of the private characters that mark them. */
+  `REST-SOURCES-1`,
 }

@@ -28,4 +28,7 @@ enum UploadRules {
 
   /** An event for the history of a room fails with `QUOTA_EXCEEDED` if it exceeds the quota. Deleting a room frees its share. */
   `REST-UPLOAD-8`,
+
+  /** A resumable upload also begins at the path with a final slash, and its `Location` has no empty segment. */
+  `REST-UPLOAD-9`,
 }

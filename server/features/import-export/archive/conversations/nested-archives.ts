@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { TransferError } from "../../transfer-error.ts";
 import { hasRoom } from "../disk-room.ts";
 import type { ImportContext } from "../session-source.ts";
@@ -10,8 +11,6 @@ import { ZipReader } from "../zip-reader.ts";
 const NAMED = /(^|\/)conversations[^/]*\.zip$/i;
 /** Files with conversations, also in a folder. ChatGPT numbers those of large exports. */
 const CONVERSATIONS = /(^|\/)conversations(-\d+)?\.jsonl?$/i;
-/** Maximum number of inner archives, and of their levels. */
-const [MAX_ARCHIVES, MAX_DEPTH] = [100, 2];
 /** Unpacked size up to which the compression ratio does not matter. */
 const SMALL_BYTES = 1024 * 1024;
 
@@ -38,7 +37,7 @@ export class NestedArchives {
   constructor(size: number, context: ImportContext) {
     const { archiveBytes, archiveRatio, archiveEntries: entries } = context.limits;
     this.#context = context;
-    this.#room = { archives: MAX_ARCHIVES, entries, bytes: Math.min(archiveBytes, Math.max(SMALL_BYTES, size * archiveRatio)) };
+    this.#room = { archives: LIMITS.nestedArchives, entries, bytes: Math.min(archiveBytes, Math.max(SMALL_BYTES, size * archiveRatio)) };
   }
 
   /**
@@ -76,7 +75,7 @@ export class NestedArchives {
     const { staging, limits, checkAborted } = this.#context;
     const room = this.#room;
     const tooMuch = new TransferError("The archives within the archive exceed its limits. Unpack it, and import this file.");
-    if (depth >= MAX_DEPTH || --room.archives < 0) throw tooMuch;
+    if (depth >= LIMITS.nestedArchiveDepth || --room.archives < 0) throw tooMuch;
     await mkdir(staging.files, { recursive: true });
     if (!hasRoom(staging.files, file.size)) throw new TransferError("The gateway has no disk space for it. Ask its operator to free some.");
     async function* pieces() {
