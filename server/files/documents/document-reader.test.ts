@@ -36,6 +36,10 @@ test.each([
   expect(document && (await reader.encode(document))).toEqual(bytes);
 });
 
+test("UTF-8 with a stray NUL is not read as UTF-16", async () => {
+  expect(await extract(Buffer.from("The loaf weighs one pound.\0\nBake it.\n\n"))).toBeNull();
+});
+
 test("any bytes are binary, or a text that is written with the same bytes", async () => {
   const anyBytes = fc.oneof(fc.uint8Array({ maxLength: 40 }), fc.uint8Array({ min: 32, maxLength: 40 }));
   await fc.assert(

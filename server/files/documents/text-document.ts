@@ -30,6 +30,9 @@ export function unicodeEncodingOf(bytes: Buffer): string {
   // The first character is not ASCII, but spaces and line ends are.
   const [little = 0, big = 0] = [head, Buffer.from(head).swap16()].map((units) => units.toString("utf16le").split(/[ \n]/).length);
   if (little === big) return found;
+  // In UTF-8 with a stray NUL, most spaces and line ends have none beside them.
+  const plain = new TextDecoder().decode(head, { stream: true }).replaceAll("\0", "");
+  if (plain.split(/[ \n]/).length > 2 * Math.max(little, big) && !plain.includes("\ufffd") && !BINARY.test(plain)) return found;
   return little > big ? "utf-16le" : "utf-16be";
 }
 
