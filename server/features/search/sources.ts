@@ -1,3 +1,5 @@
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
@@ -7,14 +9,16 @@ import type { Storage } from "../../core/storage/storage.ts";
 import { DocumentReader } from "../../files/documents/document-reader.ts";
 import { toUploadedFile } from "../../files/uploads/file-rows.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { AutomationStore } from "../automations/automation-store.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { settingsNamespace } from "../settings/namespaces.ts";
 import { SkillStore } from "../skills/skill-store.ts";
+import { ATTACHMENTS } from "./index/attachments.ts";
 import { BLANK, type Document, ownerAudience, restrictedAudience } from "./index/document.ts";
 
 export interface SourcesOptions {
-  readonly storage: Pick<Storage, "query" | "tenantsWhere">;
+  readonly storage: Pick<Storage, "query" | "tenantsWhere" | "layout">;
   readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly log: Logger;
@@ -34,7 +38,8 @@ export class Sources {
    * @throws GatewayError if the store that has them is unavailable
    */
   async load(tenantId: string, source: string): Promise<Document[]> {
-    const [kind, id = ""] = source.split("/");
+    const [kind, id = "", hash = ""] = source.split("/");
+    if (kind === ATTACHMENTS) return this.#attachment(tenantId, id, hash);
     if (kind === "files") return this.#file(tenantId, id);
     if (kind === "automations") return this.#automation(tenantId, id);
     // Asking an embedded store that was never used would start it.
@@ -79,6 +84,22 @@ export class Sources {
       await uploads.objects.check();
       log.warn({ tenantId, error }, "reading a file for the search index failed");
       return "";
+    }
+  }
+
+  /** Returns a document of which only the text is used. See `addAttachment`. */
+  async #attachment(tenantId: string, sessionId: string, hash: string): Promise<Document[]> {
+    const { storage, log } = this.#options;
+    const path = storage.layout.blob(sessionId, hash);
+    const size = (await stat(path).catch(nullIfMissing))?.size ?? 0;
+    if (size === 0) return [];
+    const read = (length: number) => buffer(createReadStream(path, { end: length - 1 }));
+    try {
+      const { text = "" } = (await new DocumentReader(tenantId).extract({ size, read }, LIMITS.searchTextLength)) ?? {};
+      return [{ ...BLANK, type: "message", subject: "", time: 0, audience: "", text }];
+    } catch (error) {
+      log.warn({ tenantId, sessionId, error }, "reading a file for the search index failed");
+      return [];
     }
   }
 

@@ -20,9 +20,9 @@ export const ICONS: Readonly<Record<SearchType, IconName>> = {
 /** Age from which a time is shown with its year, in ms. */
 const OLD_MS = 300 * 24 * 60 * 60 * 1000;
 
-/** Returns a text that identifies a result. */
-export function keyOf({ type, subject, seq }: SearchHit): string {
-  return `${type} ${subject} ${seq}`;
+/** Returns a text that identifies a result. A prompt and its attachments have the same `seq`. */
+export function keyOf({ type, subject, seq, snippet }: SearchHit): string {
+  return `${type} ${subject} ${seq} ${snippet.map(({ text }) => text).join("")}`;
 }
 
 /** Returns the page that shows a result. */

@@ -1,3 +1,4 @@
+import { ATTACHMENTS, addAttachment } from "./attachments.ts";
 import type { StepRequest, StepResult } from "./calls.ts";
 import { SESSIONS } from "./document.ts";
 import type { DocumentWriter, RunSql } from "./engine.ts";
@@ -21,7 +22,7 @@ const DURATION_MS = 250;
 const MAX_SESSIONS = 1000;
 const MAX_WANTED = 32;
 /** Kinds of the sources that the main thread loads. */
-const LOADED = ["automations", "files", "settings", "skills"];
+const LOADED = ["automations", "files", "settings", "skills", ATTACHMENTS];
 
 const PENDING_SESSIONS = `SELECT source FROM pending WHERE source LIKE '${SESSIONS}%' ORDER BY position, source LIMIT ?`;
 const PENDING_BETWEEN = `SELECT source FROM pending WHERE source >= ? AND source < ? ORDER BY source LIMIT ${MAX_WANTED}`;
@@ -46,7 +47,8 @@ export async function step(request: StepRequest, options: StepOptions): Promise<
 
   // Before the journal is read, whose new entries may outdate these documents again.
   for (const [source, loaded] of request.loaded) {
-    await documents.replace(source, loaded);
+    if (source.startsWith(ATTACHMENTS)) await addAttachment(index, documents, source, loaded[0]?.text ?? "");
+    else await documents.replace(source, loaded);
     await index(FINISH, source);
   }
   const journal = new JournalIndexer(index, registry, documents);

@@ -1,13 +1,15 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import type { FileSaved, SessionRewound } from "../../../../generated/gateway/types.ts";
+import type { FileSaved, Media, SessionRewound } from "../../../../generated/gateway/types.ts";
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import { CONVERSATION, HAS_TEXT, SEPARATED_TURNS, TURN_PARTS, TURN_START } from "../../../sessions/history/history.ts";
 import { separate } from "../../../sessions/state/turn-text.ts";
+import { isSearchedWithPrompt } from "./attachments.ts";
 import type { Document } from "./document.ts";
 import { activityOf } from "./turn-activity.ts";
 import { PART_LENGTH, readTurnPart } from "./turn-parts.ts";
 
-type Message = Pick<Document, "type" | "seq" | "time" | "turnId" | "userId" | "role" | "text">;
+type Message = Pick<Document, "type" | "seq" | "time" | "turnId" | "userId" | "role" | "text"> & { attachments?: readonly Media[] };
+type Row = Omit<Message, "type" | "role"> & { type: string; attached: string | null };
 
 /** The next part of a conversation. */
 export interface Reading {
@@ -29,7 +31,8 @@ const READ_MESSAGES = 500;
 // @reads events, said: the index thread has its own connections to the databases.
 const MESSAGES = `
   SELECT seq, type, json ->> '$.ts' AS time, json ->> '$.turnId' AS turnId, json ->> '$.userId' AS userId,
-    coalesce(json ->> '$.text', json ->> '$.content', json ->> '$.finalText', json ->> '$.partialText', '') AS text
+    coalesce(json ->> '$.text', json ->> '$.content', json ->> '$.finalText', json ->> '$.partialText', '') AS text,
+    json ->> '$.attachments' AS attached
   FROM ${CONVERSATION} WHERE seq > ? AND ${HAS_TEXT} ORDER BY seq`;
 /** A rewind removes the end of the conversation, so the messages up to this one are unchanged. */
 const KEPT = "SELECT coalesce(max(seq), 0) FROM said WHERE seq <= ?";
@@ -55,12 +58,12 @@ export function readConversation(session: OpenDatabase, afterSeq: number, savedR
     length += message.text.length;
   };
   const rows = session.statement(MESSAGES).iterate(resumeSeq === null ? keptSeq : keptSeq - 1);
-  for (const row of rows as Iterable<Omit<Message, "type" | "role"> & { type: string }>) {
+  for (const { attached, ...row } of rows as Iterable<Row>) {
     hasMore = messages.length >= READ_MESSAGES || length > READ_LENGTH || eventLength > PART_LENGTH;
     if (hasMore) break;
     readSeq = row.seq;
     if (row.type === "turn_started" || row.type === "steered") {
-      add({ ...row, type: "message", role: "user" });
+      add(withAttachments({ ...row, type: "message", role: "user" }, attached));
       continue;
     }
     const answer: Message = { ...row, type: "message", role: "agent", userId: null };
@@ -74,6 +77,13 @@ export function readConversation(session: OpenDatabase, afterSeq: number, savedR
   hasMore ||= resumeSeq !== null;
   const all = [...messages, ...savedFiles(session, keptSeq, hasMore ? readSeq : lastSeq)];
   return { keptSeq, readSeq, resumeSeq, messages: all.filter(({ text }) => text !== ""), hasMore, lastSeq };
+}
+
+/** Adds the attachments that are searched with a prompt, and their names. @param json all attachments of its event */
+function withAttachments(prompt: Message, json: string | null): Message {
+  const attachments = json === null ? [] : (JSON.parse(json) as Media[]).filter(isSearchedWithPrompt);
+  if (attachments.length === 0) return prompt;
+  return { ...prompt, attachments, text: [prompt.text, ...attachments.map(({ name, mimeType }) => name || mimeType)].join("\n").trim() };
 }
 
 /** Returns the files that users have saved in a range of the log, unless that was rewound. */

@@ -3,6 +3,7 @@ import { readersOf } from "../../../core/request/session-access.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { readDatabase } from "../../../core/storage/read-database.ts";
 import { readSessionIn } from "../../../sessions/session-store.ts";
+import { markAttachments } from "./attachments.ts";
 import { BLANK, type Document, SESSIONS, sessionAudience } from "./document.ts";
 import type { RunSql } from "./engine.ts";
 import { type Reading, readConversation, readPosition } from "./read-conversation.ts";
@@ -76,6 +77,7 @@ export class SessionIndexer {
       source,
       reading.messages.map((message): Document => ({ ...shared, ...message })),
     );
+    for (const { seq, attachments } of reading.messages) if (attachments) await markAttachments(index, sessionId, seq, attachments);
     await index(SAVE, source, reading.readSeq, `${stamp}${reading.resumeSeq ?? ""}`);
     if (reading.hasMore) return "more";
     return reading.lastSeq < row.lastSeq ? "behind" : "done";
