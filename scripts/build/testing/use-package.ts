@@ -3,6 +3,9 @@ import { once } from "node:events";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect } from "vitest";
+import { TransferClient } from "../../../server/features/import-export/testing/transfer-client.ts";
+import { formOf, skillText, uploadSkill, zipOf } from "../../../server/features/skills/testing/skill-uploads.ts";
+import { docxOf, pdfOf, run } from "../../../server/files/documents/testing/documents.ts";
 import type { InstalledPackage } from "./installed-package.ts";
 
 const PAGES = [
@@ -39,6 +42,7 @@ export async function expectUsable(installed: InstalledPackage, node: string): P
     const { id } = (await (await post("sessions", { agentType: "echo" })).json()) as { id: string };
     // The answer follows the first screen, for which the terminal needs all of its libraries.
     expect((await post(`sessions/${id}/processes`, { command: "true" })).status).toBe(201);
+    await expectReadsFiles(url);
     const chat = start("diminuendo", ["chat", "--url", url, "--agent", "echo"]);
     expect(await answerTo(chat, "Good evening\n")).toMatch(/Good evening[\s\S]*Good evening/);
     expect(await answerTo(start("diminuendo", ["run", "--url", url, "--agent", "echo"]), "Good night")).toBe("Good night\n");
@@ -53,6 +57,24 @@ export async function expectUsable(installed: InstalledPackage, node: string): P
       gateway.kill("SIGTERM");
       await ended;
     }
+  }
+}
+
+/** Uploads files whose readers need threads, WebAssembly and libraries that are loaded on first use. */
+async function expectReadsFiles(url: string): Promise<void> {
+  const client = new TransferClient({ url });
+  const skill = await uploadSkill({ url }, formOf({ "notes.zip": await zipOf({ "notes/SKILL.md": skillText("notes") }) }));
+  expect(skill.body).toMatchObject({ name: "notes" });
+  await client.call("DELETE", `skills/${skill.body.id}`);
+  const files = {
+    "a.pdf": pdfOf("Rye"),
+    "a.docx": await docxOf(`<w:p>${run("Rye")}</w:p>`),
+    "a.txt": Buffer.from("Rye für alle", "latin1"),
+  };
+  const found = async () => JSON.stringify(await client.call("GET", "search?q=rye&type=file"));
+  for (const [name, bytes] of Object.entries(files)) {
+    const id = await client.upload(bytes, name);
+    await expect.poll(found, { message: name }).toContain(id);
   }
 }
 
