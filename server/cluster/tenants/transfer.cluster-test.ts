@@ -1,10 +1,15 @@
 import { globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { CLAUDE } from "../../features/import-export/testing/conversations.ts";
+import { claudeLog, codexLog, LOGIN_FIX, message } from "../../features/import-export/testing/agent-logs.ts";
+import { archiveOf, tenantOf } from "../../features/import-export/testing/archives.ts";
+import { CLAUDE, chatGptOf } from "../../features/import-export/testing/conversations.ts";
 import { countsOf, TransferClient } from "../../features/import-export/testing/transfer-client.ts";
+import { zipOf } from "../../features/skills/testing/skill-uploads.ts";
 import { ADA, GIL } from "../../features/tenants/testing/test-tenants.ts";
+import { pdfOf } from "../../files/documents/testing/documents.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { startTestCluster } from "../testing/test-cluster.ts";
 import { startThreeGateways } from "./testing/three-gateways.ts";
 
 test("an archive is imported into PostgreSQL and the shared folder, also after a failure, and any gateway exports the same", async () => {
@@ -64,4 +69,51 @@ test("an archive is imported into PostgreSQL and the shared folder, also after a
   const names = readdirSync(cluster.filesDir, { recursive: true, encoding: "utf8" });
   expect(names.filter((name) => /\.db|importing$/.test(name))).toEqual([]);
   expect(all.flatMap(({ dataDir }) => globSync("copies/incoming/*", { cwd: dataDir }))).toEqual([]);
+});
+
+async function startTwo() {
+  const cluster = await startTestCluster();
+  const [a, b] = await Promise.all([cluster.start({ withTokens: true }), cluster.start({ withTokens: true })]);
+  return { cluster, a, b, atA: new TransferClient(a), atB: new TransferClient(b) };
+}
+
+test("logs and conversations that one gateway has imported are found and continued at another", async () => {
+  const { a, b, atA, atB } = await startTwo();
+  const codex = codexLog({ id: "c" }, [message("user", "Add a sitemap"), message("assistant", "Added.")]);
+  const logs = await atA.import(await zipOf({ "a.jsonl": claudeLog(LOGIN_FIX), "b.jsonl": codex }), { agentType: "echo" });
+  const conversation = chatGptOf(
+    ["user", "Plan it", { metadata: { attachments: [{ id: "file-A1", name: "order.pdf" }] } }],
+    ["assistant", '{"name":"Plan","type":"document","content":"Rye"}', { recipient: "canmore.create_textdoc" }],
+  );
+  const chats = await atA.import(
+    await zipOf({ "conversations.json": JSON.stringify([conversation]), "file-A1.pdf": pdfOf("Pumpernickel") }),
+    { agentType: "echo" },
+  );
+  const [ofClaude = "", ofCodex = "", chat = ""] = [logs, chats].flatMap(({ report }) => report?.sessionIds ?? []);
+  await a.close();
+
+  const client = await b.connect(ADA);
+  for (const [query, id] of Object.entries({ "src/auth/cookie.ts": ofClaude, sitemap: ofCodex, "Plan.md": chat, pumpernickel: chat })) {
+    await expect.poll(async () => JSON.stringify(await atB.call("GET", `search?q=${query}`)), { message: query }).toContain(id);
+    await client.join(id);
+    expect(await client.runTurn(id, "more")).toMatchObject({ type: "turn_complete" });
+  }
+  expect(await (await atB.fetch("GET", `sessions/${chat}/files/raw?path=Plan.md`)).text()).toBe("Rye");
+});
+
+test("an import ends when another gateway removes its member", async () => {
+  const { cluster: shared, a, b, atA, atB } = await startTwo();
+  const cy = new TransferClient(a, "acme~cy");
+  await atA.call("GET", "me");
+  for (const [{ cluster }, other] of [
+    [a, atB],
+    [b, atA],
+  ] as const) {
+    const write = cluster.logs.write.bind(cluster.logs);
+    cluster.logs.write = (sections) => other.fetch("DELETE", "members/cy").then(() => write(sections));
+  }
+  const { id } = await cy.call("POST", "imports", { fileId: await cy.upload(await archiveOf(await tenantOf())) });
+  await expect.poll(() => atA.call("GET", `jobs/${id}`)).toMatchObject({ state: "done" });
+  expect(await shared.query("SELECT result FROM registry_transfers")).toEqual([{ result: expect.stringContaining("no longer a member") }]);
+  for (const path of ["projects", "skills", "automations"]) expect(await atA.items(path), path).toEqual([]);
 });

@@ -4,6 +4,8 @@ import type { Session } from "../../../generated/gateway/types.ts";
 import { personalCredentialNames } from "../../agents/personal-credential-names.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { claudeLog, LOGIN_FIX } from "../import-export/testing/agent-logs.ts";
+import { TransferClient } from "../import-export/testing/transfer-client.ts";
 
 const [ADA, BOB] = ["acme~ada", "acme~bob"];
 
@@ -78,6 +80,33 @@ test("a session that somebody else has directed never receives a personal creden
   await usedValue(ADA, id);
   await store(BOB, "of-bob");
   expect(await usedValue(BOB, id)).toBe("of-the-tenant");
+});
+
+test("an imported log uses personal credentials only for the person who imported it, and its archive uses none", async () => {
+  const { gateway, json, usedValue, store, storeForTenant } = await open();
+  await Promise.all([storeForTenant(), store(BOB, "of-bob"), store(ADA, "of-ada")]);
+  const imported = async (token: string, content: Buffer | string = claudeLog(LOGIN_FIX)) => {
+    const { report } = await new TransferClient(gateway, token).import(content, {
+      agentType: "scripted",
+      visibility: "tenant",
+      copyExisting: true,
+    });
+    return report?.sessionIds[0] ?? "";
+  };
+  const ada = new TransferClient(gateway, ADA);
+  const own = await imported(BOB);
+  expect(await usedValue(BOB, own)).toBe("of-bob");
+  expect(await ada.refusal("POST", `sessions/${own}/turns`, { text: "go" })).toBe("FORBIDDEN");
+
+  const copy = await imported(ADA, (await ada.export({ what: "session", sessionId: own })).archive);
+  expect(await ada.call("GET", `sessions/${copy}`)).toMatchObject({ createdBy: "bob" });
+  expect(await usedValue(BOB, copy)).toBe("of-the-tenant");
+
+  const directed = await imported(BOB);
+  expect([await usedValue(ADA, directed), await usedValue(BOB, directed)]).toEqual(["of-the-tenant", "of-the-tenant"]);
+  const permissions = ["session:create", "session:read", "file:read", "file:write"];
+  const { key } = await json<{ key: string }>(BOB, "POST", "api-keys", { name: "ci", permissions });
+  expect(await usedValue(BOB, await imported(key))).toBe("of-the-tenant");
 });
 
 test("the list of agents and their checks use the credentials of the caller", async () => {

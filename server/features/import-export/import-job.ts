@@ -1,5 +1,6 @@
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import type { ImportReport } from "../../../generated/gateway/types.ts";
+import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
@@ -16,7 +17,7 @@ import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
 import { suggestions } from "./parts/people.ts";
 import { placeSessions, removeUnregistered } from "./session-placement.ts";
-import { importReader, requireImporting } from "./transfer-access.ts";
+import { accessOf, importReader, requireImporting } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
 import type { TransferRun } from "./transfer-services.ts";
 import { endTransfer, type ImportInput } from "./transfer-store.ts";
@@ -80,14 +81,14 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
 
 /** Returns the IDs of the first sessions that were imported. @param withHelper null if one thread suffices */
 async function importSessions(context: ImportContext, items: ImportedItems, withHelper: WithHelper | null): Promise<string[]> {
-  const { call, tally, dryRun, by, staging, signal, progress } = context;
+  const { call, tally, dryRun, by, staging, progress } = context;
   const imported: string[] = [];
   const agentTypes = new Set<string>();
   const logged = new LoggedSessions(context);
   let reached = 0;
   const fitting = await fittingSessions(context);
   const take = async ({ sessions: read, fraction }: SessionBatch) => {
-    signal.throwIfAborted();
+    await checkStillAllowed(context);
     const sessions = await logged.complete(await fitting(read));
     const records = sessions.flatMap(({ record }) => record ?? []);
     if (!dryRun) await placeSessions(sessions, context, items, by.origin);
@@ -121,14 +122,14 @@ async function importSessions(context: ImportContext, items: ImportedItems, with
 }
 
 async function importPart(part: ArchivePart, context: ImportContext, items: ImportedItems, report: (fraction: number) => void) {
-  const { tally, dryRun, signal } = context;
+  const { tally, dryRun } = context;
   const { name } = part;
   const lines = await readList(context, name);
   if (lines.length === 0) return;
   const plan = await part.importer(context);
   const seen = new Set<string>();
   for (const [index, { item, position }] of lines.entries()) {
-    signal.throwIfAborted();
+    await checkStillAllowed(context);
     report(index / lines.length);
     const at = { entry: listEntry(name), position };
     const key = part.keyOf(item);
@@ -146,6 +147,12 @@ async function importPart(part: ArchivePart, context: ImportContext, items: Impo
       tally.fail(name, at, rejectionOf(error));
     }
   }
+}
+
+/** Ends an import that was aborted, or whose caller has lost access since it began. @throws GatewayError FORBIDDEN */
+async function checkStillAllowed({ signal, members, tenantId, by }: ImportContext): Promise<void> {
+  requirePermission(accessOf(by, await members.current(tenantId, by.userId)), "session:create");
+  signal.throwIfAborted();
 }
 
 /** Returns the reason for which an item was rejected. Throws errors again that another attempt may not meet. */

@@ -63,9 +63,8 @@ export class ConversationImport {
       }
     }
     if (this.format !== null) return this.#assets.omitUnused();
-    throw new TransferError(
-      `The file is not a Diminuendo archive, and has no ChatGPT or Claude conversations. ${this.#firstDefect}`.trim(),
-    );
+    const formats = "a Diminuendo archive or a JSON Lines log of Claude Code or Codex, and has no ChatGPT or Claude conversations";
+    throw new TransferError(`The file is not ${formats}. ${this.#firstDefect}`.trim());
   }
 
   async #import(value: Parsed, at: Location): Promise<ReadSession | null> {

@@ -30,6 +30,20 @@ test.each([
   expect([resolveMarks(text, metadata, omit), omitted]).toEqual([expected, []]);
 });
 
+test("thoughts of ChatGPT become reasoning, each below its summary", () => {
+  const thoughts = [
+    { summary: "Comparing", content: "Rye is dense.", chunks: ["Rye is dense."] },
+    { summary: "Searching", content: "" },
+    { content: "Spelt?" },
+  ];
+  const json = chatGptOf(["assistant", "", { content: { content_type: "thoughts", thoughts } }], ["assistant", "Rye."]);
+  expect(chatGptConversation(json, omit).messages.flatMap(({ parts }) => parts)).toEqual([
+    { type: "reasoning", text: "**Comparing**\n\nRye is dense.\n\n**Searching**\n\nSpelt?" },
+    { type: "text", text: "Rye." },
+  ]);
+  expect(omitted).toEqual([]);
+});
+
 test("canvas updates reach the document that the reply names, unless they failed or do not fit", () => {
   const call = (tool: string, input: object, canvas: object): Parameters<typeof chatGptOf> => [
     ["assistant", JSON.stringify(input), { recipient: `canmore.${tool}_textdoc` }],

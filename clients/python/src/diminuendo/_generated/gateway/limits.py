@@ -415,11 +415,17 @@ ARCHIVE_ITEMS: Final = 100000
 ARCHIVE_JSON_BYTES: Final = 67108864
 """Maximum size of a conversation of another product as JSON, and of an archive's list of settings, files or other items. In bytes."""
 
+ARCHIVE_JSON_VALUES: Final = 4000000
+"""Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. In values."""
+
 AGENT_LOG_BYTES: Final = 1073741824
 """Maximum size of the logs of one session of Claude Code or Codex after decompression, including those of its sub-agents. In bytes."""
 
-ARCHIVE_JSON_VALUES: Final = 4000000
-"""Maximum number of JSON values in such a conversation or list, in a manifest, and in the description of a session. In values."""
+NESTED_ARCHIVES: Final = 100
+"""Maximum number of archives within an export of another product. Together they must keep the limits of one archive. In archives."""
+
+NESTED_ARCHIVE_DEPTH: Final = 2
+"""Maximum nesting depth of archives within an export of another product. In levels."""
 
 KEPT_EXPORTS: Final = 3
 """Maximum number of archives that are kept for a member. A further export removes the oldest one. In archives."""
