@@ -346,7 +346,7 @@ export class RunStore {
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredRun[]> {
     const runs: StoredRun[] = [];
-    for (const row of await this.#storage.query({ kind: "registry", tenantId }, sql, params)) runs.push(await runOf(row));
+    for (const row of await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, params)) runs.push(await runOf(row));
     return runs;
   }
 }
