@@ -66,7 +66,8 @@ process.exit(0);
 
 async function measure(gateway: GatewayProcess, sessionId: string, direction: "import" | "export", body: object): Promise<Figure[]> {
   const used = () => cpuTime([gateway.child.pid ?? 0]);
-  // The search index follows an import in the background.
+  // The search index follows an import in the background, after a delay.
+  await setTimeout(IDLE_MS);
   let before = await used();
   for (let earlier = -IDLE_US; before - earlier >= IDLE_US; before = await setTimeout(1000).then(used)) earlier = before;
   const ending = (async () => {
