@@ -14,6 +14,8 @@ import { withOwnServers } from "./target/own-servers.ts";
  */
 
 const read = async (name: string): Promise<unknown> => JSON.parse(await readFile(new URL(name, import.meta.url), "utf8"));
+/** A rule that only moves within its file needs no new run. */
+const withoutLines = (traced: unknown): unknown => JSON.parse(JSON.stringify(traced).replaceAll(/\.tsp:\d+/g, ".tsp"));
 /** Timeout of the whole suite. */
 const RUN_MS = 600_000;
 
@@ -48,7 +50,7 @@ test(
     const traced = traceability(spec, await run);
     const borne = new Set(expected.map(({ rule }) => rule));
     expect(uncovered(traced).filter((id) => !borne.has(id))).toEqual([]);
-    expect(await read("./traceability.json"), "Write it again: npm run conformance:all").toEqual(traced);
+    expect(withoutLines(await read("./traceability.json")), "Write it again: npm run conformance:all").toEqual(withoutLines(traced));
   },
   RUN_MS,
 );
