@@ -58,18 +58,24 @@ test("a session moves only after the request that changes it has ended", async (
   const client = await old.connect();
   const [changed, resting] = [await client.createSession(), await client.createSession()];
   const api = apiOf(other.url, "dev");
-  const archiving = vi.spyOn(SessionsService.prototype, "archiveSession");
-  onTestFinished(() => archiving.mockRestore());
-  const { archived } = await other.cluster.database.transaction(async (query) => {
-    await query("SET LOCAL diminuendo.tenant = 'dev'");
-    await query("SELECT FROM sessions WHERE id = $1 FOR UPDATE", [changed]);
-    const archived = api("POST", `sessions/${changed}/archive`);
-    await expect.poll(() => archiving.mock.calls, WAIT).toHaveLength(1);
-    old.app.drain.begin();
-    await expect.poll(() => old.cluster.claims.keys, WAIT).not.toContain(`session/${resting}`);
-    expect(old.cluster.claims.keys).toContain(`session/${changed}`);
-    return { archived };
+  // A lock on the row would also hold up the commits for which the other session waits.
+  const [begun, permitted] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const { archiveSession } = SessionsService.prototype;
+  const archiving = vi.spyOn(SessionsService.prototype, "archiveSession").mockImplementation(async function (
+    this: SessionsService,
+    ...args
+  ) {
+    begun.resolve();
+    await permitted.promise;
+    return archiveSession.apply(this, args);
   });
+  onTestFinished(() => archiving.mockRestore());
+  const archived = api("POST", `sessions/${changed}/archive`);
+  await begun.promise;
+  old.app.drain.begin();
+  await expect.poll(() => old.cluster.claims.keys, WAIT).not.toContain(`session/${resting}`);
+  expect(old.cluster.claims.keys).toContain(`session/${changed}`);
+  permitted.resolve();
   expect((await archived).status).toBe(200);
   await old.app.drain.done;
   expect((await api("POST", `sessions/${changed}/turns`, { text: "Hello" })).body.code).toBe("SESSION_ARCHIVED");
