@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Database, Query } from "./database.ts";
 import { CHANGES_AS_NEWS, COMMIT_FUNCTIONS, COMMIT_TABLES } from "./tables/commits.ts";
+import { COMPARISON_TABLES } from "./tables/comparisons.ts";
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
@@ -25,6 +26,7 @@ export const MIGRATIONS: readonly string[] = [
   [SQLITE_FUNCTIONS, COMMIT_TABLES, REGISTRY_TABLES, FIRST_STATISTICS, PLATFORM_TABLES, SEARCH_TABLES].join("\n"),
   [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
   QUOTA_TABLES,
+  COMPARISON_TABLES,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

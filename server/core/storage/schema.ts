@@ -3,6 +3,7 @@ import { AGENT_TABLES } from "../../features/agents/agents-migration.ts";
 import { AUTOMATION_TABLES } from "../../features/automations/automations-migration.ts";
 import { GITHUB_POST_COLUMN } from "../../features/automations/github/github-posts-migration.ts";
 import { UNATTENDED_WORK_TABLES } from "../../features/automations/unattended-work-migration.ts";
+import { COMPARISON_TABLES } from "../../features/comparisons/comparisons-migration.ts";
 import { PERSONAL_CREDENTIAL_TABLES } from "../../features/credentials/personal-migration.ts";
 import { TRANSFER_TABLES } from "../../features/import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "../../features/notifications/notifications-migration.ts";
@@ -418,6 +419,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   [VISIBILITY_TABLES, DIRECTORY_TABLES].join("\n"),
   UNVERIFIED_EMAIL_COLUMN,
   QUOTA_TABLES,
+  COMPARISON_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */
