@@ -1,4 +1,5 @@
 import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
+import { fenced } from "../../../core/util/fenced.ts";
 import type { PostContext } from "../conversations/channel.ts";
 import type { Post } from "../conversations/post.ts";
 
@@ -32,13 +33,6 @@ function textsOf(post: Post, { author, url }: PostContext): string[] {
       return [[plain(title), ...(details === "" ? [] : [fenced(details.slice(0, MAX_LENGTH))]), ended].join("\n\n")];
     }
   }
-}
-
-/** Returns a text as a block of code, which shows it as it is. */
-function fenced(text: string): string {
-  const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
-  const fence = "`".repeat(longest + 1);
-  return `${fence}\n${text}\n${fence}`;
 }
 
 /** Escapes a text for Markdown. */

@@ -5,6 +5,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Attachment } from "../../../../generated/gateway/types.ts";
 import { codePoints, explain } from "../../../../generated/runtime/validation.ts";
 import { type GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { fenced } from "../../../core/util/fenced.ts";
 import { AttachmentNames } from "./attachment-names.ts";
 import { workspacePathOf } from "./client-folder.ts";
 
@@ -163,11 +164,4 @@ class PromptReader {
     if (attachment !== undefined) return invalidField(`/prompt/${this.#origins[Number(attachment)]}`, `${field} ${detail.message}`.trim());
     return invalidField("/prompt", detail.path === "/attachments" ? `attachments ${detail.message}` : detail.message);
   }
-}
-
-/** Formats a text as a Markdown code block, with a fence that does not occur in it. */
-function fenced(text: string): string {
-  const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
-  const fence = "`".repeat(longest + 1);
-  return `${fence}\n${text}${text.endsWith("\n") ? "" : "\n"}${fence}`;
 }
