@@ -14,7 +14,9 @@ export const COMPARISON_TABLES = `
     created_by TEXT NOT NULL,
     created_at INTEGER NOT NULL,
     updated_at INTEGER NOT NULL,
-    version INTEGER NOT NULL
+    version INTEGER NOT NULL,
+    -- As JSON. The last column, because it can be large and is rarely read.
+    attachments TEXT
   ) STRICT;
   CREATE INDEX comparisons_by_session ON comparisons (session_id, number);
   CREATE INDEX comparisons_by_state ON comparisons (state, number);

@@ -4,7 +4,7 @@ import { inByteOrder, scopedToTenant, TENANT, tenantView } from "./scopes.ts";
 const TABLES = inByteOrder(`
   CREATE TABLE registry_comparisons (
     number bigint, id text NOT NULL, session_id text NOT NULL, state text NOT NULL, task text NOT NULL, progress text NOT NULL,
-    created_by text NOT NULL, created_at bigint NOT NULL, updated_at bigint NOT NULL, version bigint NOT NULL, ${TENANT},
+    created_by text NOT NULL, created_at bigint NOT NULL, updated_at bigint NOT NULL, version bigint NOT NULL, attachments text, ${TENANT},
     PRIMARY KEY (tenant_id, number), UNIQUE (tenant_id, id)
   );
   CREATE INDEX comparisons_by_session ON registry_comparisons (tenant_id, session_id, number);
