@@ -6,7 +6,6 @@ import { paginate } from "../../core/request/paging.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
-import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
@@ -16,7 +15,7 @@ import type { BaseOrigins } from "./branch-bases.ts";
 import type { ChangeTracker } from "./change-tracker.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { type Comparison, type Comparisons, noRepository, reportingGitErrors } from "./comparisons.ts";
-import { fileDiff } from "./file-diff.ts";
+import { diffPaths, pathDiff } from "./file-diff.ts";
 import { isHook } from "./hook-paths.ts";
 import { commitsBetween, resolveRevisions } from "./store-queries.ts";
 import { changedFiles, changedPaths, patchOf, totalsOf } from "./tree-diff.ts";
@@ -96,15 +95,10 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
   }
 
   async diff(input: rest.SessionChangesDiffInput, call: SessionCall) {
-    const [path, oldPath] = [input.path, input.oldPath ?? input.path].map(normalizePath);
+    const paths = diffPaths(input);
     return reportingGitErrors(async () => {
       const { git, from, to } = await this.#range(input, call);
-      const changes = await changedPaths(git, from, to);
-      const [newer, older] = [path, oldPath].map((wanted) => changes.find((change) => change.path === wanted));
-      if (newer === undefined || older === undefined) {
-        throw new GatewayError("FILE_NOT_FOUND", "No file with this path differs between the two trees.");
-      }
-      return { status: 200, body: await fileDiff(git, older.before, newer.after) } as const;
+      return { status: 200, body: await pathDiff(git, from, to, paths) } as const;
     });
   }
 

@@ -1,13 +1,15 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DiffHunk, FileDiff } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { pauseIfLarge, yieldIfBusy } from "../../core/util/time-slice.ts";
+import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import type { Git } from "../git/git.ts";
 import { decodeLines } from "../git/git-text.ts";
-import { SUBMODULE, type TreeFile } from "./tree-diff.ts";
+import { changedPaths, SUBMODULE, type TreeFile } from "./tree-diff.ts";
 
 /** Git treats a file as binary if it has a NUL among this many first bytes. */
-const SNIFFED_BYTES = 8000;
+export const SNIFFED_BYTES = 8000;
 const PIECE_BYTES = 64 * 1024;
 const LINE_FEED = 0x0a;
 const HUNK_HEADER = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/;
@@ -16,6 +18,27 @@ const HUNK_HEADER = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/;
 interface Version {
   readonly bytes: Buffer;
   readonly isTooLarge: boolean;
+}
+
+/** The paths of a file after and before a change. They differ if it was renamed. */
+export interface DiffPaths {
+  readonly path: string;
+  readonly oldPath?: string | undefined;
+}
+
+/** Normalizes the paths of a request. @throws GatewayError as `normalizePath` */
+export function diffPaths({ path, oldPath = path }: DiffPaths): DiffPaths {
+  return { path: normalizePath(path), oldPath: normalizePath(oldPath) };
+}
+
+/** Compares a file of two trees. @throws GatewayError FILE_NOT_FOUND if it does not differ */
+export async function pathDiff(git: Git, from: string, to: string, { path, oldPath = path }: DiffPaths): Promise<FileDiff> {
+  const changes = await changedPaths(git, from, to);
+  const [newer, older] = [path, oldPath].map((wanted) => changes.find((change) => change.path === wanted));
+  if (newer === undefined || older === undefined) {
+    throw new GatewayError("FILE_NOT_FOUND", "No file with this path differs between the two trees.");
+  }
+  return fileDiff(git, older.before, newer.after);
 }
 
 /** Compares two versions of a file. Null stands for a file that does not exist. */

@@ -1,0 +1,86 @@
+import { existsSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import type { ChangedFile, FileDiff } from "../../../../generated/gateway/types.ts";
+import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { paginate } from "../../../core/request/paging.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { type DiffPaths, diffPaths, pathDiff } from "../../../sessions/changes/file-diff.ts";
+import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
+import { changedFiles, changedPaths, totalsOf } from "../../../sessions/changes/tree-diff.ts";
+import { Git } from "../../../sessions/git/git.ts";
+import type { FileChange } from "../verdicts/file-change.ts";
+import { readTexts } from "./read-texts.ts";
+
+/** Files in the checkpoint store of a session. */
+export interface DiffSide {
+  readonly sessionId: string;
+  /** ID of a checkpoint, or of its tree. */
+  readonly checkpoint: string;
+}
+
+/**
+ * The difference between checkpoints of two sessions. It only reads their stores, so it works on any gateway and loads no session. The
+ * caller checks access to both. All methods can throw a GitError.
+ */
+export class CheckpointDiff {
+  readonly #git: Git;
+  readonly #from: string;
+  readonly #to: string;
+
+  private constructor(git: Git, from: string, to: string) {
+    this.#git = git;
+    this.#from = from;
+    this.#to = to;
+  }
+
+  /** @throws GatewayError NOT_FOUND if a session or its checkpoint was deleted */
+  static async open(layout: Pick<Layout, "checkpoints">, from: DiffSide, to: DiffSide): Promise<CheckpointDiff> {
+    const [other, store] = [resolve(layout.checkpoints(from.sessionId)), resolve(layout.checkpoints(to.sessionId))];
+    if (!existsSync(other) || !existsSync(store)) throw missingCheckpoint();
+    // The path is relative, because git splits the variable at colons, which the data folder may have.
+    const git = Git.outside(store, { GIT_DIR: store, GIT_ALTERNATE_OBJECT_DIRECTORIES: relative(store, join(other, "objects")) });
+    const [before, after] = await resolveRevisions(git, [`${from.checkpoint}^{tree}`, `${to.checkpoint}^{tree}`]);
+    if (!before || !after) throw missingCheckpoint();
+    return new CheckpointDiff(git, before, after);
+  }
+
+  /** Returns the files that differ, sorted by path. */
+  files(): Promise<ChangedFile[]> {
+    return changedFiles(this.#git, this.#from, this.#to);
+  }
+
+  /** Returns a page of `files`, and the totals of all. @throws GatewayError INVALID_MESSAGE for a cursor of other checkpoints */
+  async page(limit: number, cursor?: string) {
+    const range = `${this.#from}..${this.#to}`;
+    const [ofRange, offset] = cursor === undefined ? [range, 0] : decodeCursor<[string, number]>(cursor, ["string", "number"]);
+    if (ofRange !== range) throw invalidField("/cursor", "belongs to other files", "The compared files have changed. List them again.");
+    const files = await this.files();
+    return { ...paginate(files.slice(offset), limit, () => encodeCursor([range, offset + limit])), totals: totalsOf(files) };
+  }
+
+  /** @throws GatewayError FILE_NOT_FOUND, PATH_OUTSIDE_WORKSPACE */
+  async diff(paths: DiffPaths): Promise<FileDiff> {
+    return pathDiff(this.#git, this.#from, this.#to, diffPaths(paths));
+  }
+
+  /** Returns both texts of some of `files`. Both are empty if `readTexts` leaves one out. */
+  async contents(files: readonly DiffPaths[]): Promise<FileChange[]> {
+    if (files.length === 0) return [];
+    const changes = new Map((await changedPaths(this.#git, this.#from, this.#to)).map((change) => [change.path, change]));
+    const pairs = files.map(({ path, oldPath }) => ({
+      paths: { path, ...(oldPath !== undefined && { oldPath }) },
+      ids: [changes.get(oldPath ?? path)?.before?.id, changes.get(path)?.after?.id],
+    }));
+    const texts = await readTexts(this.#git, new Set(pairs.flatMap(({ ids }) => ids).filter((id) => id !== undefined)));
+    return pairs.map(({ paths, ids }) => {
+      const found = ids.map((id) => (id === undefined ? null : texts.get(id)));
+      const [oldText = null, newText = null] = found.includes(undefined) ? found.map((text) => (text === null ? null : "")) : found;
+      return { ...paths, oldText, newText };
+    });
+  }
+}
+
+function missingCheckpoint(): GatewayError {
+  return new GatewayError("NOT_FOUND", "The files of one of the compared sessions are no longer stored.");
+}
