@@ -17,6 +17,17 @@ export function initialSettingsEvents({ agentType, settings, userId }: SettingsR
   return [...choiceOf(ofProject), ...choiceOf(settings, userId)];
 }
 
+/** Returns the events that follow the copied log of a fork. With another agent, it begins like a new session. */
+export function forkSettingsEvents(request: SettingsRequest, isSameAgent: boolean, project: SessionDefaults): DurableEventBody[] {
+  const { settings, userId } = request;
+  if (isSameAgent) return choiceOf(settings, userId);
+  return [
+    { type: "settings.updated", modes: null, options: [], userId, isReset: true },
+    { type: "commands.updated", commands: [] },
+    ...initialSettingsEvents(request, project),
+  ];
+}
+
 function choiceOf({ modeId, options }: SettingValues = {}, userId?: string): DurableEventBody[] {
   if (modeId === undefined && Object.keys(options ?? {}).length === 0) return [];
   return [{ type: "settings.updated", modes: null, options: [], ...omitUndefined({ userId }), chosen: omitUndefined({ modeId, options }) }];

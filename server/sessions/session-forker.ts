@@ -1,9 +1,13 @@
+import { randomUUID } from "node:crypto";
 import { constants } from "node:fs";
 import { copyFile, mkdir, readdir } from "node:fs/promises";
 import { dirname } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { DurableEvent, Fork, Session, SessionRepository, SessionSource, SourceReference } from "../../generated/gateway/types.ts";
 import { isForkable, parseStoredSession } from "../agents/acp/agent-memory.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
+import { checkSettingFields } from "../core/request/known-fields.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import { BaselinePack } from "../files/workspace/baseline-pack.ts";
@@ -13,10 +17,11 @@ import { removeFile } from "../files/workspace/staged-restore.ts";
 import { statWorkspaceEntry } from "../files/workspace/workspace.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import { writeVersion } from "../files/workspace/write-version.ts";
-import { type Choices, chosenValues } from "./agent/chosen-settings.ts";
+import { type Choices, chosenValues, wantedSettings } from "./agent/chosen-settings.ts";
 import { MemoryFile } from "./agent/memory-file.ts";
+import { readChoices } from "./agent/read-choices.ts";
 import { copyTranscripts } from "./agent/transcript-files.ts";
-import { type Approvers, modeChoices } from "./approvers.ts";
+import { type Approvers, isMode, modeChoices } from "./approvers.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { InitialScope } from "./credential-scope.ts";
 import { ForkedLog } from "./forking/forked-log.ts";
@@ -24,6 +29,7 @@ import { forkEarlierRepository, forkedSource, forkRepository } from "./forking/f
 import { GitError } from "./git/git.ts";
 import type { SessionGit } from "./git/session-git.ts";
 import type { HistoryService } from "./history/history-service.ts";
+import { forkSettingsEvents } from "./initial-settings.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { McpServers } from "./mcp/mcp-servers.ts";
 import type { SessionCall } from "./session-call.ts";
@@ -36,7 +42,7 @@ import type { SessionsService, SessionsServiceOptions } from "./sessions-service
 import type { ReadTurn } from "./state/open-turn.ts";
 import { workspaceOf } from "./workspace-of.ts";
 
-export interface SessionForkerOptions {
+export interface SessionForkerOptions extends Pick<SessionsServiceOptions, "catalogue" | "defaultsOf" | "logger"> {
   storage: Storage;
   directory: SessionDirectory;
   sessions: SessionsService;
@@ -46,7 +52,7 @@ export interface SessionForkerOptions {
   approvers: Pick<Approvers, "admit">;
   defaultVisibility: SessionsServiceOptions["defaultVisibility"];
   git: SessionGit;
-  repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "keepUncommitted">;
+  repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "keepUncommitted" | "whenCloned">;
 }
 
 /** The state of the original that a fork gets. */
@@ -54,6 +60,8 @@ interface ForkPoint {
   readonly untilSeq: number;
   /** ID of a checkpoint that was taken for the fork; null if there is none. The log names it only if it differs from the one before. */
   readonly present: string | null;
+  /** Events that follow the copied ones. */
+  readonly added: readonly DurableEventBody[];
 }
 
 const PAGE_EVENTS = 1000;
@@ -68,31 +76,35 @@ export class SessionForker {
   }
 
   /**
-   * @param keep returns the statements that store the answer to the request
-   * @throws GatewayError INVALID_MESSAGE if `seq` is past the end of the log, FORBIDDEN see `#admitMode`
+   * @param keep returns the statements that store the answer to the request. They are committed exactly if the fork is complete.
+   * @param id of the new session. Never use one twice: an interrupted fork is deleted, and the logs discard the events of a deleted ID.
+   * To fork exactly once across restarts, record the ID with `keep`, and retry with a new ID while that record is missing.
+   * @throws GatewayError INVALID_MESSAGE if `seq` is past the end of the log, FORBIDDEN see `#admitMode`; as `check`
    */
-  async fork(
-    call: SessionCall,
-    { seq, name, mcpServerNames, source: wanted }: Fork,
-    keep: (record: SessionRecord) => Statement[],
-  ): Promise<Session> {
+  async fork(call: SessionCall, request: Fork, keep: (record: SessionRecord) => Statement[], id: string = randomUUID()): Promise<Session> {
     const source = call.session;
-    const { tenantId } = call.membership;
+    const { tenantId, userId } = call.membership;
+    const { seq, name, settings, source: wanted, agentType = source.record.agentType } = request;
+    const storeServers = await this.#prepare(call, request);
+    await this.whenCloned(call);
     // Files may have changed since the last turn.
     const present = seq === undefined && !source.isBusy ? await this.#takeCheckpoint(tenantId, source) : null;
     const untilSeq = seq ?? source.log.committedSeq;
     if (untilSeq > source.log.committedSeq)
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
-    const { agentType, name: original, projectId, metadata, instructions, restrictions, cwd } = source.record;
+    const { name: original, projectId, metadata, instructions, restrictions, cwd } = source.record;
     const chosen = wanted === undefined ? null : await this.#findSource(tenantId, source.record, wanted);
     const repository = chosen !== null || source.record.repository === null ? null : unclonedOf(source.record.repository);
     const origin = chosen ?? source.record.source;
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
-    const storeServers = await this.#options.mcpServers.forFork(call, { agentType, sessionId: source.record.id }, mcpServerNames);
+    const isSameAgent = agentType === source.record.agentType;
+    const project = isSameAgent || projectId === null ? {} : await this.#options.defaultsOf(tenantId, projectId);
+    const added = forkSettingsEvents({ agentType, settings, userId }, isSameAgent, project);
     const credentialScope = await this.#options.scopeOf(call, agentType);
     const fork = await this.#options.directory.createFrom(
       tenantId,
       {
+        id,
         agentType,
         name: name ?? original,
         projectId,
@@ -101,7 +113,7 @@ export class SessionForker {
         restrictions,
         cwd,
         repository,
-        createdBy: call.membership.userId,
+        createdBy: userId,
         credentialScope,
         visibility: source.record.visibility === "private" ? "private" : await this.#options.defaultVisibility(tenantId),
       },
@@ -112,11 +124,35 @@ export class SessionForker {
       ],
       async (record, log) => {
         if (chosen?.includeUncommitted) await this.#options.repositories.keepUncommitted(tenantId, record.id, chosen);
-        return this.#fill(tenantId, source, { untilSeq, present }, Object.assign(record, { source: sourceOf(record) }), log);
+        return this.#fill(tenantId, source, { untilSeq, present, added }, Object.assign(record, { source: sourceOf(record) }), log);
       },
       keep,
     );
     return this.#options.sessions.announceCreation(call, fork);
+  }
+
+  /** Checks the agent, settings and MCP servers of a fork, and changes nothing. @throws GatewayError as for a new session */
+  async check(call: SessionCall, request: Fork): Promise<void> {
+    await this.#prepare(call, request);
+  }
+
+  /** Resolves when the clone of a session is ready or has failed. A second clone could have other commits and uncommitted files. */
+  async whenCloned({ session, membership }: Pick<SessionCall, "session" | "membership">): Promise<void> {
+    const { id, source, repository, archived } = session.record;
+    if ((source ?? repository)?.state !== "cloning" || archived) return;
+    await this.#options.repositories.whenCloned(membership.tenantId, id);
+    if (session.deletion !== null) throw sessionNotFound(id);
+  }
+
+  async #prepare(call: SessionCall, { settings, mcpServerNames, agentType: wanted }: Fork): ReturnType<McpServers["forFork"]> {
+    const { catalogue, approvers, mcpServers } = this.#options;
+    const { tenantId, userId } = call.membership;
+    const { id: sessionId, agentType: original } = call.session.record;
+    const agentType = wanted ?? original;
+    checkSettingFields(settings);
+    if (wanted !== undefined) (await catalogue.of(tenantId, wanted)).check(wanted);
+    if (modeChoices(settings).length > 0) await approvers.admit({ tenantId, userId, creator: userId, action: "choose the mode" });
+    return mcpServers.forFork(call, { agentType, sessionId }, mcpServerNames, agentType !== original);
   }
 
   /** @throws GatewayError INVALID_MESSAGE if the original has files, which would conflict with those of the repository */
@@ -141,7 +177,7 @@ export class SessionForker {
   async #fill(
     tenantId: string,
     source: SessionRuntime,
-    { untilSeq, present }: ForkPoint,
+    { untilSeq, present, added }: ForkPoint,
     record: SessionRecord,
     log: SessionLog,
   ): Promise<ReadTurn | null> {
@@ -157,14 +193,20 @@ export class SessionForker {
       await log.whenCommitted(log.lastSeq);
       after = reached;
     }
-    if (untilSeq < source.log.committedSeq) await this.#admitMode(tenantId, source, record.createdBy, copied.choices);
+    const isSameAgent = record.agentType === source.record.agentType;
+    if (isSameAgent && untilSeq < source.log.committedSeq) await this.#admitMode(tenantId, source, record.createdBy, copied.choices);
+    for (const event of added) log.append(event);
+    await log.whenCommitted(log.lastSeq);
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
     if (present !== null && (copied.newest?.id ?? present) === present) copied.setNewest(present);
     const left = await this.#restoreCheckpoint(tenantId, source, record, copied);
     await this.#copyFiles(source.record, record.id, copied, (path) => left?.has(path) ?? true);
-    await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
-    if (copied.openTurn === null && mayReadAgentFiles(record, source.record)) await this.#offerAgentSession(source, untilSeq, record.id);
+    // Another agent reads the conversation from the log.
+    if (isSameAgent) {
+      await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
+      if (copied.openTurn === null && mayReadAgentFiles(record, source.record)) await this.#offerAgentSession(source, untilSeq, record.id);
+    }
     // Files that were removed meanwhile have been skipped.
     if (source.deletion !== null) throw sessionNotFound(source.record.id);
     await this.#options.storage.applyWal({ sessionId: record.id });
@@ -172,12 +214,17 @@ export class SessionForker {
   }
 
   /** To bring back a mode that the original has left is to choose it. @throws GatewayError as `Approvers.admit` */
-  async #admitMode(tenantId: string, { lastSettings }: SessionRuntime, userId: string, choices: Choices): Promise<void> {
+  async #admitMode(tenantId: string, { lastSettings, record, log }: SessionRuntime, userId: string, choices: Choices): Promise<void> {
     await lastSettings.load();
     const { current } = lastSettings;
-    // Choices change only after an agent has reported its settings.
-    if (current.modes === null && current.options.length === 0) return;
-    if (modeChoices(chosenValues(choices), current).length === 0) return;
+    const wanted = chosenValues(choices);
+    if (current.modes === null && current.options.length === 0) {
+      // No agent has reported settings since the last choice.
+      const { storage, logger } = this.#options;
+      const until = { epoch: record.epoch, seq: log.committedSeq };
+      const present = await readChoices(storage, record.id, until, (message, error) => logger.warn({ error }, message));
+      if (isDeepStrictEqual(wanted, chosenValues(present)) || !wantedSettings(choices, undefined).some(isMode)) return;
+    } else if (modeChoices(wanted, current).length === 0) return;
     await this.#options.approvers.admit({ tenantId, userId, creator: userId, action: "choose the mode" });
   }
 

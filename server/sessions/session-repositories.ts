@@ -35,6 +35,8 @@ export interface SessionRepositories {
   keepUncommitted(tenantId: string, sessionId: string, source: SessionSource): Promise<void>;
   /** Clones the repository of a new session in the background. */
   begin(tenantId: string, sessionId: string): void;
+  /** Resolves when the clone of a session is ready, has failed or was stopped. */
+  whenCloned(tenantId: string, sessionId: string): Promise<void>;
   /** Stops cloning, and ends the session's access to its repository. Resolves when nothing writes to its folder any more. */
   end(sessionId: string): Promise<void>;
 }

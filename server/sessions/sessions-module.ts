@@ -150,6 +150,9 @@ export function sessionsModule(
   const restoring = new RestoreService({ storage, files, rewinds, logger: log });
   const { approvers, git } = parts;
   const forker = new SessionForker({
+    catalogue,
+    defaultsOf: settings.defaultsOf,
+    logger: log,
     storage,
     directory,
     sessions,
@@ -177,6 +180,7 @@ export function sessionsModule(
     turns,
     history,
     streams,
+    forker,
     accessChanges,
     background: backgroundSessions({ owners, turns, broadcaster, memberOf: people.memberOf, log }),
     operations: {

@@ -64,7 +64,8 @@ export function addChoiceEvent(choices: Choices, event: ChoiceEvent): Choices {
   const before = latestOf(choices.listed);
   const reported = [...valuesOf(event).values()];
   const listed = [...latestOf([...choices.listed, ...reported]).values()];
-  if (event.isReset) return { ...choices, listed, changes: [] };
+  // A reset without settings also discards the listed ones, which may be those of another agent.
+  if (event.isReset) return { ...choices, listed: reported.length === 0 ? [] : listed, changes: [] };
   const isChanged = ({ optionId, value }: Setting) => before.has(optionId) && before.get(optionId)?.value !== value;
   const changed = choices.isStarting ? [] : reported.filter(isChanged);
   if (event.userId === undefined && event.chosen === undefined) {

@@ -109,9 +109,19 @@ export class McpServers {
     return storing(caller, [...own, ...chosen]);
   }
 
-  /** Copies the servers of a session for its fork. @param names replace the servers of the tenant that the session has chosen */
-  async forFork(caller: Caller, { agentType, sessionId }: Required<McpTarget>, names?: readonly string[]): Promise<StoreServers> {
-    const { store } = this.#options;
+  /**
+   * Copies the servers of a session for its fork.
+   *
+   * @param names replace the servers of the tenant that the session has chosen
+   * @throws GatewayError INVALID_MESSAGE if the fork has another agent, which cannot use one of them
+   */
+  async forFork(
+    caller: Caller,
+    { agentType, sessionId }: Required<McpTarget>,
+    names?: readonly string[],
+    isOtherAgent = false,
+  ): Promise<StoreServers> {
+    const { store, catalogue } = this.#options;
     const { tenantId } = caller.membership;
     const copy = (server: SealedServer) =>
       store.open(tenantId, server).then(
@@ -121,6 +131,11 @@ export class McpServers {
       );
     const servers = await store.list(tenantId, { sessionId });
     const own = servers.filter(({ summary }) => !summary.ofTenant);
+    const inherited = names === undefined ? servers : own;
+    for (const { name, summary } of isOtherAgent ? inherited : []) {
+      const rejection = (await catalogue.of(tenantId, agentType)).mcpRejection(agentType, summary.type);
+      if (rejection !== null) throw invalidField("/agentType", `cannot use the session's MCP server ${name}: ${rejection}`);
+    }
     const chosen =
       names === undefined
         ? await Promise.all(servers.filter(({ summary }) => summary.ofTenant).map(({ name }) => store.refer(tenantId, name)))

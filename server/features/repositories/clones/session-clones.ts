@@ -64,6 +64,10 @@ export class SessionClones implements SessionRepositories {
     void this.#options.queue.run(tenantId, sessionId);
   }
 
+  async whenCloned(tenantId: string, sessionId: string): Promise<void> {
+    await this.#options.queue.run(tenantId, sessionId);
+  }
+
   async end(sessionId: string): Promise<void> {
     const { queue, setups, remotes } = this.#options;
     await Promise.all([queue.end(sessionId), setups.end(sessionId)]);
