@@ -1,5 +1,5 @@
-import { stripVTControlCharacters } from "node:util";
 import { fenced } from "../../../core/util/fenced.ts";
+import { withoutEscapes } from "../../../core/util/without-escapes.ts";
 
 export interface FeedbackFailure {
   /** The name of the attempt that wrote the tests; null for the existing tests. */
@@ -33,7 +33,7 @@ function section({ author, output, files }: FeedbackFailure): string[] {
     author === null
       ? "## Existing tests, as they were before your change"
       : `## Tests of ${JSON.stringify(author)}, another attempt at the same task`,
-    fenced(withoutMiddle(stripVTControlCharacters(output), MAX_OUTPUT_LENGTH)),
+    fenced(withoutMiddle(withoutEscapes(output), MAX_OUTPUT_LENGTH)),
     ...shown.flatMap(({ path, text }) => [`File ${JSON.stringify(path)}:`, fenced(withoutMiddle(text, MAX_SOURCE_LENGTH / shown.length))]),
     ...(files.length > shown.length ? [`Test files not shown: ${files.length - shown.length}.`] : []),
   ];
