@@ -37,14 +37,18 @@ const RUST_IMPORTS = /^error\[E0432\]/;
 /** Prefix that TAP, pytest or Maven add to a message. */
 const PREFIX = /^(?:#|E|\[ERROR\]) +/;
 /** Quoted source, passed tests, and lines that only announce or repeat a failure. */
-const IGNORED = /^(?:>|\d+ ?\||[✔✓]|ok \d|Subtest:|(?:FAILED|ERROR) \S+\.py|ImportError: Failed to import test module|error: (?:'(?:test|\d+ subtests?) failed'|could not compile))/;
+const IGNORED =
+  /^(?:>|\d+ ?\||[✔✓]|ok \d|Subtest:|(?:FAILED|ERROR) \S+\.py|ImportError: Failed to import test module|error: (?:'(?:test|\d+ subtests?) failed'|could not compile))/;
 /** Start of the report of one failure: in Jest, Vitest, pytest, unittest, TAP and javac. */
 const HEADING = /^(?:● (?!Console)|FAIL {2}|_+ [^_ ].* _+$|(?:ERROR|FAIL): \S+ \(|error: ['"`|])|cannot find symbol$/;
 /** Number of failures in the summary of Node.js, Mocha and AVA. */
 const COUNT = /^(?:ℹ )?fail (\d+)$|^(\d+) (?:failing|tests? failed)$/;
 /** A failed assertion, a crash, or an error of a compiler. */
-const FAILURE = /^(?:AssertionError|--- FAIL|panic:|error\[E|\S+\.go:\d+:\d+: (?!too many errors)|Vitest caught \d)|\berror TS\d|:\d+: error: |panicked at/;
-/** A thrown error. Tests that pass may log one, so it counts only in output without headings. */
+const FAILURE =
+  /^(?:AssertionError|--- FAIL|panic:|error\[E|\S+\.go:\d+:\d+: (?!too many errors)|Vitest caught \d)|\berror TS\d|:\d+: error: |panicked at/;
+/** An assertion that caught another error than it expected. The following lines quote that error. */
+const WRONG_ERROR = /^AssertionError.*(?:error is expected to be|did not match the regular|to throw error|error to be instance of)/;
+/** A thrown error. Tests that pass may log one, so it counts only if the runner does not give each failure a heading. */
 const THROWN = /^[\w.]*(?:Error|Exception)(?: \[\w+\])?(?::|$)/;
 
 /** Returns the references that a run could not resolve, or none if it also failed for another reason. */
@@ -56,7 +60,7 @@ export function missingReferences(output: string): MissingReference[] {
   for (const [index, whole] of withoutEscapes(output).split("\n").entries()) {
     const line = whole.trim().slice(0, MAX_LINE_LENGTH).replace(PREFIX, "");
     if (line === "" || IGNORED.test(line)) continue;
-    const isHeading = HEADING.test(line);
+    const isHeading = HEADING.test(line) || WRONG_ERROR.test(line);
     if (isHeading) {
       // Vitest lists the tests that have the same error on consecutive lines.
       if (heading?.isExplained === false && heading.index < index - 1) return [];
@@ -70,7 +74,8 @@ export function missingReferences(output: string): MissingReference[] {
     hasThrown ||= THROWN.test(line);
     failures += Number(COUNT.exec(line)?.slice(1).find(Boolean) ?? 0);
   }
-  return (heading?.isExplained ?? !hasThrown) && failures <= references.length ? references : [];
+  const isExplained = heading === null ? !hasThrown : heading.isExplained && !(hasThrown && failures > 0);
+  return isExplained && failures <= references.length ? references : [];
 }
 
 function referencesIn(line: string): MissingReference[] {

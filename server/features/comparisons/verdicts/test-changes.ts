@@ -8,6 +8,10 @@ export interface TestChange {
   skippedTests: string[];
 }
 
+/** Lines that can keep the tests of a file, or the assertions after them, from taking effect. */
+const DISABLES_FILE = /\b(?:(?:process|sys|os) ?\. ?[eE]xit|mark\.skip|collect_ignore)\b|^if [fF]alse|^"" "$/;
+const DISABLES_ASSERTIONS = /^(?:return|continue|break|try|if|with|\. not)\b|^"" "$/;
+
 const nameOf = ({ name }: DeclaredTest): string => name;
 const bodyOf = ({ body }: DeclaredTest): string => body.join(" ");
 
@@ -16,28 +20,57 @@ export function testChanges(files: readonly FileChange[]): TestChange[] {
   const outlines = files.map((file) => ({ file, before: testOutline(file.oldText), after: testOutline(file.newText) }));
   const gone = outlines.flatMap(({ before, after }) => subtract(before.tests, after.tests, nameOf));
   const added = outlines.flatMap(({ before, after }) => subtract(after.tests, before.tests, nameOf));
-  const removed = new Set(subtract(gone, added, bodyOf));
-  return outlines.map(({ file, before, after }) => ({
-    path: file.path,
-    change:
-      file.oldText === null
-        ? "created"
-        : file.newText === null
-          ? "deleted"
-          : !keeps(before, after)
-            ? "modified"
-            : file.oldPath
-              ? "renamed"
-              : "extended",
-    removedTests: before.tests.filter((test) => removed.has(test)).map(nameOf),
-    skippedTests: subtract(
-      after.tests.filter((test) => test.isSkipped),
-      before.tests.filter((test) => test.isSkipped),
-      nameOf,
-    ).map(nameOf),
-  }));
+  const removed = new Set(subtract(subtract(gone, added, bodyOf), subtract(added, gone, bodyOf), nameOf));
+  const active = outlines.flatMap(({ before }) => before.tests.filter((test) => !test.isSkipped));
+  const ranBefore = new Set([...active.map(nameOf), ...active.map(bodyOf)]);
+  return outlines.map(({ file, before, after }) => {
+    const skippedTests = subtract(skippedIn(after), skippedIn(before), nameOf)
+      .filter((test) => ranBefore.has(test.name) || ranBefore.has(bodyOf(test)))
+      .map(nameOf);
+    const isKept = before.tests.length === 0 ? keepsText(file) : skippedTests.length === 0 && keepsTests(before, after);
+    return {
+      path: file.path,
+      change: kindOf(file, isKept),
+      removedTests: before.tests.filter((test) => removed.has(test)).map(nameOf),
+      skippedTests,
+    };
+  });
 }
 
-function keeps(before: TestOutline, after: TestOutline): boolean {
-  return subtract(before.tests, after.tests, bodyOf).length === 0 && subtract(before.rest, after.rest, String).length === 0;
+function skippedIn({ tests }: TestOutline): DeclaredTest[] {
+  return tests.filter(({ isSkipped }) => isSkipped);
+}
+
+function kindOf({ path, oldPath = path, oldText, newText }: FileChange, isKept: boolean): TestChange["change"] {
+  if (oldText === null) return "created";
+  if (newText === null) return "deleted";
+  if (oldPath !== path) return isKept ? "renamed" : "modified";
+  // Equal texts stand for contents that were not read.
+  return isKept && oldText !== newText ? "extended" : "modified";
+}
+
+/** Compares a file without known tests, such as a fixture or a snapshot. */
+function keepsText({ oldText, newText }: FileChange): boolean {
+  return onlyAdds(oldText?.match(/.+/g) ?? [], newText?.match(/.+/g) ?? []);
+}
+
+function keepsTests(before: TestOutline, after: TestOutline): boolean {
+  const edited = Map.groupBy(subtract(after.tests, before.tests, bodyOf), nameOf);
+  return (
+    onlyAdds(before.rest, after.rest) &&
+    subtract(before.tests, after.tests, bodyOf)
+      .reverse()
+      .every(({ name, body }) => onlyAdds(body, edited.get(name)?.pop()?.body ?? [], DISABLES_ASSERTIONS))
+  );
+}
+
+/** Whether all lines remain in their order, and no added line disables them. */
+function onlyAdds(before: readonly string[], after: readonly string[], disablesLater?: RegExp): boolean {
+  if (before.join(" ") === after.join(" ")) return true;
+  let kept = 0;
+  for (const line of after) {
+    if (line === before[kept]) kept++;
+    else if (DISABLES_FILE.test(line) || (kept < before.length && disablesLater?.test(line))) return false;
+  }
+  return kept === before.length;
 }

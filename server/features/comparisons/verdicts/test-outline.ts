@@ -4,13 +4,13 @@ import { codeLines, MAX_LINE_LENGTH } from "./file-change.ts";
 export interface DeclaredTest {
   readonly name: string;
   readonly isSkipped: boolean;
-  /** The tokens of the test, without its name. */
+  /** The normalized lines of the test, without its name. */
   readonly body: readonly string[];
 }
 
 export interface TestOutline {
   readonly tests: readonly DeclaredTest[];
-  /** The tokens outside of tests and imports: helpers, tables and fixtures. */
+  /** The normalized lines outside of tests and imports: helpers, tables and fixtures. */
   readonly rest: readonly string[];
 }
 
@@ -41,9 +41,10 @@ const SKIP_STATEMENT =
 const SKIP_FILE = /^pytestmark\b.*(?:skip|xfail)|^pytest\.skip\(|^\/\/go:build ignore/;
 const IMPORT = /^(?:import\b|from \S+ import |use |using |package |(?:const|let|var) [^=]+= require\()/;
 
-/** Splits code into words, strings and operators, without what formatters change. */
-function tokensOf(code: string): string[] {
-  return code.replaceAll("'", '"').match(/"[^"\n]*"|[\p{L}\p{N}_]+|[^\s,;]/gu) ?? [];
+/** Reduces a line to words, strings and operators, without what formatters change. Drops a line that has none. */
+function normalized(code: string): string[] {
+  const tokens = code.replaceAll("'", '"').match(/"[^"]*"|[\p{L}\p{N}_]+|[^\s,;(){}]/gu);
+  return tokens === null ? [] : [tokens.join(" ")];
 }
 
 function nameOf(line: string, attributes: string): string | null {
@@ -95,8 +96,8 @@ export function testOutline(text: string | null): TestOutline {
   const hasFocus = blocks.some(({ isFocused }) => isFocused);
   return {
     tests: blocks.flatMap(({ name, body, isSkipped, isFocused }) =>
-      name === null ? [] : { name, body: body.flatMap(tokensOf), isSkipped: isSkipped || (hasFocus && !isFocused) },
+      name === null ? [] : { name, body: body.flatMap(normalized), isSkipped: isSkipped || (hasFocus && !isFocused) },
     ),
-    rest: file.body.flatMap(tokensOf),
+    rest: file.body.flatMap(normalized),
   };
 }
