@@ -61,6 +61,7 @@ import "./rest/session-processes.tsp";
 import "./rest/repositories.tsp";
 import "./rest/session-changes.tsp";
 import "./rest/session-pull-requests.tsp";
+import "./rest/comparisons.tsp";
 import "./rest/files.tsp";
 import "./rest/uploads.tsp";
 import "./rest/agents.tsp";

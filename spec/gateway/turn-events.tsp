@@ -652,6 +652,7 @@ union DurableEvent {
   CommitCreated,
   CommitDelivered,
   PullRequestUpdated,
+  ComparisonUpdated,
   ProcessStarted,
   ProcessOutput,
   ProcessExited,

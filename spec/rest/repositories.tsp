@@ -24,6 +24,27 @@ model CopyFiles is CopyFilePattern[];
 @maxLength(500)
 scalar CopyFilePattern extends string;
 
+/** Patterns of test files, written like the lines of `.gitignore`. */
+@maxItems(50)
+model TestPaths is CopyFilePattern[];
+
+/** Time limit of one run of a test command, in milliseconds. */
+@minValue(1000)
+@maxValue(3600000)
+scalar TestTimeLimit extends safeint;
+
+/** The tests of a repository, which comparisons run. */
+model RepositoryTests {
+  /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
+  testCommand?: SetupCommand;
+
+  /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
+  testPaths?: TestPaths;
+
+  /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
+  testTimeLimitMs?: TestTimeLimit;
+}
+
 /** A git repository that sessions can begin with. The gateway keeps a mirror of it, from which each session gets its own clone. */
 model Repository {
   id: RepositoryId;
@@ -41,6 +62,8 @@ model Repository {
 
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
+
+  ...RepositoryTests;
 
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
   state: "mirroring" | "ready" | "failed";
@@ -93,6 +116,8 @@ model NewRepository {
 
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
+
+  ...RepositoryTests;
 }
 
 /** Request body for changing a repository. Omitted fields stay unchanged, and null removes a field. */
@@ -108,6 +133,15 @@ model RepositoryPatch {
 
   /** New list of ignored files for new clones. It may be empty. */
   copyFiles?: CopyFiles;
+
+  /** New command that runs the tests. */
+  testCommand?: SetupCommand | null;
+
+  /** New patterns of test files. An empty list restores the default. */
+  testPaths?: TestPaths;
+
+  /** New time limit of a test run, in milliseconds. */
+  testTimeLimitMs?: TestTimeLimit | null;
 }
 
 /** A branch of a repository. */

@@ -163,6 +163,13 @@ model Fork {
   /** Name of the new session. By default that of the original session. */
   name?: SessionName;
 
+  /** Agent type of the new session. By default that of the original session. */
+  agentType?: AgentType;
+
+  /** Mode, model and other options of the agent, as in `NewSession`. Those of the original session also apply if the agent is the same. */
+  @Protocol.maxJsonBytes(32768)
+  settings?: SettingValues;
+
   /**
    * Registered repository to clone for the new session, for example to continue an imported conversation on its code. Fails with
    * `INVALID_MESSAGE` if the workspace of the original session has any files.
@@ -427,7 +434,7 @@ interface Sessions {
   @permission(Permission.sessionCreate)
   @sessionScoped
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.CONFLICT
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.AGENT_NOT_FOUND
   )
   fork(@path sessionId: SessionId, ...IdempotentRequest, @body body: Fork): Created<Session> | Problem;
 }
