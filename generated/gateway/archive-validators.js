@@ -131,7 +131,7 @@ const schema_895ce5ead8f6 = {"type":"object","properties":{"repositoryId":{"$ref
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
 
-const schema_8c2afe2c42d4 = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","checkpoint.created","checkpoint.failed","commit.created","commit.delivered","pull_request.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
+const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
 
 const schema_9a2c357fd8bb = {"type":"object","properties":{"type":{"type":"string","const":"file_changed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"earlier":{"type":"string","enum":["absent","unknown"]}},"required":["type","sessionId","seq","ts","turnId","path","iteration","size","hash","change"]};
 
@@ -139,13 +139,15 @@ const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FR
 
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
-const schema_c1b8d006dc81 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
-
 const schema_c3ff6d176dcf = {"type":"object","properties":{"type":{"type":"string","const":"turn_complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"finalText":{"type":"string"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","finalText","stopReason","usage"]};
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
 
+const schema_d95cb1993905 = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","checkpoint.created","checkpoint.failed","commit.created","commit.delivered","pull_request.updated","comparison.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
+
 const schema_d967711f99f2 = {"type":"object","properties":{"type":{"type":"string","const":"agent.retrying"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"reason":{"type":"string","enum":["overloaded","rate_limited"]},"retryAt":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","reason","retryAt"]};
+
+const schema_de6a66c47224 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
 
 const schema_deed56d013f1 = {"type":"object","properties":{"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"reason":{"type":"string","enum":["size","repository","submodule"]}},"required":["path","reason"]};
 
@@ -2478,7 +2480,7 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",sc
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_c1b8d006dc81.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_de6a66c47224.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -2582,18 +2584,86 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data6 = data.createdBy;
+if(data.testCommand !== undefined){
+let data6 = data.testCommand;
 const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data6 === "string"){
-if(data6.length > 255 && func_0044e423799d(data6) > 255){
-validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
 if(data6.length < 1){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testPaths !== undefined){
+const _errs18 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data8 = data.testTimeLimitMs;
+const _errs19 = errors;
+const _errs20 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs20){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 3600000 || isNaN(data8)){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
+return false;
+}
+else {
+if(data8 < 1000 || isNaN(data8)){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data9 = data.createdBy;
+const _errs22 = errors;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data9 === "string"){
+if(data9.length > 255 && func_0044e423799d(data9) > 255){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data9.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2604,19 +2674,19 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdB
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs22 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data7 = data.createdAt;
-const _errs18 = errors;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data7 === "string"){
-if(!pattern_f1b6aacfe57f.test(data7)){
+let data10 = data.createdAt;
+const _errs25 = errors;
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data10 === "string"){
+if(!pattern_f1b6aacfe57f.test(data10)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -2626,10 +2696,13 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdA
 return false;
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
 }
 }
 }
@@ -5282,6 +5355,160 @@ validate_type_CommitDelivered.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_ComparisonUpdated(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.seq === undefined) && (missing0 = "seq"))) || ((data.ts === undefined) && (missing0 = "ts"))) || ((data.comparisonId === undefined) && (missing0 = "comparisonId"))) || ((data.state === undefined) && (missing0 = "state"))){
+validate_type_ComparisonUpdated.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("comparison.updated" !== data0){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "comparison.updated"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func_223810ecdb56(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_7048d6116204.test(data1)){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.seq !== undefined){
+let data2 = data.seq;
+const _errs6 = errors;
+const _errs7 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/seq",schemaPath:"spec://protocol/#/$defs/Seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 < 1 || isNaN(data2)){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/seq",schemaPath:"spec://protocol/#/$defs/Seq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ts !== undefined){
+let data3 = data.ts;
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/ts",schemaPath:"spec://protocol/#/$defs/UnixMillis/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs10){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 0 || isNaN(data3)){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/ts",schemaPath:"spec://protocol/#/$defs/UnixMillis/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.comparisonId !== undefined){
+let data4 = data.comparisonId;
+const _errs12 = errors;
+const _errs13 = errors;
+if(typeof data4 === "string"){
+func_223810ecdb56(data4, data, "comparisonId");
+}
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(!pattern_7048d6116204.test(data4)){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/comparisonId",schemaPath:"spec://protocol/#/$defs/ComparisonId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/comparisonId",schemaPath:"spec://protocol/#/$defs/ComparisonId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.state !== undefined){
+let data5 = data.state;
+const _errs15 = errors;
+if(typeof data5 !== "string"){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/ComparisonState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((data5 === "running") || (data5 === "testing")) || (data5 === "ready")) || (data5 === "stopped")) || (data5 === "kept"))){
+validate_type_ComparisonUpdated.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/ComparisonState/enum",keyword:"enum",params:{allowedValues: schema_9878f4c5e6fc.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_ComparisonUpdated.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_ComparisonUpdated.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_ContextRestored(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -5705,8 +5932,8 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "pull_request.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate_type_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_8c2afe2c42d4.properties.type.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
+validate_type_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_d95cb1993905.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -5996,6 +6223,12 @@ errors = vErrors.length;
 else if(tag0 === "pull_request.updated"){
 if(!(validate_type_PullRequestUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_PullRequestUpdated.errors : vErrors.concat(validate_type_PullRequestUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "comparison.updated"){
+if(!(validate_type_ComparisonUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonUpdated.errors : vErrors.concat(validate_type_ComparisonUpdated.errors);
 errors = vErrors.length;
 }
 }
@@ -15948,6 +16181,56 @@ validate_type_TerminalStream.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_TestPaths(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 50){
+validate_type_TestPaths.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 500 && func_0044e423799d(data0) > 500){
+validate_type_TestPaths.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_type_TestPaths.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_TestPaths.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate_type_TestPaths.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_TestPaths.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_TextBlock(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -20956,7 +21239,7 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",s
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_c1b8d006dc81.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_de6a66c47224.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -21060,18 +21343,86 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data6 = data.createdBy;
+if(data.testCommand !== undefined){
+let data6 = data.testCommand;
 const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data6 === "string"){
-if(data6.length > 255 && func_0044e423799d(data6) > 255){
-validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
 if(data6.length < 1){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testPaths !== undefined){
+const _errs18 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data8 = data.testTimeLimitMs;
+const _errs19 = errors;
+const _errs20 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs20){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 3600000 || isNaN(data8)){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
+return false;
+}
+else {
+if(data8 < 1000 || isNaN(data8)){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data9 = data.createdBy;
+const _errs22 = errors;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data9 === "string"){
+if(data9.length > 255 && func_0044e423799d(data9) > 255){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data9.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -21082,19 +21433,19 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs22 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data7 = data.createdAt;
-const _errs18 = errors;
-const _errs19 = errors;
-if(errors === _errs19){
-if(typeof data7 === "string"){
-if(!pattern_f1b6aacfe57f.test(data7)){
+let data10 = data.createdAt;
+const _errs25 = errors;
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data10 === "string"){
+if(!pattern_f1b6aacfe57f.test(data10)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -21104,10 +21455,13 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
 }
 }
 }
@@ -22329,8 +22683,8 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "pull_request.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate_whole_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_8c2afe2c42d4.properties.type.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
+validate_whole_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_d95cb1993905.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -22620,6 +22974,12 @@ errors = vErrors.length;
 else if(tag0 === "pull_request.updated"){
 if(!(validate_type_PullRequestUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_PullRequestUpdated.errors : vErrors.concat(validate_type_PullRequestUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "comparison.updated"){
+if(!(validate_type_ComparisonUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonUpdated.errors : vErrors.concat(validate_type_ComparisonUpdated.errors);
 errors = vErrors.length;
 }
 }

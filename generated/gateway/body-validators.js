@@ -23,6 +23,10 @@ export const SessionCommitsCreate_body = validate_whole_NewCommit;
 export const SessionCommitsDeliver_body = validate_whole_NewDelivery;
 export const SessionPullRequestsPush_body = validate_whole_NewPush;
 export const SessionPullRequestsPropose_body = validate_whole_PullRequestProposal;
+export const ComparisonsCreate_body = validate_whole_NewComparison;
+export const ComparisonsEstimate_body = validate_whole_ComparisonEstimateRequest;
+export const ComparisonsFeedback_body = validate_whole_AttemptReference;
+export const ComparisonsKeep_body = validate_whole_AttemptReference;
 export const FilesSign_body = validate_whole_NewFileLink;
 export const AgentsWrite_body = validate_whole_NewAgent;
 export const AgentSignInsStart_body = validate_whole_AgentSignInRequest;
@@ -170,6 +174,8 @@ const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type"
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
+const schema_37337d05bd0f = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"}},"required":["kind","location"]};
+
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_440c2c694883 = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
@@ -179,8 +185,6 @@ const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"
 const schema_5a608c9e17a2 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
-
-const schema_8519a2d825e2 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"}},"required":["kind","location"]};
 
 const schema_86af7e120e01 = {"type":"object","properties":{"api":{"type":"string","enum":["openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"apiKey":{"type":"string","minLength":1,"maxLength":16384},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["api"]};
 
@@ -203,6 +207,8 @@ const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","web
 const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{"anyOf":[{"type":"object","additionalProperties":true},{"type":"null"}]}},"required":["interruptId","status"]};
 
 const schema_da94a52a47f4 = {"type":"object","properties":{"whenBusy":{"type":"string","enum":["reject","queue","interrupt"]}},"required":[]};
+
+const schema_e27d11a01dc3 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"seq":{"type":"integer","minimum":1},"attempts":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/NewAttempt"},"minItems":2,"maxItems":4},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"}},"required":["text","attempts"]};
 
 const schema_f46cc0ba2aae = {"type":"string","enum":["none","one","all"]};
 
@@ -3017,6 +3023,110 @@ validate_type_ModelChoice.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_NewAttempt(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.agentType === undefined) && (missing0 = "agentType")){
+validate_type_NewAttempt.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_55c966bf99d2.test(data0)){
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.settings !== undefined){
+let data1 = data.settings;
+const _errs4 = errors;
+if(!(validate_type_SettingValues(data1, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat(validate_type_SettingValues.errors);
+errors = vErrors.length;
+}
+else {
+if(func_d00d3541ce50(data1) > 32768){
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.name !== undefined){
+let data2 = data.name;
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 200 && func_0044e423799d(data2) > 200){
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate_type_NewAttempt.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_NewAttempt.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_NotificationChannels(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -4555,6 +4665,56 @@ validate_type_SpendingLimits.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_TestPaths(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 50){
+validate_type_TestPaths.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 500 && func_0044e423799d(data0) > 500){
+validate_type_TestPaths.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_type_TestPaths.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_TestPaths.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate_type_TestPaths.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_TestPaths.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_WebhookCondition(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -5721,6 +5881,47 @@ validate_whole_ApiKeyRotation.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_AttemptReference(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.sessionId === undefined) && (missing0 = "sessionId")){
+validate_whole_AttemptReference.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+let data0 = data.sessionId;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "sessionId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_whole_AttemptReference.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_AttemptReference.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_AttemptReference.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_AttemptReference.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_AutomationPatch(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -6666,6 +6867,147 @@ validate_whole_Budget.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_ComparisonEstimateRequest(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.attempts === undefined) && (missing0 = "attempts")){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+let data0 = data.sessionId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "sessionId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.repositoryId !== undefined){
+let data1 = data.repositoryId;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 === "string"){
+func_223810ecdb56(data1, data, "repositoryId");
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_64183f370c71.test(data1)){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.projectId !== undefined){
+let data2 = data.projectId;
+const _errs7 = errors;
+const _errs8 = errors;
+if(typeof data2 === "string"){
+func_223810ecdb56(data2, data, "projectId");
+}
+if(errors === _errs8){
+if(typeof data2 === "string"){
+if(!pattern_64183f370c71.test(data2)){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.attempts !== undefined){
+let data3 = data.attempts;
+const _errs10 = errors;
+if(errors === _errs10){
+if(Array.isArray(data3)){
+if(data3.length > 4){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/attempts",schemaPath:"#/properties/attempts/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+return false;
+}
+else {
+if(data3.length < 2){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/attempts",schemaPath:"#/properties/attempts/minItems",keyword:"minItems",params:{limit: 2},message:"must NOT have fewer than 2 items"}];
+return false;
+}
+else {
+var valid4 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+const _errs12 = errors;
+if(!(validate_type_NewAttempt(data3[i0], {instancePath:instancePath+"/attempts/" + i0,parentData:data3,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate_type_NewAttempt.errors : vErrors.concat(validate_type_NewAttempt.errors);
+errors = vErrors.length;
+}
+var valid4 = _errs12 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+}
+else {
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/attempts",schemaPath:"#/properties/attempts/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_ComparisonEstimateRequest.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_DirectoryRules(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -7055,11 +7397,33 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.source !== undefined){
+if(data.agentType !== undefined){
+let data2 = data.agentType;
 const _errs6 = errors;
-if(!(validate_type_SourceReference(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
-vErrors = vErrors === null ? validate_type_SourceReference.errors : vErrors.concat(validate_type_SourceReference.errors);
-errors = vErrors.length;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern_55c966bf99d2.test(data2)){
+validate_whole_Fork.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data2.length > 64 && func_0044e423799d(data2) > 64){
+validate_whole_Fork.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate_whole_Fork.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_Fork.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid0 = _errs6 === errors;
 }
@@ -7067,35 +7431,66 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.settings !== undefined){
+let data3 = data.settings;
+const _errs9 = errors;
+if(!(validate_type_SettingValues(data3, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat(validate_type_SettingValues.errors);
+errors = vErrors.length;
+}
+else {
+if(func_d00d3541ce50(data3) > 32768){
+validate_whole_Fork.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.source !== undefined){
+const _errs10 = errors;
+if(!(validate_type_SourceReference(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
+vErrors = vErrors === null ? validate_type_SourceReference.errors : vErrors.concat(validate_type_SourceReference.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.mcpServerNames !== undefined){
-let data3 = data.mcpServerNames;
-const _errs7 = errors;
-if(errors === _errs7){
-if(Array.isArray(data3)){
-if(data3.length > 20){
+let data5 = data.mcpServerNames;
+const _errs11 = errors;
+if(errors === _errs11){
+if(Array.isArray(data5)){
+if(data5.length > 20){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
-var valid2 = true;
-const len0 = data3.length;
+var valid3 = true;
+const len0 = data5.length;
 for(let i0=0; i0<len0; i0++){
-let data4 = data3[i0];
-const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data4 === "string"){
-if(!pattern_668b8b9d00da.test(data4)){
+let data6 = data5[i0];
+const _errs13 = errors;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data6 === "string"){
+if(!pattern_668b8b9d00da.test(data6)){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
-if(data4.length > 64 && func_0044e423799d(data4) > 64){
+if(data6.length > 64 && func_0044e423799d(data6) > 64){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data4.length < 1){
+if(data6.length < 1){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -7107,8 +7502,8 @@ validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0
 return false;
 }
 }
-var valid2 = _errs9 === errors;
-if(!valid2){
+var valid3 = _errs13 === errors;
+if(!valid3){
 break;
 }
 }
@@ -7119,10 +7514,12 @@ validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames",schem
 return false;
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }
@@ -9381,6 +9778,173 @@ validate_whole_NewCommit.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_NewComparison(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.permissions === undefined){
+data.permissions = "ask";
+}
+let missing0;
+if(((data.text === undefined) && (missing0 = "text")) || ((data.attempts === undefined) && (missing0 = "attempts"))){
+validate_whole_NewComparison.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.text !== undefined){
+let data0 = data.text;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 100000 && func_0044e423799d(data0) > 100000){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.attachments !== undefined){
+let data1 = data.attachments;
+const _errs4 = errors;
+if(errors === _errs4){
+if(Array.isArray(data1)){
+if(data1.length > 20){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid2 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+const _errs6 = errors;
+if(!(validate_type_Attachment(data1[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data1,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate_type_Attachment.errors : vErrors.concat(validate_type_Attachment.errors);
+errors = vErrors.length;
+}
+var valid2 = _errs6 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.seq !== undefined){
+let data3 = data.seq;
+const _errs7 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 1 || isNaN(data3)){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.attempts !== undefined){
+let data4 = data.attempts;
+const _errs9 = errors;
+if(errors === _errs9){
+if(Array.isArray(data4)){
+if(data4.length > 4){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/attempts",schemaPath:"#/properties/attempts/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+return false;
+}
+else {
+if(data4.length < 2){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/attempts",schemaPath:"#/properties/attempts/minItems",keyword:"minItems",params:{limit: 2},message:"must NOT have fewer than 2 items"}];
+return false;
+}
+else {
+var valid3 = true;
+const len1 = data4.length;
+for(let i1=0; i1<len1; i1++){
+const _errs11 = errors;
+if(!(validate_type_NewAttempt(data4[i1], {instancePath:instancePath+"/attempts/" + i1,parentData:data4,parentDataProperty:i1,rootData}))){
+vErrors = vErrors === null ? validate_type_NewAttempt.errors : vErrors.concat(validate_type_NewAttempt.errors);
+errors = vErrors.length;
+}
+var valid3 = _errs11 === errors;
+if(!valid3){
+break;
+}
+}
+}
+}
+}
+else {
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/attempts",schemaPath:"#/properties/attempts/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data6 = data.permissions;
+const _errs12 = errors;
+if(typeof data6 !== "string"){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data6 === "ask") || (data6 === "allow")) || (data6 === "reject"))){
+validate_whole_NewComparison.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_e27d11a01dc3.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs12 === errors;
+}
+}
+}
+}
+}
+}
+else {
+validate_whole_NewComparison.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewComparison.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_NewCredential(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -11012,7 +11576,7 @@ validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schema
 return false;
 }
 if(!(((((data0 === "folder") || (data0 === "git")) || (data0 === "github")) || (data0 === "gitlab")) || (data0 === "gitea"))){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_8519a2d825e2.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_37337d05bd0f.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11148,6 +11712,77 @@ var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.testCommand !== undefined){
+let data6 = data.testCommand;
+const _errs15 = errors;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data6 === "string"){
+if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+return false;
+}
+else {
+if(data6.length < 1){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testPaths !== undefined){
+const _errs18 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data8 = data.testTimeLimitMs;
+const _errs19 = errors;
+const _errs20 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs20){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 3600000 || isNaN(data8)){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
+return false;
+}
+else {
+if(data8 < 1000 || isNaN(data8)){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
 }
 }
 }
@@ -13774,6 +14409,199 @@ var valid0 = _errs18 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.testCommand !== undefined){
+let data4 = data.testCommand;
+const _errs19 = errors;
+const _errs20 = errors;
+let valid6 = false;
+const _errs21 = errors;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data4 === "string"){
+if(data4.length > 4000 && func_0044e423799d(data4) > 4000){
+const err11 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+}
+else {
+if(data4.length < 1){
+const err12 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(vErrors === null){
+vErrors = [err12];
+}
+else {
+vErrors.push(err12);
+}
+errors++;
+}
+}
+}
+else {
+const err13 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err13];
+}
+else {
+vErrors.push(err13);
+}
+errors++;
+}
+}
+var _valid2 = _errs21 === errors;
+valid6 = valid6 || _valid2;
+if(!valid6){
+const _errs24 = errors;
+if(data4 !== null){
+const err14 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err14];
+}
+else {
+vErrors.push(err14);
+}
+errors++;
+}
+var _valid2 = _errs24 === errors;
+valid6 = valid6 || _valid2;
+}
+if(!valid6){
+const err15 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err15];
+}
+else {
+vErrors.push(err15);
+}
+errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs20;
+if(vErrors !== null){
+if(_errs20){
+vErrors.length = _errs20;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testPaths !== undefined){
+const _errs26 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data6 = data.testTimeLimitMs;
+const _errs27 = errors;
+const _errs28 = errors;
+let valid8 = false;
+const _errs29 = errors;
+const _errs30 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+const err16 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err16];
+}
+else {
+vErrors.push(err16);
+}
+errors++;
+}
+if(errors === _errs30){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 > 3600000 || isNaN(data6)){
+const err17 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
+if(vErrors === null){
+vErrors = [err17];
+}
+else {
+vErrors.push(err17);
+}
+errors++;
+}
+else {
+if(data6 < 1000 || isNaN(data6)){
+const err18 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+if(vErrors === null){
+vErrors = [err18];
+}
+else {
+vErrors.push(err18);
+}
+errors++;
+}
+}
+}
+}
+var _valid3 = _errs29 === errors;
+valid8 = valid8 || _valid3;
+if(!valid8){
+const _errs32 = errors;
+if(data6 !== null){
+const err19 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err19];
+}
+else {
+vErrors.push(err19);
+}
+errors++;
+}
+var _valid3 = _errs32 === errors;
+valid8 = valid8 || _valid3;
+}
+if(!valid8){
+const err20 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err20];
+}
+else {
+vErrors.push(err20);
+}
+errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs28;
+if(vErrors !== null){
+if(_errs28){
+vErrors.length = _errs28;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
 }
 }
 }

@@ -19,6 +19,7 @@ import type {
   CommandsUpdated,
   CommitCreated,
   CommitDelivered,
+  ComparisonUpdated,
   Connected,
   ContextRestored,
   CreateSession,
@@ -259,6 +260,7 @@ export type AnyServerEvent =
   | RoomSynced
   | RoomPresence
   | RoomDeleted
+  | ComparisonUpdated
   | FlagsChanged;
 
 /** The `type` of an event. */
@@ -316,4 +318,5 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "agent.notice",
   "sandbox.limit_exceeded",
   "mcp_server.failed",
+  "comparison.updated",
 ]);

@@ -25,6 +25,7 @@ import type {
   ApiKeyPatch,
   ApiKeyRotation,
   ApiKeyWithSecret,
+  AttemptReference,
   AuditPage,
   Automation,
   AutomationId,
@@ -35,6 +36,14 @@ import type {
   ChangedFilePage,
   Checkout,
   CommitReceipt,
+  ComparedFilePage,
+  Comparison,
+  ComparisonEstimate,
+  ComparisonEstimateRequest,
+  ComparisonId,
+  ComparisonPage,
+  ComparisonSide,
+  ComparisonState,
   ContentHash,
   Count,
   Credential,
@@ -128,6 +137,7 @@ import type {
   NewApiKey,
   NewAutomation,
   NewCommit,
+  NewComparison,
   NewCredential,
   NewDelivery,
   NewDevice,
@@ -242,6 +252,8 @@ import type {
   TenantPatch,
   TenantPurge,
   TenantState,
+  TestRun,
+  TestRunId,
   TransferProblemPage,
   TriggerPreview,
   TurnId,
@@ -964,6 +976,135 @@ export interface SessionPullRequestsProposeInput {
 }
 
 export type SessionPullRequestsProposeResult = { status: 200; body: SessionPullRequest };
+
+export interface ComparisonsCreateInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: WithDefaults<NewComparison, "permissions">;
+}
+
+export type ComparisonsCreateResult = { status: 201; body: Comparison; headers: { location: string; etag: string } };
+
+export interface ComparisonsEstimateInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: ComparisonEstimateRequest;
+}
+
+export type ComparisonsEstimateResult = { status: 200; body: ComparisonEstimate };
+
+export interface ComparisonsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** Lists only comparisons that began in this session, or have it as an attempt. */
+  sessionId?: SessionId;
+  /** Lists only comparisons in this state. */
+  state?: ComparisonState;
+}
+
+export type ComparisonsListResult = { status: 200; body: ComparisonPage };
+
+export interface ComparisonsReadInput {
+  comparisonId: ComparisonId;
+}
+
+export type ComparisonsReadResult = { status: 200; body: Comparison; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface ComparisonsReadRunInput {
+  comparisonId: ComparisonId;
+  runId: TestRunId;
+}
+
+export type ComparisonsReadRunResult = { status: 200; body: TestRun };
+
+export interface ComparisonsChangesInput {
+  comparisonId: ComparisonId;
+  /** Side with the earlier files: `base`, or the session ID of an attempt. */
+  from: ComparisonSide;
+  /** Side with the new files: `base`, or the session ID of an attempt. */
+  to: ComparisonSide;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type ComparisonsChangesResult = { status: 200; body: ComparedFilePage };
+
+export interface ComparisonsDiffInput {
+  comparisonId: ComparisonId;
+  /** Side with the earlier files: `base`, or the session ID of an attempt. */
+  from: ComparisonSide;
+  /** Side with the new files: `base`, or the session ID of an attempt. */
+  to: ComparisonSide;
+  /** Path of the file. */
+  path: string;
+  /** Earlier path of a renamed file. */
+  oldPath?: string;
+}
+
+export type ComparisonsDiffResult = { status: 200; body: FileDiff };
+
+export interface ComparisonsFeedbackInput {
+  comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: AttemptReference;
+}
+
+export type ComparisonsFeedbackResult = { status: 200; body: Comparison };
+
+export interface ComparisonsRetestInput {
+  comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type ComparisonsRetestResult = { status: 200; body: Comparison };
+
+export interface ComparisonsKeepInput {
+  comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: AttemptReference;
+}
+
+export type ComparisonsKeepResult = { status: 200; body: Comparison };
+
+export interface ComparisonsStopInput {
+  comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type ComparisonsStopResult = { status: 200; body: Comparison };
 
 export interface FilesListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -3325,6 +3466,47 @@ export interface SessionPullRequestsOperations<Call> {
   readonly propose: (input: SessionPullRequestsProposeInput, call: Call) => Promise<SessionPullRequestsProposeResult>;
 }
 
+export interface ComparisonsOperations<Call> {
+  /**
+   * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
+   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+   */
+  readonly create: (input: ComparisonsCreateInput, call: Call) => Promise<ComparisonsCreateResult>;
+
+  /** Estimates a comparison. Returns the credits that it would reserve and the number of its test runs, and changes nothing. */
+  readonly estimate: (input: ComparisonsEstimateInput, call: Call) => Promise<ComparisonsEstimateResult>;
+
+  /** Lists comparisons, newest first. */
+  readonly list: (input: ComparisonsListInput, call: Call) => Promise<ComparisonsListResult>;
+
+  /** Returns a comparison. */
+  readonly read: (input: ComparisonsReadInput, call: Call) => Promise<ComparisonsReadResult>;
+
+  /** Returns a test run. It has the whole stored output. */
+  readonly readRun: (input: ComparisonsReadRunInput, call: Call) => Promise<ComparisonsReadRunResult>;
+
+  /** Lists the files that differ between two attempts, or between the base and an attempt. Fails with `INVALID_STATE` until they have ended. */
+  readonly changes: (input: ComparisonsChangesInput, call: Call) => Promise<ComparisonsChangesResult>;
+
+  /** Returns the difference of one file between two attempts, or between the base and an attempt. */
+  readonly diff: (input: ComparisonsDiffInput, call: Call) => Promise<ComparisonsDiffResult>;
+
+  /**
+   * Sends an attempt its failures. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
+   * The attempts are then compared again. Fails with `INVALID_STATE` if it has no such failures.
+   */
+  readonly feedback: (input: ComparisonsFeedbackInput, call: Call) => Promise<ComparisonsFeedbackResult>;
+
+  /** Compares the attempts again. Uses their present files and the repository's present test command. */
+  readonly retest: (input: ComparisonsRetestInput, call: Call) => Promise<ComparisonsRetestResult>;
+
+  /** Keeps an attempt. The sessions of the other attempts are archived. */
+  readonly keep: (input: ComparisonsKeepInput, call: Call) => Promise<ComparisonsKeepResult>;
+
+  /** Stops a comparison. Ends the turns of its attempts and its test runs. */
+  readonly stop: (input: ComparisonsStopInput, call: Call) => Promise<ComparisonsStopResult>;
+}
+
 export interface FilesOperations<Call> {
   /** Lists the tenant's uploaded files, newest first. */
   readonly list: (input: FilesListInput, call: Call) => Promise<FilesListResult>;
@@ -4298,6 +4480,7 @@ export interface Operations<Call> {
   readonly sessionChanges: SessionChangesOperations<Call>;
   readonly sessionCommits: SessionCommitsOperations<Call>;
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;
+  readonly comparisons: ComparisonsOperations<Call>;
   readonly files: FilesOperations<Call>;
   readonly fileLinks: FileLinksOperations<Call>;
   readonly uploads: UploadsOperations<Call>;

@@ -101,6 +101,24 @@ export const SessionPullRequestsPush_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsPush_header = validate_8308e4d4dcc9;
 export const SessionPullRequestsRead_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsPropose_path = validate_cf5f523dbbaa;
+export const ComparisonsCreate_path = validate_cf5f523dbbaa;
+export const ComparisonsCreate_header = validate_8308e4d4dcc9;
+export const ComparisonsEstimate_header = validate_8308e4d4dcc9;
+export const ComparisonsList_query = validate_03b19e861047;
+export const ComparisonsRead_path = validate_2b03ef27fa63;
+export const ComparisonsReadRun_path = validate_f60aa6146d75;
+export const ComparisonsChanges_path = validate_2b03ef27fa63;
+export const ComparisonsChanges_query = validate_d332a724057f;
+export const ComparisonsDiff_path = validate_2b03ef27fa63;
+export const ComparisonsDiff_query = validate_9756b5f64e88;
+export const ComparisonsFeedback_path = validate_2b03ef27fa63;
+export const ComparisonsFeedback_header = validate_8308e4d4dcc9;
+export const ComparisonsRetest_path = validate_2b03ef27fa63;
+export const ComparisonsRetest_header = validate_8308e4d4dcc9;
+export const ComparisonsKeep_path = validate_2b03ef27fa63;
+export const ComparisonsKeep_header = validate_8308e4d4dcc9;
+export const ComparisonsStop_path = validate_2b03ef27fa63;
+export const ComparisonsStop_header = validate_8308e4d4dcc9;
 export const FilesList_query = validate_8610c8170cfe;
 export const FilesCreate_query = validate_dfcded470edf;
 export const FilesCreate_header = validate_8308e4d4dcc9;
@@ -380,6 +398,8 @@ const pattern_0611db5c96ac = new RegExp("^[A-Za-z0-9._:/,*-]*$", "");
 
 const pattern_0f3c61793c5d = new RegExp("^[0-9]{1,16}(:[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})?$", "");
 
+const pattern_17dfe3534c30 = new RegExp("^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$", "");
+
 const pattern_32d745b0d3c1 = new RegExp("^[a-z0-9]{8}$", "");
 
 const pattern_3e705e87b531 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
@@ -432,6 +452,8 @@ const schema_7064aa07e0e2 = {"type":"string","enum":["grant","reservation","rele
 
 const schema_7677c359b719 = {"type":"string","enum":["newest","oldest"]};
 
+const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
+
 const schema_ad85f97b2650 = {"type":"object","properties":{"format":{"type":"string","enum":["jsonl","markdown"],"default":"jsonl"}},"required":[]};
 
 const schema_de6f4fe8d092 = {"type":"string","enum":["day","session","user","project","agent","model"]};
@@ -443,6 +465,198 @@ const schema_f41869d495fc = {"type":"string","enum":["active","suspended","archi
 const schema_f57eef1bb213 = {"type":"string","enum":["session","message","file","skill","automation","setting","entry"]};
 
 const schema_fe600e577394 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"type":"integer","minimum":1,"maximum":200}]},"cursor":{"$ref":"spec://protocol/#/$defs/Cursor"},"state":{"type":"string","enum":["open","closed","all"],"default":"open"}},"required":[]};
+
+function validate_03b19e861047(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func_7fc25ab3cedf(data0, "integer")){
+validate_03b19e861047.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate_03b19e861047.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate_03b19e861047.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate_03b19e861047.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_03b19e861047.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func_0044e423799d(data1) > 512){
+validate_03b19e861047.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_03b19e861047.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
+const _errs8 = errors;
+const _errs9 = errors;
+if(typeof data2 !== "string"){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 == "number" || dataType2 == "boolean"){
+coerced2 = "" + data2;
+}
+else if(data2 === null){
+coerced2 = "";
+}
+else {
+validate_03b19e861047.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["sessionId"] = coerced2;
+}
+}
+}
+if(typeof data2 === "string"){
+func_223810ecdb56(data2, data, "sessionId");
+}
+if(errors === _errs9){
+if(typeof data2 === "string"){
+if(!pattern_64183f370c71.test(data2)){
+validate_03b19e861047.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.state !== undefined){
+let data3 = data.state;
+const _errs11 = errors;
+if(typeof data3 !== "string"){
+let dataType3 = typeof data3;
+let coerced3 = undefined;
+if(!(coerced3 !== undefined)){
+if(dataType3 == "number" || dataType3 == "boolean"){
+coerced3 = "" + data3;
+}
+else if(data3 === null){
+coerced3 = "";
+}
+else {
+validate_03b19e861047.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/ComparisonState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced3 !== undefined){
+data3 = coerced3;
+if(data !== undefined){
+data["state"] = coerced3;
+}
+}
+}
+if(!(((((data3 === "running") || (data3 === "testing")) || (data3 === "ready")) || (data3 === "stopped")) || (data3 === "kept"))){
+validate_03b19e861047.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/ComparisonState/enum",keyword:"enum",params:{allowedValues: schema_9878f4c5e6fc.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate_03b19e861047.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_03b19e861047.errors = vErrors;
+return errors === 0;
+}
 
 function validate_076d3c333d0e(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3367,6 +3581,65 @@ return false;
 }
 }
 validate_2996de662b18.errors = vErrors;
+return errors === 0;
+}
+
+function validate_2b03ef27fa63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.comparisonId === undefined) && (missing0 = "comparisonId")){
+validate_2b03ef27fa63.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.comparisonId !== undefined){
+let data0 = data.comparisonId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_2b03ef27fa63.errors = [{instancePath:instancePath+"/comparisonId",schemaPath:"spec://protocol/#/$defs/ComparisonId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["comparisonId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "comparisonId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_2b03ef27fa63.errors = [{instancePath:instancePath+"/comparisonId",schemaPath:"spec://protocol/#/$defs/ComparisonId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate_2b03ef27fa63.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_2b03ef27fa63.errors = vErrors;
 return errors === 0;
 }
 
@@ -7424,6 +7697,200 @@ validate_8faae36bfff6.errors = vErrors;
 return errors === 0;
 }
 
+function validate_9756b5f64e88(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.from === undefined) && (missing0 = "from")) || ((data.to === undefined) && (missing0 = "to"))) || ((data.path === undefined) && (missing0 = "path"))){
+validate_9756b5f64e88.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.from !== undefined){
+let data0 = data.from;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/ComparisonSide/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["from"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_17dfe3534c30.test(data0)){
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/ComparisonSide/pattern",keyword:"pattern",params:{pattern: "^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"},message:"must match pattern \""+"^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.to !== undefined){
+let data1 = data.to;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/ComparisonSide/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["to"] = coerced1;
+}
+}
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_17dfe3534c30.test(data1)){
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/ComparisonSide/pattern",keyword:"pattern",params:{pattern: "^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"},message:"must match pattern \""+"^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.path !== undefined){
+let data2 = data.path;
+const _errs7 = errors;
+if(typeof data2 !== "string"){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 == "number" || dataType2 == "boolean"){
+coerced2 = "" + data2;
+}
+else if(data2 === null){
+coerced2 = "";
+}
+else {
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["path"] = coerced2;
+}
+}
+}
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(data2.length > 4096 && func_0044e423799d(data2) > 4096){
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.oldPath !== undefined){
+let data3 = data.oldPath;
+const _errs9 = errors;
+if(typeof data3 !== "string"){
+let dataType3 = typeof data3;
+let coerced3 = undefined;
+if(!(coerced3 !== undefined)){
+if(dataType3 == "number" || dataType3 == "boolean"){
+coerced3 = "" + data3;
+}
+else if(data3 === null){
+coerced3 = "";
+}
+else {
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/oldPath",schemaPath:"#/properties/oldPath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced3 !== undefined){
+data3 = coerced3;
+if(data !== undefined){
+data["oldPath"] = coerced3;
+}
+}
+}
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 4096 && func_0044e423799d(data3) > 4096){
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/oldPath",schemaPath:"#/properties/oldPath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate_9756b5f64e88.errors = [{instancePath:instancePath+"/oldPath",schemaPath:"#/properties/oldPath/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_9756b5f64e88.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_9756b5f64e88.errors = vErrors;
+return errors === 0;
+}
+
 function validate_9861bff0ea2c(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -10436,6 +10903,207 @@ validate_cf9ad160099a.errors = vErrors;
 return errors === 0;
 }
 
+function validate_d332a724057f(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+let missing0;
+if(((data.from === undefined) && (missing0 = "from")) || ((data.to === undefined) && (missing0 = "to"))){
+validate_d332a724057f.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.from !== undefined){
+let data0 = data.from;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_d332a724057f.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/ComparisonSide/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["from"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_17dfe3534c30.test(data0)){
+validate_d332a724057f.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/ComparisonSide/pattern",keyword:"pattern",params:{pattern: "^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"},message:"must match pattern \""+"^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.to !== undefined){
+let data1 = data.to;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_d332a724057f.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/ComparisonSide/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["to"] = coerced1;
+}
+}
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_17dfe3534c30.test(data1)){
+validate_d332a724057f.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/ComparisonSide/pattern",keyword:"pattern",params:{pattern: "^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"},message:"must match pattern \""+"^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data2 = data.limit;
+const _errs7 = errors;
+const _errs8 = errors;
+if(typeof data2 === "string" && !func_7fc25ab3cedf(data2, "integer")){
+validate_d332a724057f.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid3 = _errs8 === errors;
+if(valid3){
+const _errs9 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 === "boolean" || data2 === null
+              || (dataType2 === "string" && data2 && data2 == +data2 && !(data2 % 1))){
+coerced2 = +data2;
+}
+else {
+validate_d332a724057f.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["limit"] = coerced2;
+}
+}
+}
+if(errors === _errs9){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 200 || isNaN(data2)){
+validate_d332a724057f.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data2 < 1 || isNaN(data2)){
+validate_d332a724057f.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid3 = _errs9 === errors;
+}
+var valid0 = _errs7 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data3 = data.cursor;
+const _errs11 = errors;
+const _errs12 = errors;
+if(typeof data3 !== "string"){
+let dataType3 = typeof data3;
+let coerced3 = undefined;
+if(!(coerced3 !== undefined)){
+if(dataType3 == "number" || dataType3 == "boolean"){
+coerced3 = "" + data3;
+}
+else if(data3 === null){
+coerced3 = "";
+}
+else {
+validate_d332a724057f.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced3 !== undefined){
+data3 = coerced3;
+if(data !== undefined){
+data["cursor"] = coerced3;
+}
+}
+}
+if(errors === _errs12){
+if(typeof data3 === "string"){
+if(data3.length > 512 && func_0044e423799d(data3) > 512){
+validate_d332a724057f.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate_d332a724057f.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_d332a724057f.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_d332a724057f.errors = vErrors;
+return errors === 0;
+}
+
 function validate_d3d32d78a388(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -11397,6 +12065,117 @@ return false;
 }
 }
 validate_f45417eac608.errors = vErrors;
+return errors === 0;
+}
+
+function validate_f60aa6146d75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.comparisonId === undefined) && (missing0 = "comparisonId")) || ((data.runId === undefined) && (missing0 = "runId"))){
+validate_f60aa6146d75.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.comparisonId !== undefined){
+let data0 = data.comparisonId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_f60aa6146d75.errors = [{instancePath:instancePath+"/comparisonId",schemaPath:"spec://protocol/#/$defs/ComparisonId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["comparisonId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "comparisonId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_f60aa6146d75.errors = [{instancePath:instancePath+"/comparisonId",schemaPath:"spec://protocol/#/$defs/ComparisonId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.runId !== undefined){
+let data1 = data.runId;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_f60aa6146d75.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/TestRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["runId"] = coerced1;
+}
+}
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 200 && func_0044e423799d(data1) > 200){
+validate_f60aa6146d75.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/TestRunId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_f60aa6146d75.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/TestRunId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_f60aa6146d75.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_f60aa6146d75.errors = vErrors;
 return errors === 0;
 }
 

@@ -32,6 +32,10 @@ export const SCALARS = {
   ClientTurnId: { minLength: 1, maxLength: 64 },
   /** Name of a company on the sign-in page, for example `Acme`. */
   CompanyName: { minLength: 1, maxLength: 100 },
+  /** ID of a comparison, assigned by the gateway. */
+  ComparisonId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** Files in a comparison: `base` for those before the task, or the session ID of an attempt. */
+  ComparisonSide: { pattern: "^(base|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$" },
   /** Text that a field of a request may have. */
   ConditionValue: { maxLength: 200 },
   /**
@@ -205,6 +209,8 @@ export const SCALARS = {
   TenantName: { pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$", minLength: 1, maxLength: 100 },
   /** Text about a tenant that only operators see, for example the reason of a suspension. */
   TenantNote: { maxLength: 2000 },
+  /** ID of a test run, unique within its comparison. */
+  TestRunId: { minLength: 1, maxLength: 200 },
   /** Time of a day, for example `22:00`. */
   TimeOfDay: { pattern: "^([01]\\d|2[0-3]):[0-5]\\d$" },
   /** Name of a time zone in the IANA database, for example `Europe/Vienna`. */

@@ -36,6 +36,9 @@ import type {
   ApprovalResolved,
   ApprovalStep,
   ArchivedMember,
+  Attempt,
+  AttemptEstimate,
+  AttemptVerdict,
   AuditEntry,
   AuditPage,
   Authenticated,
@@ -59,6 +62,11 @@ import type {
   CommitDelivered,
   CommitReceipt,
   CommitSummary,
+  ComparedFilePage,
+  Comparison,
+  ComparisonEstimate,
+  ComparisonPage,
+  ComparisonUpdated,
   ConfigBatchResult,
   ConfigDeleted,
   ConfigItem,
@@ -71,6 +79,7 @@ import type {
   ContextRestored,
   ContextSize,
   Cost,
+  Count,
   Credential,
   CredentialPage,
   CreditBalance,
@@ -322,6 +331,8 @@ import type {
   TerminalBlock,
   TerminalComplete,
   TerminalStream,
+  TestChange,
+  TestRun,
   TextBlock,
   TextDelta,
   ThinkingComplete,
@@ -754,6 +765,9 @@ export function serializeRepository(value: Repository): string {
   if (value.credential !== undefined) json += ",\"credential\":" + JSON.stringify(value.credential);
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
   if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
+  if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
+  if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
+  if (value.testTimeLimitMs !== undefined) json += ",\"testTimeLimitMs\":" + jsonNumber(value.testTimeLimitMs);
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   if (value.defaultBranch !== undefined) json += ",\"defaultBranch\":" + JSON.stringify(value.defaultBranch);
@@ -805,6 +819,41 @@ export function serializePushReceipt(value: PushReceipt): string {
 
 export function serializeSessionPullRequest(value: SessionPullRequest): string {
   return "{\"number\":" + jsonNumber(value.number) + ",\"url\":" + JSON.stringify(value.url) + ",\"title\":" + JSON.stringify(value.title) + ",\"state\":\"" + value.state + "\",\"draft\":" + value.draft + ",\"head\":" + JSON.stringify(value.head) + ",\"base\":" + JSON.stringify(value.base) + ",\"commit\":" + JSON.stringify(value.commit) + ",\"checks\":" + `[${value.checks.map(serializePullRequestCheck).join(",")}]` + "}";
+}
+
+export function serializeComparison(value: Comparison): string {
+  let json = "{\"id\":\"" + value.id + "\",\"sessionId\":\"" + value.sessionId + "\",\"name\":" + JSON.stringify(value.name) + ",\"text\":" + JSON.stringify(value.text) + ",\"state\":\"" + value.state + "\",\"round\":" + jsonNumber(value.round) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\",\"base\":" + writeComparisonBase(value.base) + ",\"attempts\":" + `[${value.attempts.map(serializeAttempt).join(",")}]`;
+  if (value.repositoryId !== undefined) json += ",\"repositoryId\":\"" + value.repositoryId + "\"";
+  if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
+  if (value.hint !== undefined) json += ",\"hint\":" + JSON.stringify(value.hint);
+  if (value.keptSessionId !== undefined) json += ",\"keptSessionId\":\"" + value.keptSessionId + "\"";
+  return json + "}";
+}
+
+export function serializeComparisonEstimate(value: ComparisonEstimate): string {
+  let json = "{\"attempts\":" + `[${value.attempts.map(serializeAttemptEstimate).join(",")}]` + ",\"testRuns\":" + jsonNumber(value.testRuns);
+  if (value.reservedCredits !== undefined) json += ",\"reservedCredits\":" + JSON.stringify(value.reservedCredits);
+  if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
+  if (value.hint !== undefined) json += ",\"hint\":" + JSON.stringify(value.hint);
+  return json + "}";
+}
+
+export function serializeComparisonPage(value: ComparisonPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeComparison).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeTestRun(value: TestRun): string {
+  let json = "{\"id\":" + JSON.stringify(value.id) + ",\"of\":" + JSON.stringify(value.of) + ",\"status\":\"" + value.status + "\",\"passed\":" + (value.passed === null ? "null" : value.passed) + ",\"output\":" + JSON.stringify(value.output);
+  if (value.missingNames !== undefined) json += ",\"missingNames\":" + (JSON.stringify(value.missingNames) ?? "null");
+  if (value.exitCode !== undefined) json += ",\"exitCode\":" + jsonNumber(value.exitCode);
+  if (value.durationMs !== undefined) json += ",\"durationMs\":" + jsonNumber(value.durationMs);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.outputTruncated !== undefined) json += ",\"outputTruncated\":" + value.outputTruncated;
+  return json + "}";
+}
+
+export function serializeComparedFilePage(value: ComparedFilePage): string {
+  return "{\"items\":" + `[${value.items.map(serializeChangedFile).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"totals\":" + serializeChangeTotals(value.totals) + "}";
 }
 
 export function serializeUploadedFilePage(value: UploadedFilePage): string {
@@ -1751,6 +1800,24 @@ export function serializePullRequestCheck(value: PullRequestCheck): string {
   return json + "}";
 }
 
+export function serializeAttempt(value: Attempt): string {
+  let json = "{\"sessionId\":\"" + value.sessionId + "\",\"name\":" + JSON.stringify(value.name) + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"state\":\"" + value.state + "\",\"tests\":" + `[${value.tests.map(serializeTestRun).join(",")}]`;
+  if (value.settings !== undefined) json += ",\"settings\":" + serializeSettingValues(value.settings);
+  if (value.error !== undefined) json += ",\"error\":" + JSON.stringify(value.error);
+  if (value.durationMs !== undefined) json += ",\"durationMs\":" + jsonNumber(value.durationMs);
+  if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
+  if (value.changes !== undefined) json += ",\"changes\":" + serializeChangeTotals(value.changes);
+  if (value.testChanges !== undefined) json += ",\"testChanges\":" + `[${value.testChanges.map(serializeTestChange).join(",")}]`;
+  if (value.verdict !== undefined) json += ",\"verdict\":" + serializeAttemptVerdict(value.verdict);
+  return json + "}";
+}
+
+export function serializeAttemptEstimate(value: AttemptEstimate): string {
+  let json = "{\"agentType\":" + JSON.stringify(value.agentType);
+  if (value.reservedCredits !== undefined) json += ",\"reservedCredits\":" + JSON.stringify(value.reservedCredits);
+  return json + "}";
+}
+
 export function serializeAgentModel(value: AgentModel): string {
   let json = "{\"model\":" + JSON.stringify(value.model) + ",\"title\":" + JSON.stringify(value.title);
   if (value.pricing !== undefined) json += ",\"pricing\":" + serializeTokenPricing(value.pricing);
@@ -2145,6 +2212,14 @@ export function serializePatchOperation(value: PatchOperation): string {
   return json + "}";
 }
 
+export function serializeTestChange(value: TestChange): string {
+  return "{\"path\":" + JSON.stringify(value.path) + ",\"change\":\"" + value.change + "\",\"removedTests\":" + (JSON.stringify(value.removedTests) ?? "null") + ",\"skippedTests\":" + (JSON.stringify(value.skippedTests) ?? "null") + "}";
+}
+
+export function serializeAttemptVerdict(value: AttemptVerdict): string {
+  return "{\"existingTests\":\"" + value.existingTests + "\",\"ownTests\":\"" + value.ownTests + "\",\"othersTests\":" + writeAttemptVerdictOthersTests(value.othersTests) + "}";
+}
+
 export function serializeTokenPricing(value: TokenPricing): string {
   let json = "";
   if (value.inputTokens !== undefined) json += ",\"inputTokens\":" + JSON.stringify(value.inputTokens);
@@ -2257,6 +2332,20 @@ export function serializeActiveHours(value: ActiveHours): string {
 
 export function serializeWebhookCondition(value: WebhookCondition): string {
   return "{\"field\":" + JSON.stringify(value.field) + ",\"values\":" + (JSON.stringify(value.values) ?? "null") + "}";
+}
+
+function writeComparisonBase(value: {
+  tests: readonly TestRun[];
+}): string {
+  return "{\"tests\":" + `[${value.tests.map(serializeTestRun).join(",")}]` + "}";
+}
+
+function writeAttemptVerdictOthersTests(value: {
+  passed: Count;
+  failed: Count;
+  inconclusive: Count;
+}): string {
+  return "{\"passed\":" + jsonNumber(value.passed) + ",\"failed\":" + jsonNumber(value.failed) + ",\"inconclusive\":" + jsonNumber(value.inconclusive) + "}";
 }
 
 function logSessionState(value: LogBody<SessionState>, head: string): string {
@@ -2580,6 +2669,10 @@ function logMcpServerFailed(value: LogBody<McpServerFailed>, head: string): stri
   return "{\"type\":\"mcp_server.failed\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"name\":" + JSON.stringify(value.name) + ",\"reason\":" + JSON.stringify(value.reason) + "}";
 }
 
+function logComparisonUpdated(value: LogBody<ComparisonUpdated>, head: string): string {
+  return "{\"type\":\"comparison.updated\"" + head + ",\"comparisonId\":\"" + value.comparisonId + "\",\"state\":\"" + value.state + "\"}";
+}
+
 /** A durable event without the fields added by the log. */
 export type DurableEventBody = LogBody<DurableEvent>;
 
@@ -2690,6 +2783,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logSandboxLimitExceeded(event, head);
     case "mcp_server.failed":
       return logMcpServerFailed(event, head);
+    case "comparison.updated":
+      return logComparisonUpdated(event, head);
   }
 }
 

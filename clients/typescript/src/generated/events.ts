@@ -14,6 +14,7 @@ import type {
   CommandsUpdated,
   CommitCreated,
   CommitDelivered,
+  ComparisonUpdated,
   Connected,
   ContextRestored,
   Error,
@@ -182,6 +183,7 @@ export interface EventMap {
   room_synced: RoomSynced;
   room_presence: RoomPresence;
   room_deleted: RoomDeleted;
+  "comparison.updated": ComparisonUpdated;
   flags_changed: FlagsChanged;
 }
 
@@ -244,4 +246,5 @@ export type DurableEventMap = Pick<
   | "agent.notice"
   | "sandbox.limit_exceeded"
   | "mcp_server.failed"
+  | "comparison.updated"
 >;

@@ -25,6 +25,7 @@ import type {
   ApiKeyPatch,
   ApiKeyRotation,
   ApiKeyWithSecret,
+  AttemptReference,
   AuditEntry,
   AuditPage,
   Automation,
@@ -37,6 +38,14 @@ import type {
   ChangedFilePage,
   Checkout,
   CommitReceipt,
+  ComparedFilePage,
+  Comparison,
+  ComparisonEstimate,
+  ComparisonEstimateRequest,
+  ComparisonId,
+  ComparisonPage,
+  ComparisonSide,
+  ComparisonState,
   ContentHash,
   Count,
   Credential,
@@ -142,6 +151,7 @@ import type {
   NewApiKey,
   NewAutomation,
   NewCommit,
+  NewComparison,
   NewCredential,
   NewDelivery,
   NewDevice,
@@ -266,6 +276,8 @@ import type {
   TenantPatch,
   TenantPurge,
   TenantState,
+  TestRun,
+  TestRunId,
   TransferProblem,
   TransferProblemPage,
   TriggerPreview,
@@ -863,6 +875,113 @@ export interface SessionPullRequestsReadParams {
 export interface SessionPullRequestsProposeParams {
   readonly sessionId: SessionId;
   readonly body: PullRequestProposal;
+}
+
+export interface ComparisonsCreateParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewComparison;
+}
+
+export interface ComparisonsEstimateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: ComparisonEstimateRequest;
+}
+
+export interface ComparisonsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+  /** Lists only comparisons that began in this session, or have it as an attempt. */
+  readonly sessionId?: SessionId;
+  /** Lists only comparisons in this state. */
+  readonly state?: ComparisonState;
+}
+
+export interface ComparisonsReadParams {
+  readonly comparisonId: ComparisonId;
+}
+
+export interface ComparisonsReadRunParams {
+  readonly comparisonId: ComparisonId;
+  readonly runId: TestRunId;
+}
+
+export interface ComparisonsChangesParams {
+  readonly comparisonId: ComparisonId;
+  /** Side with the earlier files: `base`, or the session ID of an attempt. */
+  readonly from: ComparisonSide;
+  /** Side with the new files: `base`, or the session ID of an attempt. */
+  readonly to: ComparisonSide;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface ComparisonsDiffParams {
+  readonly comparisonId: ComparisonId;
+  /** Side with the earlier files: `base`, or the session ID of an attempt. */
+  readonly from: ComparisonSide;
+  /** Side with the new files: `base`, or the session ID of an attempt. */
+  readonly to: ComparisonSide;
+  /** Path of the file. */
+  readonly path: string;
+  /** Earlier path of a renamed file. */
+  readonly oldPath?: string;
+}
+
+export interface ComparisonsFeedbackParams {
+  readonly comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: AttemptReference;
+}
+
+export interface ComparisonsRetestParams {
+  readonly comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface ComparisonsKeepParams {
+  readonly comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: AttemptReference;
+}
+
+export interface ComparisonsStopParams {
+  readonly comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface FilesListParams {
@@ -3234,6 +3353,115 @@ export class SessionPullRequestsRest {
    */
   propose(input: SessionPullRequestsProposeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
     return this.#rest.request<SessionPullRequest>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json"}, input, options);
+  }
+}
+
+export class ComparisonsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
+   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+   *
+   * Requires `session:create`. `POST /api/v1/sessions/{sessionId}/comparisons`.
+   */
+  create(input: ComparisonsCreateParams, options?: RequestOptions): Promise<Answer<Comparison>> {
+    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/sessions/{sessionId}/comparisons","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+  }
+
+  /**
+   * Estimates a comparison. Returns the credits that it would reserve and the number of its test runs, and changes nothing.
+   *
+   * Requires `session:create`. `POST /api/v1/comparisons/estimate`.
+   */
+  estimate(input: ComparisonsEstimateParams, options?: RequestOptions): Promise<Answer<ComparisonEstimate>> {
+    return this.#rest.request<ComparisonEstimate>({"method":"POST","path":"/api/v1/comparisons/estimate","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Lists comparisons, newest first.
+   *
+   * Requires `session:read`. `GET /api/v1/comparisons`.
+   */
+  list(input: ComparisonsListParams = {}, options?: RequestOptions): RestPages<ComparisonPage, Comparison> {
+    return this.#rest.pages<ComparisonPage, Comparison>({"method":"GET","path":"/api/v1/comparisons","body":"json","query":["limit","cursor","sessionId","state"]}, input, options);
+  }
+
+  /**
+   * Returns a comparison.
+   *
+   * Requires `session:read`. `GET /api/v1/comparisons/{comparisonId}`.
+   */
+  read(input: ComparisonsReadParams, options?: RequestOptions): Promise<Answer<Comparison>> {
+    return this.#rest.request<Comparison>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Returns a test run. It has the whole stored output.
+   *
+   * Requires `session:read`. `GET /api/v1/comparisons/{comparisonId}/runs/{runId}`.
+   */
+  readRun(input: ComparisonsReadRunParams, options?: RequestOptions): Promise<Answer<TestRun>> {
+    return this.#rest.request<TestRun>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}/runs/{runId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Lists the files that differ between two attempts, or between the base and an attempt. Fails with `INVALID_STATE` until they have ended.
+   *
+   * Requires `session:read`. `GET /api/v1/comparisons/{comparisonId}/changes`.
+   */
+  changes(input: ComparisonsChangesParams, options?: RequestOptions): RestPages<ComparedFilePage, ChangedFile> {
+    return this.#rest.pages<ComparedFilePage, ChangedFile>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}/changes","body":"json","query":["from","to","limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Returns the difference of one file between two attempts, or between the base and an attempt.
+   *
+   * Requires `session:read`. `GET /api/v1/comparisons/{comparisonId}/changes/diff`.
+   */
+  diff(input: ComparisonsDiffParams, options?: RequestOptions): Promise<Answer<FileDiff>> {
+    return this.#rest.request<FileDiff>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}/changes/diff","body":"json","query":["from","to","path","oldPath"]}, input, options);
+  }
+
+  /**
+   * Sends an attempt its failures. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
+   * The attempts are then compared again. Fails with `INVALID_STATE` if it has no such failures.
+   *
+   * Requires `session:write`. `POST /api/v1/comparisons/{comparisonId}/feedback`.
+   */
+  feedback(input: ComparisonsFeedbackParams, options?: RequestOptions): Promise<Answer<Comparison>> {
+    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/comparisons/{comparisonId}/feedback","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Compares the attempts again. Uses their present files and the repository's present test command.
+   *
+   * Requires `session:write`. `POST /api/v1/comparisons/{comparisonId}/retest`.
+   */
+  retest(input: ComparisonsRetestParams, options?: RequestOptions): Promise<Answer<Comparison>> {
+    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/comparisons/{comparisonId}/retest","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Keeps an attempt. The sessions of the other attempts are archived.
+   *
+   * Requires `session:archive`. `POST /api/v1/comparisons/{comparisonId}/keep`.
+   */
+  keep(input: ComparisonsKeepParams, options?: RequestOptions): Promise<Answer<Comparison>> {
+    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/comparisons/{comparisonId}/keep","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Stops a comparison. Ends the turns of its attempts and its test runs.
+   *
+   * Requires `session:write`. `POST /api/v1/comparisons/{comparisonId}/stop`.
+   */
+  stop(input: ComparisonsStopParams, options?: RequestOptions): Promise<Answer<Comparison>> {
+    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/comparisons/{comparisonId}/stop","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -5613,6 +5841,7 @@ export class RestResources {
   readonly sessionChanges: SessionChangesRest;
   readonly sessionCommits: SessionCommitsRest;
   readonly sessionPullRequests: SessionPullRequestsRest;
+  readonly comparisons: ComparisonsRest;
   readonly files: FilesRest;
   readonly fileLinks: FileLinksRest;
   readonly uploads: UploadsRest;
@@ -5680,6 +5909,7 @@ export class RestResources {
     this.sessionChanges = new SessionChangesRest(rest);
     this.sessionCommits = new SessionCommitsRest(rest);
     this.sessionPullRequests = new SessionPullRequestsRest(rest);
+    this.comparisons = new ComparisonsRest(rest);
     this.files = new FilesRest(rest);
     this.fileLinks = new FileLinksRest(rest);
     this.uploads = new UploadsRest(rest);

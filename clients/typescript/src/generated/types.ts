@@ -701,6 +701,78 @@ export interface AttachProcess {
 /** A file sent with a prompt. */
 export type Attachment = InlineAttachment | FileAttachment;
 
+/** The work of one agent in a comparison. */
+export interface Attempt {
+  /** Session of the attempt, a fork of the comparison's session. */
+  sessionId: SessionId;
+  /** Display name of the attempt. */
+  name: SessionName;
+  agentType: AgentType;
+  /** Settings that the attempt was started with. */
+  settings?: SettingValues;
+  /** State of its turn. `waiting`: the agent needs a permission or an answer in the attempt's session. */
+  state: "starting" | "running" | "waiting" | "completed" | "failed" | "stopped";
+  /** Reason why the attempt has failed. */
+  error?: ErrorMessage;
+  /** Duration of its turns in milliseconds. */
+  durationMs?: Count;
+  /** Sum of the usage of its turns in this comparison. */
+  usage?: TurnUsage;
+  /** Size of its changes. Absent until it has ended. */
+  changes?: ChangeTotals;
+  /** Test files that it has changed. Absent until it has ended. */
+  testChanges?: TestChange[];
+  /** Runs of its code, one for each set of tests. */
+  tests: TestRun[];
+  /** Summary of the runs. Absent if the attempt is not tested. */
+  verdict?: AttemptVerdict;
+}
+
+/** Data of a journal entry about an attempt. */
+export interface AttemptEntry {
+  comparisonId: ComparisonId;
+  /** Session of the attempt. */
+  attemptSessionId: SessionId;
+}
+
+/** Reservation for one attempt. */
+export interface AttemptEstimate {
+  agentType: AgentType;
+  /** Credits that its turn reserves. Absent if it reserves none. */
+  reservedCredits?: Decimal;
+}
+
+/** Request body that names an attempt of a comparison. */
+export interface AttemptReference {
+  /** Session of the attempt. */
+  sessionId: SessionId;
+}
+
+/** Summary of the test runs that concern an attempt. */
+export interface AttemptVerdict {
+  /** Result of its code on the tests from before the task. `failed_before`: they fail without its change as well. */
+  existingTests: "passed" | "failed" | "failed_before" | "unknown";
+  /**
+   * Evidence from the attempt's own tests.
+   * - `fail_before`: they pass with its change and fail without it.
+   * - `need_change`: they pass with its change, and without it only lack its new names.
+   * - `pass_before`: they also pass without its change, and so prove nothing about it.
+   * - `failing`: they fail with its change.
+   * - `none`: it has written no tests.
+   * - `unknown`: a run has no result.
+   */
+  ownTests: "fail_before" | "need_change" | "pass_before" | "failing" | "none" | "unknown";
+  /** Results of its code on the tests of the other attempts. */
+  othersTests: {
+    /** Number of attempts whose tests it passes. */
+    passed: Count;
+    /** Number of attempts whose tests it fails. */
+    failed: Count;
+    /** Number of attempts whose tests give no verdict on it. */
+    inconclusive: Count;
+  };
+}
+
 /** An entry about a change or a rejected request. */
 export interface AuditEntry {
   /** Version of the CloudEvents specification. */
@@ -1185,6 +1257,117 @@ export interface CommitSummary {
 
 /** Name of a company on the sign-in page, for example `Acme`. */
 export type CompanyName = string;
+
+/** A page of the files that differ between two sides of a comparison, sorted by path. */
+export interface ComparedFilePage {
+  /** Items of this page. */
+  items: ChangedFile[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+  /** Size of the changes of all pages. */
+  totals: ChangeTotals;
+}
+
+/** Attempts at one task, with the results of each attempt's code on the existing tests and on the tests of every attempt. */
+export interface Comparison {
+  id: ComparisonId;
+  /** Session that the attempts were forked from. The comparison is visible to those who can see this session. */
+  sessionId: SessionId;
+  /** Display name of the comparison. */
+  name: SessionName;
+  /** Prompt that every attempt received. */
+  text: Prompt;
+  state: ComparisonState;
+  /** Number of the round that the results belong to. Feedback and retesting each begin a new one. */
+  round: number;
+  /** Registered repository of the session. */
+  repositoryId?: RepositoryId;
+  /** Test command of this round. Without one, only changes and cost are compared. */
+  testCommand?: SetupCommand;
+  /** Advice for people, such as how to add a test command. */
+  hint?: string;
+  /** Session of the attempt that was kept. */
+  keptSessionId?: SessionId;
+  /** User who started the comparison. */
+  createdBy: UserId;
+  /** Time of the start. */
+  createdAt: Instant;
+  /** Time of the last change. */
+  updatedAt: Instant;
+  /** The code before the task. */
+  base: {
+    /** Runs of that code, one for each set of tests. */
+    tests: TestRun[];
+  };
+  /** The attempts, in the order of the request. */
+  attempts: Attempt[];
+}
+
+/** Data of a journal entry about a comparison. */
+export interface ComparisonEntry {
+  comparisonId: ComparisonId;
+}
+
+/** Credits and test runs that a comparison needs. */
+export interface ComparisonEstimate {
+  /** Credits that all attempts reserve together. Absent if they reserve none. */
+  reservedCredits?: Decimal;
+  /** The attempts, in the order of the request. */
+  attempts: AttemptEstimate[];
+  /** Maximum number of test runs: (n + 1)² for n attempts, or 0 without a test command. */
+  testRuns: Count;
+  /** Test command of the repository. */
+  testCommand?: SetupCommand;
+  /** Advice for people, such as how to add a test command. */
+  hint?: string;
+}
+
+/** Request body for estimating a comparison. */
+export interface ComparisonEstimateRequest {
+  /** Session that the attempts would be forked from. */
+  sessionId?: SessionId;
+  /** Repository of a new task. Fails with `INVALID_MESSAGE` together with `sessionId`. */
+  repositoryId?: RepositoryId;
+  /** Project of a new task. */
+  projectId?: ProjectId;
+  /** Attempts to start. An agent may occur several times. */
+  attempts: NewAttempt[];
+}
+
+/** ID of a comparison, assigned by the gateway. */
+export type ComparisonId = string;
+
+/** A page of comparisons, newest first. */
+export interface ComparisonPage {
+  /** Items of this page. */
+  items: Comparison[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** Files in a comparison: `base` for those before the task, or the session ID of an attempt. */
+export type ComparisonSide = string;
+
+/**
+ * State of a comparison.
+ * - `running`: at least one attempt has not ended.
+ * - `testing`: all attempts have ended, and test runs remain.
+ * - `ready`: the results are complete.
+ * - `stopped`: a user has stopped it.
+ * - `kept`: a user has kept one attempt.
+ */
+export type ComparisonState = "running" | "testing" | "ready" | "stopped" | "kept";
+
+/** A comparison that began in this session was started or has changed. Read the comparison for its results. */
+export interface ComparisonUpdated {
+  type: "comparison.updated";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  comparisonId: ComparisonId;
+  state: ComparisonState;
+}
 
 /** Text that a field of a request may have. */
 export type ConditionValue = string;
@@ -1767,7 +1950,7 @@ export interface DirectoryRules {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | PullRequestUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | PullRequestUpdated | ComparisonUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -2274,6 +2457,10 @@ export interface Fork {
   seq?: number;
   /** Name of the new session. By default that of the original session. */
   name?: SessionName;
+  /** Agent type of the new session. By default that of the original session. */
+  agentType?: AgentType;
+  /** Mode, model and other options of the agent, as in `NewSession`. Those of the original session also apply if the agent is the same. */
+  settings?: SettingValues;
   /**
    * Registered repository to clone for the new session, for example to continue an imported conversation on its code. Fails with
    * `INVALID_MESSAGE` if the workspace of the original session has any files.
@@ -3377,6 +3564,18 @@ export interface JournalData {
     /** Whether the pull request was created, and not updated. */
     isNew: boolean;
   };
+  /** A comparison was started. */
+  "comparison.created": ComparisonEntry;
+  /** The results of a round are complete. */
+  "comparison.ready": ComparisonEntry;
+  /** An attempt was sent its failures. */
+  "comparison.feedback_sent": AttemptEntry;
+  /** The tests of a comparison were started again. */
+  "comparison.retested": ComparisonEntry;
+  /** An attempt was kept. */
+  "comparison.kept": AttemptEntry;
+  /** A comparison was stopped. */
+  "comparison.stopped": ComparisonEntry;
   /** An agent was added or replaced. */
   "agent.changed": {
     agentType: AgentType;
@@ -4113,6 +4312,15 @@ export interface NewApiKey {
   expiresAt?: Instant;
 }
 
+/** Agent and settings of an attempt to start. */
+export interface NewAttempt {
+  agentType: AgentType;
+  /** Mode, model and other options of the agent, as in `NewSession`. */
+  settings?: SettingValues;
+  /** Display name of the attempt. By default it is named after its agent. */
+  name?: SessionName;
+}
+
 /** Request body for creating an automation. */
 export interface NewAutomation {
   name: AutomationName;
@@ -4165,6 +4373,20 @@ export interface NewCommit {
   tree: GitObjectId;
   /** Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths. */
   paths?: WorkspacePath[];
+}
+
+/** Request body for starting a comparison. */
+export interface NewComparison {
+  /** Text of the prompt. */
+  text: Prompt;
+  /** Files sent with the text. */
+  attachments?: Attachment[];
+  /** Sequence number of the last event that the attempts begin with. By default, they begin with the whole log. */
+  seq?: number;
+  /** Attempts to start. An agent may occur several times. */
+  attempts: NewAttempt[];
+  /** Policy for the agents' permission requests, as in `TurnRequest`. */
+  permissions?: "ask" | "allow" | "reject";
 }
 
 /** Request body for creating or replacing a credential. */
@@ -4361,6 +4583,12 @@ export interface NewRepository {
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
+  /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
+  testCommand?: SetupCommand;
+  /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
+  testPaths?: TestPaths;
+  /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
+  testTimeLimitMs?: TestTimeLimit;
 }
 
 /** Request body for creating or replacing a role. */
@@ -5283,6 +5511,12 @@ export interface Repository {
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
+  /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
+  testCommand?: SetupCommand;
+  /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
+  testPaths?: TestPaths;
+  /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
+  testTimeLimitMs?: TestTimeLimit;
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
   state: "mirroring" | "ready" | "failed";
   /** Progress of mirroring in percent. */
@@ -5350,6 +5584,12 @@ export interface RepositoryPatch {
   setupCommand?: SetupCommand | null;
   /** New list of ignored files for new clones. It may be empty. */
   copyFiles?: CopyFiles;
+  /** New command that runs the tests. */
+  testCommand?: SetupCommand | null;
+  /** New patterns of test files. An empty list restores the default. */
+  testPaths?: TestPaths;
+  /** New time limit of a test run, in milliseconds. */
+  testTimeLimitMs?: TestTimeLimit | null;
 }
 
 /** A repository that a session begins with. */
@@ -7122,6 +7362,59 @@ export interface TerminalStream {
   /** Text to append to the output. */
   data: string;
 }
+
+/** A test file that an attempt has changed. */
+export interface TestChange {
+  path: WorkspacePath;
+  /** Kind of change. `extended` only adds to the file; `modified` also changes or removes existing lines. */
+  change: "created" | "extended" | "modified" | "deleted" | "renamed";
+  /** Names of the tests that the attempt has removed. */
+  removedTests: string[];
+  /** Names of the tests that the attempt has marked as skipped. */
+  skippedTests: string[];
+}
+
+/** Patterns of test files, written like the lines of `.gitignore`. */
+export type TestPaths = CopyFilePattern[];
+
+/** One run of the test command, on one combination of code and tests. */
+export interface TestRun {
+  id: TestRunId;
+  /** Origin of the tests: `base` for the existing ones, or the session ID of an attempt. */
+  of: ComparisonSide;
+  status: TestRunStatus;
+  /** Whether the tests passed. Null unless `status` is `passed` or `failed`. */
+  passed: boolean | null;
+  /** Names that the tests use and the code does not have. */
+  missingNames?: string[];
+  /** Exit code of the command. Absent if it did not exit by itself. */
+  exitCode?: number;
+  /** Duration of the command in milliseconds. */
+  durationMs?: Count;
+  /** Reason why the run has no result. */
+  message?: ErrorMessage;
+  /** Output of the command. Within a comparison, at most its last 2,000 characters; in a list of comparisons, empty. */
+  output: string;
+  /** True if the command wrote more than `output` contains. Absent otherwise. */
+  outputTruncated?: boolean;
+}
+
+/** ID of a test run, unique within its comparison. */
+export type TestRunId = string;
+
+/**
+ * Status of a test run.
+ * - `pending`, `running`: it has not ended.
+ * - `passed`, `failed`: the result of the test command.
+ * - `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+ * - `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
+ * - `error`: the command could not run, for example because the set-up failed.
+ * - `cancelled`: it was stopped, or one of its attempts did not complete.
+ */
+export type TestRunStatus = "pending" | "running" | "passed" | "failed" | "incompatible" | "timed_out" | "error" | "cancelled";
+
+/** Time limit of one run of a test command, in milliseconds. */
+export type TestTimeLimit = number;
 
 /** Text returned by a tool. */
 export interface TextBlock {

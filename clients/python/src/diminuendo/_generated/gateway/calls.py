@@ -17,6 +17,7 @@ from .types import (
     CommandsUpdated,
     CommitCreated,
     CommitDelivered,
+    ComparisonUpdated,
     Connected,
     ContextRestored,
     Error,
@@ -225,6 +226,7 @@ EventType: TypeAlias = Literal[
     "room_synced",
     "room_presence",
     "room_deleted",
+    "comparison.updated",
     "flags_changed",
 ]
 """The `type` of an event."""
@@ -280,6 +282,7 @@ DurableEventType: TypeAlias = Literal[
     "agent.notice",
     "sandbox.limit_exceeded",
     "mcp_server.failed",
+    "comparison.updated",
 ]
 """The `type` of a durable event."""
 
@@ -372,6 +375,7 @@ ServerEvent: TypeAlias = Union[
     RoomSynced,
     RoomPresence,
     RoomDeleted,
+    ComparisonUpdated,
     FlagsChanged,
 ]
 """Any event sent by the gateway."""

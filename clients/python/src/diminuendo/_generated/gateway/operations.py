@@ -79,6 +79,13 @@ from .types import (
     ClientTurnId,
     CommitReceipt,
     CompanyName,
+    ComparedFilePage,
+    Comparison,
+    ComparisonEstimate,
+    ComparisonId,
+    ComparisonPage,
+    ComparisonSide,
+    ComparisonState,
     ContentHash,
     CopyFiles,
     Count,
@@ -190,6 +197,7 @@ from .types import (
     MessagePage,
     ModelChoice,
     ModelList,
+    NewAttempt,
     NotificationChannel,
     NotificationChannels,
     NotificationSettings,
@@ -307,6 +315,10 @@ from .types import (
     TenantState,
     TerminalColumns,
     TerminalRows,
+    TestPaths,
+    TestRun,
+    TestRunId,
+    TestTimeLimit,
     TimeZone,
     TimeoutMinutes,
     TransferProblem,
@@ -1445,6 +1457,8 @@ class SessionsOperations:
         idempotency_key: Optional[str] = None,
         seq: Optional[int] = None,
         name: Optional[SessionName] = None,
+        agent_type: Optional[AgentType] = None,
+        settings: Optional[SettingValues] = None,
         source: Optional[SourceReference] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
     ) -> Versioned[Session]:
@@ -1459,6 +1473,8 @@ class SessionsOperations:
           different request, or if the first request is still being processed.
         - seq: Sequence number of the last event to copy. By default, the whole log is copied.
         - name: Name of the new session. By default that of the original session.
+        - agent_type: Agent type of the new session. By default that of the original session.
+        - settings: Mode, model and other options of the agent, as in `NewSession`. Those of the original session also apply if the agent is the same.
         - source: Registered repository to clone for the new session, for example to continue an imported conversation on its code. Fails with
           `INVALID_MESSAGE` if the workspace of the original session has any files.
         - mcp_server_names: Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session.
@@ -1482,6 +1498,8 @@ class SessionsOperations:
                 {
                     "seq": seq,
                     "name": name,
+                    "agentType": agent_type,
+                    "settings": settings,
                     "source": source,
                     "mcpServerNames": mcp_server_names,
                 },
@@ -2750,6 +2768,9 @@ class RepositoriesOperations:
         credential: Optional[CredentialName] = None,
         setup_command: Optional[SetupCommand] = None,
         copy_files: Optional[CopyFiles] = None,
+        test_command: Optional[SetupCommand] = None,
+        test_paths: Optional[TestPaths] = None,
+        test_time_limit_ms: Optional[TestTimeLimit] = None,
     ) -> Versioned[Repository]:
         """Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
         `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
@@ -2769,6 +2790,9 @@ class RepositoriesOperations:
           `github` uses the tenant's integration if that is for the same server.
         - setup_command: Command that runs in each new clone before its first turn, such as `npm ci`.
         - copy_files: Ignored files of a folder that each new clone gets, such as `.env`.
+        - test_command: Command that runs the tests and exits with 0 if they pass, such as `npm test`.
+        - test_paths: Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`.
+        - test_time_limit_ms: Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
         """
         request = Request(
             "POST",
@@ -2791,6 +2815,9 @@ class RepositoriesOperations:
                     "credential": credential,
                     "setupCommand": setup_command,
                     "copyFiles": copy_files,
+                    "testCommand": test_command,
+                    "testPaths": test_paths,
+                    "testTimeLimitMs": test_time_limit_ms,
                 },
             ),
         )
@@ -2826,6 +2853,9 @@ class RepositoriesOperations:
         credential: Union[Optional[CredentialName], Unset] = UNSET,
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
         copy_files: Optional[CopyFiles] = None,
+        test_command: Union[Optional[SetupCommand], Unset] = UNSET,
+        test_paths: Optional[TestPaths] = None,
+        test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
     ) -> Versioned[Repository]:
         """Updates a repository. Omitted fields stay unchanged.
 
@@ -2839,6 +2869,9 @@ class RepositoriesOperations:
         - credential: New credential. The caller also needs `credential:manage`.
         - setup_command: New command for new clones.
         - copy_files: New list of ignored files for new clones. It may be empty.
+        - test_command: New command that runs the tests.
+        - test_paths: New patterns of test files. An empty list restores the default.
+        - test_time_limit_ms: New time limit of a test run, in milliseconds.
         """
         request = Request(
             "PATCH",
@@ -2858,10 +2891,13 @@ class RepositoriesOperations:
                 {
                     "name": name,
                     "copyFiles": copy_files,
+                    "testPaths": test_paths,
                 },
                 {
                     "credential": credential,
                     "setupCommand": setup_command,
+                    "testCommand": test_command,
+                    "testTimeLimitMs": test_time_limit_ms,
                 },
             ),
         )
@@ -3425,6 +3461,470 @@ class SessionPullRequestsOperations:
         answer = await self._requester.request(request)
         answer_body: SessionPullRequest = answer.body
         return answer_body
+
+
+class ComparisonsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def create(
+        self,
+        *,
+        session_id: SessionId,
+        text: Prompt,
+        attempts: Sequence[NewAttempt],
+        idempotency_key: Optional[str] = None,
+        attachments: Optional[Sequence[Attachment]] = None,
+        seq: Optional[int] = None,
+        permissions: Optional[Literal["ask", "allow", "reject"]] = None,
+    ) -> Versioned[Comparison]:
+        """Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
+        first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+
+        `POST /api/v1/sessions/{sessionId}/comparisons`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - text: Text of the prompt.
+        - attachments: Files sent with the text.
+        - seq: Sequence number of the last event that the attempts begin with. By default, they begin with the whole log.
+        - attempts: Attempts to start. An agent may occur several times.
+        - permissions: Policy for the agents' permission requests, as in `TurnRequest`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/comparisons",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "text": text,
+                    "attempts": attempts,
+                },
+                {
+                    "attachments": attachments,
+                    "seq": seq,
+                    "permissions": permissions,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def estimate(
+        self,
+        *,
+        attempts: Sequence[NewAttempt],
+        idempotency_key: Optional[str] = None,
+        session_id: Optional[SessionId] = None,
+        repository_id: Optional[RepositoryId] = None,
+        project_id: Optional[ProjectId] = None,
+    ) -> ComparisonEstimate:
+        """Estimates a comparison. Returns the credits that it would reserve and the number of its test runs, and changes nothing.
+
+        `POST /api/v1/comparisons/estimate`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - session_id: Session that the attempts would be forked from.
+        - repository_id: Repository of a new task. Fails with `INVALID_MESSAGE` together with `sessionId`.
+        - project_id: Project of a new task.
+        - attempts: Attempts to start. An agent may occur several times.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/comparisons/estimate",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "attempts": attempts,
+                },
+                {
+                    "sessionId": session_id,
+                    "repositoryId": repository_id,
+                    "projectId": project_id,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ComparisonEstimate = answer.body
+        return body
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        session_id: Optional[SessionId] = None,
+        state: Optional[ComparisonState] = None,
+    ) -> ComparisonPage:
+        """Lists comparisons, newest first.
+
+        `GET /api/v1/comparisons`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - session_id: Lists only comparisons that began in this session, or have it as an attempt.
+        - state: Lists only comparisons in this state.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/comparisons",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "sessionId": session_id,
+                    "state": state,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ComparisonPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        session_id: Optional[SessionId] = None,
+        state: Optional[ComparisonState] = None,
+    ) -> AsyncIterator[Comparison]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/comparisons",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "sessionId": session_id,
+                    "state": state,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def read(
+        self,
+        *,
+        comparison_id: ComparisonId,
+    ) -> Versioned[Comparison]:
+        """Returns a comparison.
+
+        `GET /api/v1/comparisons/{comparisonId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/comparisons/{comparisonId}",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def read_run(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        run_id: TestRunId,
+    ) -> TestRun:
+        """Returns a test run. It has the whole stored output.
+
+        `GET /api/v1/comparisons/{comparisonId}/runs/{runId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/comparisons/{comparisonId}/runs/{runId}",
+            path_parameters={
+                "comparisonId": comparison_id,
+                "runId": run_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: TestRun = answer.body
+        return body
+
+    async def changes(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        from_: ComparisonSide,
+        to: ComparisonSide,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ComparedFilePage:
+        """Lists the files that differ between two attempts, or between the base and an attempt. Fails with `INVALID_STATE` until they have ended.
+
+        `GET /api/v1/comparisons/{comparisonId}/changes`. Requires `session:read`.
+
+        Arguments:
+
+        - from_: Side with the earlier files: `base`, or the session ID of an attempt.
+        - to: Side with the new files: `base`, or the session ID of an attempt.
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/comparisons/{comparisonId}/changes",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+            query=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                },
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ComparedFilePage = answer.body
+        return body
+
+    def changes_all(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        from_: ComparisonSide,
+        to: ComparisonSide,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[ChangedFile]:
+        """Iterates over all items of `changes` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/comparisons/{comparisonId}/changes",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+            query=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                },
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def diff(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        from_: ComparisonSide,
+        to: ComparisonSide,
+        path: str,
+        old_path: Optional[str] = None,
+    ) -> FileDiff:
+        """Returns the difference of one file between two attempts, or between the base and an attempt.
+
+        `GET /api/v1/comparisons/{comparisonId}/changes/diff`. Requires `session:read`.
+
+        Arguments:
+
+        - from_: Side with the earlier files: `base`, or the session ID of an attempt.
+        - to: Side with the new files: `base`, or the session ID of an attempt.
+        - path: Path of the file.
+        - old_path: Earlier path of a renamed file.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/comparisons/{comparisonId}/changes/diff",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+            query=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                    "path": path,
+                },
+                {
+                    "oldPath": old_path,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: FileDiff = answer.body
+        return body
+
+    async def feedback(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+    ) -> Comparison:
+        """Sends an attempt its failures. Its next prompt has the output and the source of the existing tests and the others' tests that it fails.
+        The attempts are then compared again. Fails with `INVALID_STATE` if it has no such failures.
+
+        `POST /api/v1/comparisons/{comparisonId}/feedback`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - session_id: Session of the attempt.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/comparisons/{comparisonId}/feedback",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body={
+                "sessionId": session_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: Comparison = answer.body
+        return body
+
+    async def retest(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        idempotency_key: Optional[str] = None,
+    ) -> Comparison:
+        """Compares the attempts again. Uses their present files and the repository's present test command.
+
+        `POST /api/v1/comparisons/{comparisonId}/retest`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/comparisons/{comparisonId}/retest",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = await self._requester.request(request)
+        body: Comparison = answer.body
+        return body
+
+    async def keep(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+    ) -> Comparison:
+        """Keeps an attempt. The sessions of the other attempts are archived.
+
+        `POST /api/v1/comparisons/{comparisonId}/keep`. Requires `session:archive`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - session_id: Session of the attempt.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/comparisons/{comparisonId}/keep",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body={
+                "sessionId": session_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: Comparison = answer.body
+        return body
+
+    async def stop(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        idempotency_key: Optional[str] = None,
+    ) -> Comparison:
+        """Stops a comparison. Ends the turns of its attempts and its test runs.
+
+        `POST /api/v1/comparisons/{comparisonId}/stop`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/comparisons/{comparisonId}/stop",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = await self._requester.request(request)
+        body: Comparison = answer.body
+        return body
 
 
 class FilesOperations:
@@ -11688,6 +12188,7 @@ class GatewayOperations:
         self.session_changes = SessionChangesOperations(requester)
         self.session_commits = SessionCommitsOperations(requester)
         self.session_pull_requests = SessionPullRequestsOperations(requester)
+        self.comparisons = ComparisonsOperations(requester)
         self.files = FilesOperations(requester)
         self.file_links = FileLinksOperations(requester)
         self.uploads = UploadsOperations(requester)

@@ -1612,6 +1612,175 @@ Attachment: TypeAlias = Union[
 ]
 """A file sent with a prompt."""
 
+
+class ModelUsage(TypedDict):
+    """Tokens that a turn has used with one model."""
+
+    model: str
+    """Name of the model, as the agent reports it."""
+    inputTokens: Count
+    """Input tokens, including cached ones."""
+    outputTokens: Count
+    """Output tokens, including those of reasoning."""
+    cachedInputTokens: NotRequired[Count]
+    """Number of the input tokens that were read from a cache. Absent if the agent does not report it."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
+    credits: NotRequired[Decimal]
+    """Credits that these tokens were charged. Absent if they were not charged by themselves."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price of these tokens in a turn that is not charged. Absent if they have no price by themselves."""
+
+
+class TurnUsage(TypedDict):
+    """Usage of a turn as reported by the agent."""
+
+    inputTokens: Count
+    """Input tokens, including cached ones; 0 if the agent reported none."""
+    outputTokens: Count
+    """Output tokens, including those of the agent's reasoning; 0 if the agent reported none."""
+    cachedInputTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
+    models: NotRequired[list[ModelUsage]]
+    """Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the
+    requests of their subagents only here.
+    """
+    cost: NotRequired[Cost]
+    """Cost of the turn. Absent if the agent reported none."""
+    meteredByProxy: NotRequired[bool]
+    """True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
+    to the agent's report. Absent if the agent has reported all of them.
+    """
+    credits: NotRequired[Decimal]
+    """Credits that the turn was charged. Absent if it is not charged."""
+    unchargedCredits: NotRequired[Decimal]
+    """Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`."""
+
+
+class TestChange(TypedDict):
+    """A test file that an attempt has changed."""
+
+    path: WorkspacePath
+    change: Literal["created", "extended", "modified", "deleted", "renamed"]
+    """Kind of change. `extended` only adds to the file; `modified` also changes or removes existing lines."""
+    removedTests: list[str]
+    """Names of the tests that the attempt has removed."""
+    skippedTests: list[str]
+    """Names of the tests that the attempt has marked as skipped."""
+
+
+TestRunId: TypeAlias = str
+"""ID of a test run, unique within its comparison."""
+
+ComparisonSide: TypeAlias = str
+"""Files in a comparison: `base` for those before the task, or the session ID of an attempt."""
+
+TestRunStatus: TypeAlias = Literal[
+    "pending",
+    "running",
+    "passed",
+    "failed",
+    "incompatible",
+    "timed_out",
+    "error",
+    "cancelled",
+]
+"""Status of a test run.
+- `pending`, `running`: it has not ended.
+- `passed`, `failed`: the result of the test command.
+- `incompatible`: the tests fail only because they use names that this code does not have. This is no verdict on the code.
+- `timed_out`: the command exceeded the repository's `testTimeLimitMs`.
+- `error`: the command could not run, for example because the set-up failed.
+- `cancelled`: it was stopped, or one of its attempts did not complete.
+"""
+
+
+class TestRun(TypedDict):
+    """One run of the test command, on one combination of code and tests."""
+
+    id: TestRunId
+    of: ComparisonSide
+    """Origin of the tests: `base` for the existing ones, or the session ID of an attempt."""
+    status: TestRunStatus
+    passed: Optional[bool]
+    """Whether the tests passed. Null unless `status` is `passed` or `failed`."""
+    missingNames: NotRequired[list[str]]
+    """Names that the tests use and the code does not have."""
+    exitCode: NotRequired[int]
+    """Exit code of the command. Absent if it did not exit by itself."""
+    durationMs: NotRequired[Count]
+    """Duration of the command in milliseconds."""
+    message: NotRequired[ErrorMessage]
+    """Reason why the run has no result."""
+    output: str
+    """Output of the command. Within a comparison, at most its last 2,000 characters; in a list of comparisons, empty."""
+    outputTruncated: NotRequired[bool]
+    """True if the command wrote more than `output` contains. Absent otherwise."""
+
+
+class AttemptVerdict(TypedDict):
+    """Summary of the test runs that concern an attempt."""
+
+    existingTests: Literal["passed", "failed", "failed_before", "unknown"]
+    """Result of its code on the tests from before the task. `failed_before`: they fail without its change as well."""
+    ownTests: Literal["fail_before", "need_change", "pass_before", "failing", "none", "unknown"]
+    """Evidence from the attempt's own tests.
+    - `fail_before`: they pass with its change and fail without it.
+    - `need_change`: they pass with its change, and without it only lack its new names.
+    - `pass_before`: they also pass without its change, and so prove nothing about it.
+    - `failing`: they fail with its change.
+    - `none`: it has written no tests.
+    - `unknown`: a run has no result.
+    """
+    othersTests: dict[str, Any]
+    """Results of its code on the tests of the other attempts."""
+
+
+class Attempt(TypedDict):
+    """The work of one agent in a comparison."""
+
+    sessionId: SessionId
+    """Session of the attempt, a fork of the comparison's session."""
+    name: SessionName
+    """Display name of the attempt."""
+    agentType: AgentType
+    settings: NotRequired[SettingValues]
+    """Settings that the attempt was started with."""
+    state: Literal["starting", "running", "waiting", "completed", "failed", "stopped"]
+    """State of its turn. `waiting`: the agent needs a permission or an answer in the attempt's session."""
+    error: NotRequired[ErrorMessage]
+    """Reason why the attempt has failed."""
+    durationMs: NotRequired[Count]
+    """Duration of its turns in milliseconds."""
+    usage: NotRequired[TurnUsage]
+    """Sum of the usage of its turns in this comparison."""
+    changes: NotRequired[ChangeTotals]
+    """Size of its changes. Absent until it has ended."""
+    testChanges: NotRequired[list[TestChange]]
+    """Test files that it has changed. Absent until it has ended."""
+    tests: list[TestRun]
+    """Runs of its code, one for each set of tests."""
+    verdict: NotRequired[AttemptVerdict]
+    """Summary of the runs. Absent if the attempt is not tested."""
+
+
+class AttemptEstimate(TypedDict):
+    """Reservation for one attempt."""
+
+    agentType: AgentType
+    reservedCredits: NotRequired[Decimal]
+    """Credits that its turn reserves. Absent if it reserves none."""
+
+
+class AttemptReference(TypedDict):
+    """Request body that names an attempt of a comparison."""
+
+    sessionId: SessionId
+    """Session of the attempt."""
+
+
 EntrySequence: TypeAlias = int
 """Position of an entry in its tenant's journal. Starts at 1, increases by exactly 1 and is never reused."""
 
@@ -2490,6 +2659,132 @@ class CommitReceipt(TypedDict):
 CompanyName: TypeAlias = str
 """Name of a company on the sign-in page, for example `Acme`."""
 
+
+class ComparedFilePage(TypedDict):
+    """A page of the files that differ between two sides of a comparison, sorted by path."""
+
+    items: list[ChangedFile]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+    totals: ChangeTotals
+    """Size of the changes of all pages."""
+
+
+ComparisonId: TypeAlias = str
+"""ID of a comparison, assigned by the gateway."""
+
+ComparisonState: TypeAlias = Literal[
+    "running",
+    "testing",
+    "ready",
+    "stopped",
+    "kept",
+]
+"""State of a comparison.
+- `running`: at least one attempt has not ended.
+- `testing`: all attempts have ended, and test runs remain.
+- `ready`: the results are complete.
+- `stopped`: a user has stopped it.
+- `kept`: a user has kept one attempt.
+"""
+
+SetupCommand: TypeAlias = str
+"""Command for the shell."""
+
+
+class Comparison(TypedDict):
+    """Attempts at one task, with the results of each attempt's code on the existing tests and on the tests of every attempt."""
+
+    id: ComparisonId
+    sessionId: SessionId
+    """Session that the attempts were forked from. The comparison is visible to those who can see this session."""
+    name: SessionName
+    """Display name of the comparison."""
+    text: Prompt
+    """Prompt that every attempt received."""
+    state: ComparisonState
+    round: int
+    """Number of the round that the results belong to. Feedback and retesting each begin a new one."""
+    repositoryId: NotRequired[RepositoryId]
+    """Registered repository of the session."""
+    testCommand: NotRequired[SetupCommand]
+    """Test command of this round. Without one, only changes and cost are compared."""
+    hint: NotRequired[str]
+    """Advice for people, such as how to add a test command."""
+    keptSessionId: NotRequired[SessionId]
+    """Session of the attempt that was kept."""
+    createdBy: UserId
+    """User who started the comparison."""
+    createdAt: Instant
+    """Time of the start."""
+    updatedAt: Instant
+    """Time of the last change."""
+    base: dict[str, Any]
+    """The code before the task."""
+    attempts: list[Attempt]
+    """The attempts, in the order of the request."""
+
+
+class ComparisonEstimate(TypedDict):
+    """Credits and test runs that a comparison needs."""
+
+    reservedCredits: NotRequired[Decimal]
+    """Credits that all attempts reserve together. Absent if they reserve none."""
+    attempts: list[AttemptEstimate]
+    """The attempts, in the order of the request."""
+    testRuns: Count
+    """Maximum number of test runs: (n + 1)² for n attempts, or 0 without a test command."""
+    testCommand: NotRequired[SetupCommand]
+    """Test command of the repository."""
+    hint: NotRequired[str]
+    """Advice for people, such as how to add a test command."""
+
+
+class NewAttempt(TypedDict):
+    """Agent and settings of an attempt to start."""
+
+    agentType: AgentType
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of the agent, as in `NewSession`."""
+    name: NotRequired[SessionName]
+    """Display name of the attempt. By default it is named after its agent."""
+
+
+class ComparisonEstimateRequest(TypedDict):
+    """Request body for estimating a comparison."""
+
+    sessionId: NotRequired[SessionId]
+    """Session that the attempts would be forked from."""
+    repositoryId: NotRequired[RepositoryId]
+    """Repository of a new task. Fails with `INVALID_MESSAGE` together with `sessionId`."""
+    projectId: NotRequired[ProjectId]
+    """Project of a new task."""
+    attempts: list[NewAttempt]
+    """Attempts to start. An agent may occur several times."""
+
+
+class ComparisonPage(TypedDict):
+    """A page of comparisons, newest first."""
+
+    items: list[Comparison]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class ComparisonUpdated(TypedDict):
+    """A comparison that began in this session was started or has changed. Read the comparison for its results."""
+
+    type: Literal["comparison.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    comparisonId: ComparisonId
+    state: ComparisonState
+
+
 ConfigScope: TypeAlias = Literal[
     "user",
     "tenant",
@@ -3168,52 +3463,6 @@ class TextDelta(TypedDict):
     """
     media: NotRequired[Media]
     """Media that the agent shows at this point. `text` describes it for clients that cannot display it."""
-
-
-class ModelUsage(TypedDict):
-    """Tokens that a turn has used with one model."""
-
-    model: str
-    """Name of the model, as the agent reports it."""
-    inputTokens: Count
-    """Input tokens, including cached ones."""
-    outputTokens: Count
-    """Output tokens, including those of reasoning."""
-    cachedInputTokens: NotRequired[Count]
-    """Number of the input tokens that were read from a cache. Absent if the agent does not report it."""
-    cacheWriteTokens: NotRequired[Count]
-    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
-    credits: NotRequired[Decimal]
-    """Credits that these tokens were charged. Absent if they were not charged by themselves."""
-    unchargedCredits: NotRequired[Decimal]
-    """Price of these tokens in a turn that is not charged. Absent if they have no price by themselves."""
-
-
-class TurnUsage(TypedDict):
-    """Usage of a turn as reported by the agent."""
-
-    inputTokens: Count
-    """Input tokens, including cached ones; 0 if the agent reported none."""
-    outputTokens: Count
-    """Output tokens, including those of the agent's reasoning; 0 if the agent reported none."""
-    cachedInputTokens: NotRequired[Count]
-    """Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it."""
-    cacheWriteTokens: NotRequired[Count]
-    """Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none."""
-    models: NotRequired[list[ModelUsage]]
-    """Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the
-    requests of their subagents only here.
-    """
-    cost: NotRequired[Cost]
-    """Cost of the turn. Absent if the agent reported none."""
-    meteredByProxy: NotRequired[bool]
-    """True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
-    to the agent's report. Absent if the agent has reported all of them.
-    """
-    credits: NotRequired[Decimal]
-    """Credits that the turn was charged. Absent if it is not charged."""
-    unchargedCredits: NotRequired[Decimal]
-    """Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`."""
 
 
 class TurnComplete(TypedDict):
@@ -3982,6 +4231,7 @@ DurableEvent: TypeAlias = Union[
     CommitCreated,
     CommitDelivered,
     PullRequestUpdated,
+    ComparisonUpdated,
     ProcessStarted,
     ProcessOutput,
     ProcessExited,
@@ -4416,6 +4666,10 @@ class Fork(TypedDict):
     """Sequence number of the last event to copy. By default, the whole log is copied."""
     name: NotRequired[SessionName]
     """Name of the new session. By default that of the original session."""
+    agentType: NotRequired[AgentType]
+    """Agent type of the new session. By default that of the original session."""
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of the agent, as in `NewSession`. Those of the original session also apply if the agent is the same."""
     source: NotRequired[SourceReference]
     """Registered repository to clone for the new session, for example to continue an imported conversation on its code. Fails with
     `INVALID_MESSAGE` if the workspace of the original session has any files.
@@ -5689,6 +5943,21 @@ class NewCommit(TypedDict):
     """Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths."""
 
 
+class NewComparison(TypedDict):
+    """Request body for starting a comparison."""
+
+    text: Prompt
+    """Text of the prompt."""
+    attachments: NotRequired[list[Attachment]]
+    """Files sent with the text."""
+    seq: NotRequired[int]
+    """Sequence number of the last event that the attempts begin with. By default, they begin with the whole log."""
+    attempts: list[NewAttempt]
+    """Attempts to start. An agent may occur several times."""
+    permissions: NotRequired[Literal["ask", "allow", "reject"]]
+    """Policy for the agents' permission requests, as in `TurnRequest`."""
+
+
 class NewCredential(TypedDict):
     """Request body for creating or replacing a credential."""
 
@@ -5885,8 +6154,11 @@ class NewPush(TypedDict):
 RepositoryTitle: TypeAlias = str
 """Display name of a repository."""
 
-SetupCommand: TypeAlias = str
-"""Command for the shell."""
+TestPaths: TypeAlias = list[CopyFilePattern]
+"""Patterns of test files, written like the lines of `.gitignore`."""
+
+TestTimeLimit: TypeAlias = int
+"""Time limit of one run of a test command, in milliseconds."""
 
 
 class NewRepository(TypedDict):
@@ -5906,6 +6178,12 @@ class NewRepository(TypedDict):
     """Command that runs in each new clone before its first turn, such as `npm ci`."""
     copyFiles: NotRequired[CopyFiles]
     """Ignored files of a folder that each new clone gets, such as `.env`."""
+    testCommand: NotRequired[SetupCommand]
+    """Command that runs the tests and exits with 0 if they pass, such as `npm test`."""
+    testPaths: NotRequired[TestPaths]
+    """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
+    testTimeLimitMs: NotRequired[TestTimeLimit]
+    """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
 
 
 class NewRole(TypedDict):
@@ -6684,6 +6962,12 @@ class Repository(TypedDict):
     """Command that runs in each new clone before its first turn, such as `npm ci`."""
     copyFiles: NotRequired[CopyFiles]
     """Ignored files of a folder that each new clone gets, such as `.env`."""
+    testCommand: NotRequired[SetupCommand]
+    """Command that runs the tests and exits with 0 if they pass, such as `npm test`."""
+    testPaths: NotRequired[TestPaths]
+    """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
+    testTimeLimitMs: NotRequired[TestTimeLimit]
+    """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
     state: Literal["mirroring", "ready", "failed"]
     """`mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again."""
     progress: NotRequired[int]
@@ -6737,6 +7021,12 @@ class RepositoryPatch(TypedDict):
     """New command for new clones."""
     copyFiles: NotRequired[CopyFiles]
     """New list of ignored files for new clones. It may be empty."""
+    testCommand: NotRequired[Optional[SetupCommand]]
+    """New command that runs the tests."""
+    testPaths: NotRequired[TestPaths]
+    """New patterns of test files. An empty list restores the default."""
+    testTimeLimitMs: NotRequired[Optional[TestTimeLimit]]
+    """New time limit of a test run, in milliseconds."""
 
 
 class ResizeProcess(TypedDict):
