@@ -1,5 +1,6 @@
 export { paragraphBreak } from "../generated/paragraph-break.ts";
 export { advance, keepLatest, prepend } from "./advance.ts";
+export { describeTestChanges, describeTestRun, describeVerdict, type ResultText } from "./comparison-text.ts";
 export { distinctOptions } from "./distinct-options.ts";
 export { changesOf, describeEntry, type EntryText, type ValueChange } from "./entry-text.ts";
 export { isContinued } from "./merge-items.ts";

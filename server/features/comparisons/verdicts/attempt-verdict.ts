@@ -1,9 +1,4 @@
-type TestRunStatus = "pending" | "running" | "passed" | "failed" | "incompatible" | "timed_out" | "error" | "cancelled";
-export interface AttemptVerdict {
-  existingTests: "passed" | "failed" | "failed_before" | "unknown";
-  ownTests: "fail_before" | "need_change" | "pass_before" | "failing" | "none" | "unknown";
-  othersTests: { passed: number; failed: number; inconclusive: number };
-}
+import type { AttemptVerdict, TestRunStatus } from "../../../../generated/gateway/types.ts";
 
 /** The results of a comparison. Code and tests are named by `base` or by the session ID of an attempt. */
 export interface TestMatrix {

@@ -1,12 +1,6 @@
+import type { TestChange } from "../../../../generated/gateway/types.ts";
 import { type FileChange, subtract } from "./file-change.ts";
 import { type DeclaredTest, type TestOutline, testOutline } from "./test-outline.ts";
-
-export interface TestChange {
-  path: string;
-  change: "created" | "extended" | "modified" | "deleted" | "renamed";
-  removedTests: string[];
-  skippedTests: string[];
-}
 
 /** Lines that can keep the tests of a file, or the assertions after them, from taking effect. */
 const DISABLES_FILE = /\b(?:(?:process|sys|os) ?\. ?[eE]xit|mark\.skip|collect_ignore)\b|^if [fF]alse|^"" "$/;

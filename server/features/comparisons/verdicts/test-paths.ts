@@ -1,6 +1,6 @@
 import { matchesPattern, namesOf, parsePattern } from "../../../files/workspace/ignore-pattern.ts";
 
-export const DEFAULT_TEST_PATHS: readonly string[] = [
+const DEFAULT_TEST_PATHS: readonly string[] = [
   "test/",
   "tests/",
   "__tests__/",
@@ -13,14 +13,23 @@ export const DEFAULT_TEST_PATHS: readonly string[] = [
   "*_spec.rb",
   "test_*.py",
   "conftest.py",
+  "tests.py",
+  "test.js",
+  "test.[cm]js",
+  "test.ts",
+  "*-test.[jt]s",
+  "*.e2e-spec.*",
+  "spec_helper.rb",
+  "Tests/",
+  "*.Tests/",
 ];
 
 /**
  * Returns a function that tells whether a file belongs to the tests. The last pattern that matches the file or one of its folders decides.
- * Unlike in git, `!` can therefore exclude a file of an included folder.
+ * Unlike in git, `!` can therefore exclude a file of an included folder. Without patterns, those of common layouts apply.
  */
-export function testPathMatcher(testPaths: readonly string[] = DEFAULT_TEST_PATHS): (path: string) => boolean {
-  const patterns = testPaths.flatMap((line) => parsePattern(line) ?? []);
+export function testPathMatcher(testPaths: readonly string[] = []): (path: string) => boolean {
+  const patterns = (testPaths.length > 0 ? testPaths : DEFAULT_TEST_PATHS).flatMap((line) => parsePattern(line) ?? []);
   return (path) => {
     const names = namesOf(path);
     const prefixes = names.map((_, index) => names.slice(0, index + 1));
