@@ -43,6 +43,21 @@ test("the session takes precedence over its project, and that over the catalogue
   expect(await run(await create({ projectId, agentType: "coding-agent" }))).toEqual(["ask", "hello", true]);
 });
 
+test("a fork adds its settings to those of the original, unless it has another agent", async () => {
+  const { call, create, run } = await start();
+  const sessionId = await create({ agentType: "coding-agent", settings: { modeId: "ask", options: { greeting: "hello" } } });
+  await run(sessionId);
+  const fork = (body: object) => call<Session>("POST", `sessions/${sessionId}/fork`, body);
+  expect(await run((await fork({ settings: { options: { comment: false } } })).id)).toEqual(["ask", "hello", false]);
+  expect(await run((await fork({ agentType: "coder", settings: { options: { comment: true } } })).id)).toEqual(["auto", "good-day", true]);
+  const { id, agentType } = await fork({ agentType: "echo" });
+  expect([agentType, await call("GET", `sessions/${id}/settings`)]).toEqual(["echo", { modes: null, options: [], commands: [] }]);
+  expect(await run(id)).toEqual([undefined]);
+  expect(await fork({ agentType: "nobody" })).toMatchObject({ code: "AGENT_NOT_FOUND" });
+  expect(await fork({ settings: { mode: "ask" } })).toMatchObject({ code: "INVALID_MESSAGE" });
+  expect(await call("GET", "sessions")).toHaveProperty("items.length", 4);
+});
+
 test("a value that is not on offer fails turns with the values that are, until it is replaced or reset", async () => {
   const { call, create, run } = await start();
   const sessionId = await create({ agentType: "coding-agent", settings: { options: { greeting: "hi", volume: "11" } } });

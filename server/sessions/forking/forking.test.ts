@@ -1,4 +1,4 @@
-import { rm } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Fork, Session } from "../../../generated/gateway/types.ts";
@@ -20,7 +20,7 @@ async function started(files: Record<string, string>) {
   const original = await joined("sessions", { agentType: "shell", source: { repositoryId } });
   const fork = (body: Fork = {}, id = original.id) => joined(`sessions/${id}/fork`, body);
   const lastSeq = () => client.eventsOf(original.id).at(-1)?.seq ?? 0;
-  return { gateway, location, original, fork, lastSeq };
+  return { gateway, location, repositoryId, joined, original, fork, lastSeq };
 }
 
 test("a fork has HEAD, index, modes, links and ignored files as of its event, on its own branch", async () => {
@@ -40,6 +40,14 @@ test("a fork has HEAD, index, modes, links and ignored files as of its event, on
     expect(source?.branch).toContain(id.slice(0, 8));
     expect(await shell(`${STATE}; git branch --show-current; git rev-list --count origin/main`)).toBe(`${state}\n${source?.branch}\n1`);
   }
+});
+
+test("a fork of a session that is being cloned has its uncommitted files", async () => {
+  const { location, repositoryId, joined, fork } = await started({ "a.txt": "a\n" });
+  await writeFile(join(location, "a.txt"), "uncommitted\n");
+  const { id, source } = await joined("sessions", { agentType: "echo", source: { repositoryId, includeUncommitted: true } });
+  expect(source?.state).toBe("cloning");
+  expect(await (await fork({ agentType: "shell" }, id)).shell("cat a.txt")).toBe("uncommitted");
 });
 
 test("a fork at an event without a checkpoint does not revert newer commits of the origin", async () => {
