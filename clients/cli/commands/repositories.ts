@@ -25,6 +25,9 @@ const SETTINGS = {
   credential: { type: "string", value: "NAME", about: "credential with a token for the server, or with USER:PASSWORD" },
   setup: { type: "string", value: "COMMAND", about: "command that runs in each new clone, for example npm ci" },
   copy: { type: "string", value: "PATTERN", about: "ignored files of a folder that clones get; repeat it for several", multiple: true },
+  test: { type: "string", value: "COMMAND", about: "command that runs the tests in comparisons, for example npm test" },
+  "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
+  "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
 } as const;
 
 export const COMMANDS = [
@@ -54,7 +57,11 @@ export const COMMANDS = [
       ...SETTINGS,
       ...COMMON,
     },
-    async run({ args: [given], options: { kind = kindOf(given), name, credential, setup, copy }, rest }) {
+    async run({
+      args: [given],
+      options: { kind = kindOf(given), name, credential, setup, copy, test, "test-path": testPaths, "test-time-limit": limit },
+      rest,
+    }) {
       const { body } = await rest.repositories.create({
         body: {
           kind,
@@ -63,6 +70,9 @@ export const COMMANDS = [
           ...(credential !== undefined && { credential }),
           ...(setup !== undefined && { setupCommand: setup }),
           ...(copy.length > 0 && { copyFiles: copy }),
+          ...(test !== undefined && { testCommand: test }),
+          ...(testPaths.length > 0 && { testPaths }),
+          ...(limit !== undefined && { testTimeLimitMs: timeLimitOf(limit) }),
         },
       });
       return {
@@ -86,11 +96,11 @@ export const COMMANDS = [
   command({
     name: "repositories update",
     about: "change a repository",
-    details: "An empty value removes the credential, the command or the patterns.",
+    details: "An empty value removes a credential, a command, patterns or the time limit.",
     example: 'diminuendo repositories update . --setup "npm ci"',
     arguments: [REPOSITORY],
     options: { ...SETTINGS, ...COMMON },
-    async run({ args: [given], options: { name, credential, setup, copy }, rest }) {
+    async run({ args: [given], options: { name, credential, setup, copy, test, "test-path": testPaths, "test-time-limit": limit }, rest }) {
       const repositoryId = await findRepository(rest, given);
       const patterns = copy.filter((pattern) => pattern !== "");
       const body = {
@@ -98,8 +108,11 @@ export const COMMANDS = [
         ...(credential !== undefined && { credential: credential || null }),
         ...(setup !== undefined && { setupCommand: setup || null }),
         ...(copy.length > 0 && { copyFiles: patterns }),
+        ...(test !== undefined && { testCommand: test || null }),
+        ...(testPaths.length > 0 && { testPaths: testPaths.filter((pattern) => pattern !== "") }),
+        ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
       };
-      if (Object.keys(body).length === 0) throw new UsageError("Give at least one of --name, --credential, --setup and --copy.");
+      if (Object.keys(body).length === 0) throw new UsageError(`Give at least one of --${Object.keys(SETTINGS).join(", --")}.`);
       return details((await rest.repositories.update({ repositoryId, body })).body);
     },
   }),
@@ -135,6 +148,12 @@ function kindOf(location: string): NewRepository["kind"] {
   return (URL.canParse(location) ? SERVICES[new URL(location).hostname] : undefined) ?? "git";
 }
 
+/** Returns the value of `--test-time-limit` in milliseconds. @throws UsageError */
+function timeLimitOf(seconds: string): number {
+  if (!/^[1-9]\d*$/.test(seconds)) throw new UsageError("--test-time-limit must be a whole number of seconds, at least 1.");
+  return Number(seconds) * 1000;
+}
+
 function stateOf({ state, progress }: Repository): string {
   return progress === undefined ? state : `${state} ${progress}%`;
 }
@@ -152,6 +171,9 @@ function details(repository: Repository): Result {
     Credential: repository.credential,
     "Set-up": repository.setupCommand,
     Copies: repository.copyFiles?.join(", "),
+    Tests: repository.testCommand,
+    "Test files": repository.testPaths?.join(", "),
+    "Time limit": repository.testTimeLimitMs && `${repository.testTimeLimitMs / 1000} s`,
   });
   const lines = fields.flatMap(([label, value]) => (value === undefined ? [] : `${label.padEnd(13)}${line(String(value))}`));
   return { json: repository, text: lines.join("\n") };

@@ -49,11 +49,18 @@ export function defaultName(location: string): string {
 }
 
 /** Rejects settings that a kind of repository cannot use. @throws GatewayError INVALID_MESSAGE */
-export function checkSettings(kind: NewRepository["kind"], { credential, setupCommand, copyFiles }: Partial<RepositorySettings>): void {
-  if (setupCommand?.includes("\0")) throw invalidField("/setupCommand", "must not contain a null character");
+export function checkSettings(kind: NewRepository["kind"], settings: Partial<RepositorySettings>): void {
+  const { credential, copyFiles, testCommand } = settings;
+  for (const field of ["setupCommand", "testCommand"] as const) {
+    if (settings[field]?.includes("\0")) throw invalidField(`/${field}`, "must not contain a null character");
+  }
+  // The shell exits with 0 for a blank command, so every attempt would pass.
+  if (testCommand?.trim() === "") throw invalidField("/testCommand", "must not be blank");
   if (kind === "folder" && credential != null) throw invalidField("/credential", "must be omitted for a folder");
   if (kind !== "folder" && copyFiles != null && copyFiles.length > 0)
     throw invalidField("/copyFiles", "must be omitted except for a folder");
-  const index = copyFiles?.findIndex((pattern) => /[\0\r\n]/.test(pattern)) ?? -1;
-  if (index !== -1) throw invalidField(`/copyFiles/${index}`, "must be one line");
+  for (const field of ["copyFiles", "testPaths"] as const) {
+    const index = settings[field]?.findIndex((pattern) => /[\0\r\n]/.test(pattern)) ?? -1;
+    if (index !== -1) throw invalidField(`/${field}/${index}`, "must be one line");
+  }
 }

@@ -13,6 +13,7 @@ import { isoTime } from "../../core/util/iso-time.ts";
 import { PathSearch } from "../../files/workspace/path-search.ts";
 import { reportingGitErrors } from "../../sessions/changes/comparisons.ts";
 import { GitError } from "../../sessions/git/git.ts";
+import { presentCloneSettings, storedCloneSettings } from "./clone-settings.ts";
 import { countUncommitted } from "./origins/folder-git.ts";
 import { isSameRepository } from "./origins/git-address.ts";
 import { branchesOf } from "./origins/mirror-git.ts";
@@ -58,10 +59,10 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   async create({ body }: rest.RepositoriesCreateInput, call: Call) {
     const { store, registration, origins, now } = this.#options;
     const { tenantId, userId: createdBy } = call.membership;
-    const { kind, credential = null, setupCommand = null, copyFiles = null } = body;
+    const { kind, credential = null } = body;
     const location = await registration.locationOf(tenantId, body);
     await this.#check(kind, body, call);
-    const settings = { name: body.name ?? defaultName(location), credential, setupCommand, copyFiles };
+    const settings = { name: body.name ?? defaultName(location), credential, ...storedCloneSettings(body) };
     const repository = { id: randomUUID(), kind, location, ...settings, createdBy, createdAt: now(), version: 1 };
     const status = { state: "mirroring", progress: 0 } as const;
     const answer = created(`repositories/${repository.id}`, versionOf(repository, status), toView(repository, status));
@@ -89,8 +90,8 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       const old = await this.#find(repositoryId, call);
       checkPreconditions(preconditions, old.version, "repository");
       await this.#check(old.kind, body, call);
-      const { name = old.name, credential = old.credential, setupCommand = old.setupCommand, copyFiles = old.copyFiles } = body;
-      const settings = { name, credential, setupCommand, copyFiles };
+      const { name = old.name, credential = old.credential } = body;
+      const settings = { name, credential, ...storedCloneSettings({ ...old, ...body }) };
       await store.update(tenantId, old, settings, call.origin);
       const repository = { ...old, ...settings, version: old.version + 1 };
       if (body.credential !== undefined && old.kind !== "folder") this.#mirrorInBackground(origins.of(tenantId, repository));
@@ -207,15 +208,14 @@ function versionOf({ version }: RepositoryFields, status: MirrorStatus): string 
 }
 
 function toView(repository: RepositoryFields, status: MirrorStatus): Repository {
-  const { id, name, kind, location, credential, setupCommand, copyFiles, createdBy, createdAt } = repository;
+  const { id, name, kind, location, credential, createdBy, createdAt } = repository;
   return {
     id,
     name,
     kind,
     location,
     ...(credential !== null && { credential }),
-    ...(setupCommand !== null && { setupCommand }),
-    ...(copyFiles !== null && { copyFiles: [...copyFiles] }),
+    ...presentCloneSettings(repository),
     ...status,
     createdBy,
     createdAt: isoTime(createdAt),

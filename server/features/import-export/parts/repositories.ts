@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { isoTime } from "../../../core/util/iso-time.ts";
+import { presentCloneSettings, storedCloneSettings } from "../../repositories/clone-settings.ts";
 import { isSameRepository } from "../../repositories/origins/git-address.ts";
 import type { RepositoryFields } from "../../repositories/origins/repository-store.ts";
 import { checkSettings, defaultName } from "../../repositories/registration.ts";
@@ -14,16 +15,13 @@ export const repositories: ArchivePart<"repositories"> = {
   keyOf: ({ id }) => canonicalId(id),
 
   async export({ repositories: { store }, tenantId, tally }) {
-    return (await store.all(tenantId))
-      .reverse()
-      .map(({ id, kind, location, name, credential, setupCommand, copyFiles, createdBy, createdAt }) => {
-        if (credential !== null) {
-          const message = `The repository "${name}" is exported without its credential ${credential}. Choose it again after an import.`;
-          tally.warn({ entry: listEntry("repositories") }, message);
-        }
-        const settings = { ...(setupCommand !== null && { setupCommand }), ...(copyFiles !== null && { copyFiles: [...copyFiles] }) };
-        return { id, kind, location, name, ...settings, createdBy, createdAt: isoTime(createdAt) };
-      });
+    return (await store.all(tenantId)).reverse().map(({ id, kind, location, name, credential, createdBy, createdAt, ...settings }) => {
+      if (credential !== null) {
+        const message = `The repository "${name}" is exported without its credential ${credential}. Choose it again after an import.`;
+        tally.warn({ entry: listEntry("repositories") }, message);
+      }
+      return { id, kind, location, name, ...presentCloneSettings(settings), createdBy, createdAt: isoTime(createdAt) };
+    });
   },
 
   async importer(context) {
@@ -32,7 +30,7 @@ export const repositories: ArchivePart<"repositories"> = {
     const present: RepositoryFields[] = await store.all(tenantId);
     return async (item) => {
       requirePermission(membership, "integration:manage");
-      const { kind, setupCommand = null, copyFiles = null } = item;
+      const { kind } = item;
       const id = canonicalId(item.id);
       if (present.some((other) => other.id === id)) return null;
       const location = await registration.locationOf(tenantId, item);
@@ -41,9 +39,9 @@ export const repositories: ArchivePart<"repositories"> = {
         repositoryIds.set(id, same.id);
         return null;
       }
-      checkSettings(kind, { setupCommand, copyFiles });
       if (present.length >= LIMITS.repositories) throw new TransferError(`The tenant has ${LIMITS.repositories} repositories already.`);
-      const settings = { name: item.name ?? defaultName(location), credential: null, setupCommand, copyFiles };
+      const settings = { name: item.name ?? defaultName(location), credential: null, ...storedCloneSettings(item) };
+      checkSettings(kind, settings);
       const author = { createdBy: authorOf(item.createdBy), createdAt: timeIn(item.createdAt, context) };
       const repository = { id, kind, location, ...settings, ...author, version: 1 };
       present.push(repository);

@@ -11,6 +11,10 @@ export interface RepositorySettings {
   readonly credential: string | null;
   readonly setupCommand: string | null;
   readonly copyFiles: readonly string[] | null;
+  readonly testCommand: string | null;
+  /** Null for the default patterns; never empty. */
+  readonly testPaths: readonly string[] | null;
+  readonly testTimeLimitMs: number | null;
 }
 
 export interface RepositoryFields extends RepositorySettings, Pick<Origin, "kind" | "location"> {
@@ -31,6 +35,9 @@ const SETTINGS: Columns<RepositorySettings> = {
   credential: "credential",
   setupCommand: "setup_command",
   copyFiles: json("copy_files"),
+  testCommand: "test_command",
+  testPaths: json("test_paths"),
+  testTimeLimitMs: "test_time_limit_ms",
 };
 
 const FIELDS: Columns<RepositoryFields> = {
@@ -112,6 +119,7 @@ function entryOf(
   return { type, subject, data: {}, before: before && auditedState(before), after: after && auditedState(after) };
 }
 
-function auditedState({ name, kind, location, credential, setupCommand, copyFiles }: RepositoryFields) {
-  return { name, kind, location, credential, setupCommand, copyFiles };
+function auditedState(repository: RepositoryFields) {
+  const { name, kind, location, credential, setupCommand, copyFiles, testCommand, testPaths, testTimeLimitMs } = repository;
+  return { name, kind, location, credential, setupCommand, copyFiles, testCommand, testPaths, testTimeLimitMs };
 }
