@@ -5,6 +5,7 @@ import type { SessionRepositories } from "../../sessions/session-repositories.ts
 import { findRepository } from "../integrations/github/find-repository.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
 import { createClones } from "./clones/create-clones.ts";
+import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseOrigins } from "./deliveries/base-origins.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
@@ -37,6 +38,7 @@ export function repositoriesModule(
   return {
     folders,
     repositories: clones.service,
+    filler: clones.filler,
     registry: { store, registration },
     proposalParts: { owners: parts.owners, comparisons: changes.comparisons, commits, pullRequests: pullRequests.service },
     operations: {
@@ -64,6 +66,7 @@ export function repositoriesModule(
     },
   } satisfies Module & {
     folders: FolderAccess;
+    filler: WorkspaceFiller;
     registry: RepositoryRegistry;
     repositories: SessionRepositories;
     proposalParts: ProposalParts;

@@ -110,7 +110,7 @@ function inFork<Result>({ git, tenantId, fork }: RepositoryFork, work: (git: Git
 }
 
 /** Shares the objects of a store by hard links, which is safe because only the gateway writes stores. Copies only the named refs. */
-async function copyStore(from: CheckpointStore, to: CheckpointStore, checkpoints: readonly string[]): Promise<void> {
+export async function copyStore(from: CheckpointStore, to: CheckpointStore, checkpoints: readonly string[]): Promise<void> {
   const wanted = new Set(["refs/base", ...checkpoints.map((id) => `refs/checkpoints/${id}`)]);
   // The refs come first, so that all of their objects are listed afterwards.
   const refs = (await from.git.text(["for-each-ref", "--format=%(refname) %(objectname)"])).split("\n");

@@ -35,11 +35,12 @@ export function createClones(
   provisions.addLast(clones.complete);
   return {
     service: clones,
+    filler,
     stop: () => clones.close(),
     tenantsToStart: () => tenantsUsingRepository(storage),
     startTenant: (tenantId: string) => clones.resume(tenantId),
     async closeTenant(tenantId: string) {
       await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => clones.end(record.id)));
     },
-  } satisfies Module & { service: SessionClones };
+  } satisfies Module & { service: SessionClones; filler: WorkspaceFiller };
 }

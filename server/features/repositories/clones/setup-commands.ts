@@ -1,19 +1,15 @@
 import { randomUUID } from "node:crypto";
-import type { Readable } from "node:stream";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ProcessExited } from "../../../../generated/gateway/types.ts";
-import { startTimeout, waitAtMost } from "../../../../packages/async/timeout.ts";
 import type { AgentCatalogue } from "../../../agents/catalogue.ts";
-import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
 import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
-import { createSandbox } from "../../../agents/sandbox/create-sandbox.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
-import { reportAsLines } from "../../../sessions/agent/rejected-hosts.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import { runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
 import { readSetup, writeSetup } from "./setup-record.ts";
 
@@ -29,8 +25,6 @@ type Exit = Pick<ProcessExited, "exitCode" | "message">;
 
 /** Interval of `process.output`, in ms. */
 const OUTPUT_MS = 250;
-/** Time for a command to exit after SIGTERM, and for its pipes to close, in ms. */
-const GRACE_MS = 1000;
 /** Length of the output that the agent receives after a failure. */
 const REPORTED_LENGTH = 2000;
 const STOPPED = "The set-up command was stopped. The next turn runs it again.";
@@ -117,50 +111,16 @@ export class SetupCommands {
     if (given.isolation === undefined && !isDevelopment && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
     }
-    const secrets = new SecretValues(given.secrets);
-    const sandbox = createSandbox({
-      entry,
-      workspace,
-      // The command needs no sign-in of the agent.
-      provisions: { ...given, home: given.home && { path: given.home.path, mounts: given.home.mounts } },
-      report: reportAsLines((line) => output.add(`\n${secrets.remove(line)}\n`)),
-      reportsAllHosts: true,
-      warn: (message, detail) => log.warn({ sessionId: session.id, ...detail }, message),
+    const place = { entry, workspace, provisions: given, log: log.child({ sessionId: session.id }) };
+    const { isLate: _isLate, ...exit } = await runCommand(place, {
+      name: "set-up",
+      command,
+      timeLimitMs: LIMITS.setupTimeout,
+      output,
+      signal,
     });
-    const late = new AbortController();
-    const stopTimeout = startTimeout(LIMITS.setupTimeout, () => late.abort());
-    try {
-      const env = { ...minimalEnvironment(process.env), ...given.environment };
-      const running = await sandbox.start({ command, args: [], cwd: workspace, env, shell: true });
-      running.stdin.end();
-      const end = () => void running.end(GRACE_MS);
-      for (const one of [signal, late.signal]) one.addEventListener("abort", end);
-      if (signal.aborted) end();
-      const reading = Promise.all([running.stdout, running.stderr].map((pipe) => collect(pipe, secrets, output)));
-      const { exitCode } = await running.ended;
-      signal.removeEventListener("abort", end);
-      await waitAtMost(reading, GRACE_MS);
-      if (late.signal.aborted)
-        return { exitCode: null, message: `The set-up command took longer than ${LIMITS.setupTimeout / 60_000} minutes.` };
-      return exitCode === null ? { exitCode, message: "The set-up command was killed." } : { exitCode };
-    } catch (error) {
-      log.warn({ sessionId: session.id, error }, "starting a set-up command failed");
-      return { exitCode: null, message: error instanceof AgentError ? error.message : "The set-up command could not be started." };
-    } finally {
-      stopTimeout();
-      await sandbox.close();
-    }
+    return exit;
   }
-}
-
-async function collect(pipe: Readable, secrets: SecretValues, output: SetupOutput): Promise<void> {
-  const stream = secrets.stream();
-  try {
-    for await (const text of pipe.setEncoding("utf8")) output.add(stream.next(text));
-  } catch {
-    // The pipe breaks if the sandbox ends. The exit reports that.
-  }
-  output.add(stream.end());
 }
 
 function reportOf(command: string, { exitCode, message }: Exit, output: string): string {

@@ -1,0 +1,181 @@
+import { existsSync } from "node:fs";
+import { mkdir, rename } from "node:fs/promises";
+import { basename, join, resolve } from "node:path";
+import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
+import { startBySpawner } from "../../../agents/sandbox/runner/spawner.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { removeFile } from "../../../files/workspace/staged-restore.ts";
+import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
+import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
+import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
+import { copyObjects } from "../../../sessions/git/copy-objects.ts";
+import { GitError } from "../../../sessions/git/git.ts";
+import { joinRecords } from "../../../sessions/git/git-text.ts";
+import { pointersAmong } from "../../../sessions/git/lfs-content.ts";
+import { restoreCheckpoint } from "../../../sessions/git/restore-checkpoint.ts";
+import { openWorkTree } from "../../../sessions/git/work-tree.ts";
+import type { SessionParts } from "../../../sessions/session-parts.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
+import { recordsOf } from "../../repositories/clones/git-data.ts";
+import { type CommandExit, type RepositoryCommand, runCommand } from "../../repositories/clones/run-command.ts";
+import type { WorkspaceFiller } from "../../repositories/clones/workspace-filler.ts";
+import { setEntries } from "../../repositories/deliveries/overlay-tree.ts";
+import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
+import type { TestRunRequest } from "./test-run.ts";
+
+export interface RunServices extends Pick<SessionParts, "git" | "provisions" | "catalogue"> {
+  readonly layout: Layout;
+  readonly filler: Pick<WorkspaceFiller, "fill">;
+  readonly repositories: Pick<SessionRepositories, "end">;
+  readonly log: Logger;
+}
+
+/** Keeps runners from watching files, writing snapshots and printing colours. */
+const TEST_ENVIRONMENT = { CI: "true", NO_COLOR: "1" };
+
+/**
+ * The workspace and the home of a scratch session, for one run at a time. Their state after the set-up is saved, and each run gets a copy
+ * at the same path, because virtual environments and editable installs contain absolute paths.
+ */
+export class RunWorkspace {
+  readonly #services: RunServices;
+  readonly #tenantId: string;
+  readonly #session: SessionRecord;
+  readonly #store: CheckpointStore;
+  readonly #checkpoint: Checkpoint;
+  readonly #workspace: string;
+  readonly #folders: readonly string[];
+  #saved: { readonly command: string; readonly inputs: SetupInputs } | null = null;
+  /** Sentences about what the clone lacks. */
+  notes: readonly string[] = [];
+
+  constructor(services: RunServices, id: string, { tenantId, session }: TestRunRequest, store: CheckpointStore, checkpoint: Checkpoint) {
+    this.#services = services;
+    this.#tenantId = tenantId;
+    this.#session = {
+      ...session,
+      id,
+      inPlaceFolder: null,
+      credentialScope: "shared",
+      restrictions: { ...session.restrictions, git: "read" },
+      source: session.source && { ...session.source, state: "ready" },
+      repository: session.repository && { ...session.repository, state: "ready" },
+    };
+    this.#store = store;
+    this.#checkpoint = checkpoint;
+    this.#workspace = resolve(services.layout.workspace(id));
+    this.#folders = [this.#workspace, resolve(services.layout.home(id))];
+  }
+
+  get isReusable(): boolean {
+    return this.#saved !== null;
+  }
+
+  /** Writes the files as for a fork: with submodules, LFS content and `copyFiles`. */
+  async checkOut(signal: AbortSignal): Promise<void> {
+    const { git, filler } = this.#services;
+    const [tenantId, session] = [this.#tenantId, this.#session];
+    const restore = { store: this.#store, checkpoint: this.#checkpoint, isInPlace: false, signal };
+    await git.sandboxes.reuse(tenantId, session, (place) => restoreCheckpoint({ ...restore, place }));
+    if ((session.source ?? session.repository) !== null) this.notes = (await filler.fill(tenantId, session, signal, () => undefined)).notes;
+    await git.sandboxes.release(session.id);
+  }
+
+  /** Runs the set-up command, and saves its result if other runs can use it. */
+  async setUp(setup: RepositoryCommand): Promise<CommandExit> {
+    const files = recordsOf(await this.#store.git.bytes(["ls-tree", "-r", "-z", "--name-only", this.#checkpoint.tree]));
+    const readInputs = await watchInputs(this.#workspace, files);
+    const exit = await this.run(setup);
+    const inputs = exit.exitCode === 0 && !setup.signal.aborted ? await readInputs() : null;
+    if (inputs === null) return exit;
+    // The first run also gets a copy: the original can have hard links into a package cache.
+    await mkdir(this.#savedPath(""));
+    for (const folder of this.#folders.filter(existsSync)) await rename(folder, this.#savedPath(folder));
+    await this.#copySaved(setup.signal);
+    this.#saved = { command: setup.command, inputs };
+    return exit;
+  }
+
+  /** Returns the changes that lead to a checkpoint; null if the saved set-up is not valid for it. */
+  async changesFor({ tree }: Checkpoint, setupCommand: string | null): Promise<TreeChange[] | null> {
+    const [saved, { git }] = [this.#saved, this.#store];
+    if (saved === null || saved.command !== setupCommand) return null;
+    const changes = await changedPaths(git, this.#checkpoint.tree, tree);
+    if (changes.some((change) => affectsSetup(saved.inputs, change))) return null;
+    return (await pointersAmong(git, blobsOf(changes))).size === 0 ? changes : null;
+  }
+
+  /** Returns to the state after the set-up, and applies the result of `changesFor`. */
+  async reset({ tree }: Checkpoint, changes: readonly TreeChange[], signal: AbortSignal): Promise<void> {
+    await this.#copySaved(signal);
+    if (changes.length === 0) return;
+    for (const { path, after } of changes) if (after === null) await removeFile(this.#workspace, path);
+    await this.#services.git.sandboxes.use(this.#tenantId, this.#session, {}, async (place) => {
+      const git = (await openWorkTree(place)).with({
+        GIT_OBJECT_DIRECTORY: join(place.workspace, ".git/objects"),
+        GIT_INDEX_FILE: join(place.workspace, ".git/index"),
+      });
+      const receive = (input: AsyncIterable<Uint8Array>) => git.bytes(["index-pack", "--stdin"], { input, signal });
+      await copyObjects({ from: this.#store.git, to: git, revisions: [tree, `^${this.#checkpoint.tree}`], receive, signal });
+      await setEntries(git, changes);
+      const input = joinRecords(changes.flatMap(({ bytes, after }) => (after === null ? [] : [bytes])));
+      await git.bytes(["checkout-index", "--force", "--index", "-z", "--stdin"], { input, signal });
+    });
+  }
+
+  /** Runs a command with what a terminal of the session receives, which includes no credentials. */
+  async run(command: RepositoryCommand): Promise<CommandExit> {
+    const { provisions, catalogue, log } = this.#services;
+    const [tenantId, session, workspace] = [this.#tenantId, this.#session, this.#workspace];
+    const filesPlaced = async () => undefined;
+    const given = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal: command.signal, isTerminal: true });
+    const environment = { ...given.environment, ...(command.name === "test" && TEST_ENVIRONMENT) };
+    // An agent may have written its key to a file.
+    const secrets = [...given.secrets, ...[...catalogue.entries.keys()].flatMap((agentType) => catalogue.secrets(agentType))];
+    return runCommand({ entry: undefined, workspace, provisions: { ...given, environment, secrets }, log }, command);
+  }
+
+  /** Never rejects. */
+  async remove(): Promise<void> {
+    const { git, repositories, layout, log } = this.#services;
+    const { id } = this.#session;
+    await Promise.all([git.sandboxes.release(id), repositories.end(id)]);
+    await removeTree(layout.session(id)).catch((error: unknown) => log.warn({ error }, "removing the folder of a test run failed"));
+  }
+
+  #savedPath(folder: string): string {
+    return resolve(this.#services.layout.session(this.#session.id), "saved", basename(folder));
+  }
+
+  async #copySaved(signal: AbortSignal): Promise<void> {
+    for (const folder of this.#folders) {
+      await removeTree(folder);
+      if (existsSync(this.#savedPath(folder))) await copyTree(this.#savedPath(folder), folder, signal);
+    }
+  }
+}
+
+function blobsOf(changes: readonly TreeChange[]): string[] {
+  return changes.flatMap(({ after }) => after?.id ?? []);
+}
+
+/** Unlike `fs.cp`, `cp` keeps exact times, on which build tools rely, and does not occupy the gateway's threads. */
+async function copyTree(from: string, to: string, signal: AbortSignal): Promise<void> {
+  signal.throwIfAborted();
+  const copy = await startBySpawner({
+    command: "cp",
+    args: ["-a", from, to],
+    cwd: "/",
+    env: minimalEnvironment(process.env),
+    shell: false,
+  });
+  copy.stdin.end();
+  for (const output of [copy.stdout, copy.stderr]) output.resume();
+  const kill = () => void copy.kill();
+  signal.addEventListener("abort", kill);
+  const { exitCode } = await copy.ended.finally(() => signal.removeEventListener("abort", kill));
+  if (exitCode !== 0) throw new GitError("The result of the set-up command could not be copied. The disk may be full.");
+}

@@ -1,0 +1,34 @@
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+
+/** A checkpoint in the store of a session. */
+export interface StoredCheckpoint {
+  readonly sessionId: string;
+  readonly checkpoint: string;
+}
+
+export interface TestRunRequest {
+  readonly tenantId: string;
+  /** Only runs of one group share set-ups. Use the ID of the comparison. */
+  readonly group: string;
+  /** The session whose repository and sandbox rules apply. Any gateway may own it. */
+  readonly session: Readonly<SessionRecord>;
+  readonly code: StoredCheckpoint;
+  readonly tests: StoredCheckpoint;
+  /** Null for the default patterns. */
+  readonly testPaths: readonly string[] | null;
+  readonly setupCommand: string | null;
+  readonly command: string;
+  /** Limit of the test command. The set-up command has its own. */
+  readonly timeLimitMs: number;
+  readonly signal: AbortSignal;
+}
+
+export interface TestRunResult {
+  readonly status: "passed" | "failed" | "timed_out" | "error" | "cancelled";
+  readonly exitCode?: number;
+  /** Time of the test command alone. */
+  readonly durationMs?: number;
+  readonly message?: string;
+  /** Output of the test command, or of the set-up command if that has failed. Of a long one, the start and the end. */
+  readonly output: string;
+}
