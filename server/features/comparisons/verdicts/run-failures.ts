@@ -40,9 +40,11 @@ const PREFIX = /^(?:#|E|\[ERROR\]) +/;
 const IGNORED =
   /^(?:>|\d+ ?\||[✔✓]|ok \d|Subtest:|(?:FAILED|ERROR) \S+\.py|ImportError: Failed to import test module|error: (?:'(?:test|\d+ subtests?) failed'|could not compile))/;
 /** Start of the report of one failure: in Jest, Vitest, pytest, unittest, TAP and javac. */
-const HEADING = /^(?:● (?!Console)|FAIL {2}|_+ [^_ ].* _+$|(?:ERROR|FAIL): \S+ \(|error: ['"`|])|cannot find symbol$/;
-/** Number of failures in the summary of Node.js, Mocha and AVA. */
-const COUNT = /^(?:ℹ )?fail (\d+)$|^(\d+) (?:failing|tests? failed)$/;
+const HEADING = /^(?:● (?!Console)|FAIL {2}.* [>[] |_+ [^_ ].* _+$|(?:ERROR|FAIL): \S+ \(|error: ['"`|])|cannot find symbol$/;
+/** Number of failures in the summary of Node.js, Mocha, AVA and pytest. */
+const COUNT = /^(?:ℹ )?fail (\d+)$|^(\d+) (?:failing|tests? failed)$|^(?:=+ )?(\d+) failed\b.* in \d/;
+/** Node.js and Mocha list failures after this line. Earlier errors were only logged, unless a whole file crashed. */
+const END_OF_LOGS = /^(?:(?:ℹ )?fail \d+|\d+ failing)$/;
 /** A failed assertion, a crash, or an error of a compiler. */
 const FAILURE =
   /^(?:AssertionError|--- FAIL|panic:|error\[E|\S+\.go:\d+:\d+: (?!too many errors)|Vitest caught \d)|\berror TS\d|:\d+: error: |panicked at/;
@@ -57,6 +59,7 @@ export function missingReferences(output: string): MissingReference[] {
   let heading: { readonly index: number; isExplained: boolean } | null = null;
   let failures = 0;
   let hasThrown = false;
+  const hasCrashedFile = output.includes("'test failed'");
   for (const [index, whole] of withoutEscapes(output).split("\n").entries()) {
     const line = whole.trim().slice(0, MAX_LINE_LENGTH).replace(PREFIX, "");
     if (line === "" || IGNORED.test(line)) continue;
@@ -71,7 +74,7 @@ export function missingReferences(output: string): MissingReference[] {
     if (found.length > 0 && heading !== null) heading.isExplained = true;
     if (found.length > 0 || isHeading) continue;
     if (FAILURE.test(line)) return [];
-    hasThrown ||= THROWN.test(line);
+    hasThrown = THROWN.test(line) || (hasThrown && (hasCrashedFile || !END_OF_LOGS.test(line)));
     failures += Number(COUNT.exec(line)?.slice(1).find(Boolean) ?? 0);
   }
   const isExplained = heading === null ? !hasThrown : heading.isExplained && !(hasThrown && failures > 0);

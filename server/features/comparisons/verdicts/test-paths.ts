@@ -25,7 +25,7 @@ const DEFAULT_TEST_PATHS: readonly string[] = [
 ];
 
 /**
- * Returns a function that tells whether a file belongs to the tests. The last pattern that matches the file or one of its folders decides.
+ * Returns a function that checks whether a file belongs to the tests. The last pattern that matches the file or one of its folders decides.
  * Unlike in git, `!` can therefore exclude a file of an included folder. Without patterns, those of common layouts apply.
  */
 export function testPathMatcher(testPaths: readonly string[] = []): (path: string) => boolean {
