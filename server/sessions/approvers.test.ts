@@ -93,7 +93,7 @@ test("a store that is unavailable lifts no restriction", async () => {
 });
 
 test("a fork brings back no mode that an approver has ended", async () => {
-  const { ada, bob, status, restrict } = await asking();
+  const { gateway, ada, bob, status, restrict } = await asking();
   await restrict(["role:owner"]);
   const sessionId = await bob.createSession("coding-agent");
   await ada.request({ type: "set_mode", sessionId, modeId: "auto" }, "ack");
@@ -102,6 +102,10 @@ test("a fork brings back no mode that an approver has ended", async () => {
   const fork = (token: string, body: object) => status(token, "POST", `sessions/${sessionId}/fork`, body);
   expect([await fork(BOB, { seq }), await fork(BOB, {}), await fork(ADA, { seq })]).toEqual([403, 201, 201]);
   expect((await ada.request({ type: "list_sessions" }, "session_list")).sessions).toHaveLength(4);
+  expect(await fork(BOB, { settings: { modeId: "auto" } })).toBe(403);
+  const body = { settings: { options: { comment: false } } };
+  const unstarted = await gateway.request("POST", `/api/v1/sessions/${sessionId}/fork`, { token: BOB, body });
+  expect(await status(BOB, "POST", `sessions/${((await unstarted.json()) as { id: string }).id}/fork`, { seq })).toBe(403);
 });
 
 test("an import of somebody who may not approve chooses no mode", async () => {

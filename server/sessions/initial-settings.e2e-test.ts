@@ -56,6 +56,8 @@ test("a fork adds its settings to those of the original, unless it has another a
   expect(await fork({ agentType: "nobody" })).toMatchObject({ code: "AGENT_NOT_FOUND" });
   expect(await fork({ settings: { mode: "ask" } })).toMatchObject({ code: "INVALID_MESSAGE" });
   expect(await call("GET", "sessions")).toHaveProperty("items.length", 4);
+  const beforeChange = await call<Session>("POST", `sessions/${id}/fork`, { seq: 1 });
+  expect(await run(beforeChange.id)).toEqual([undefined]);
 });
 
 test("a value that is not on offer fails turns with the values that are, until it is replaced or reset", async () => {

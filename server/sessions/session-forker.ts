@@ -24,6 +24,7 @@ import { copyTranscripts } from "./agent/transcript-files.ts";
 import { type Approvers, isMode, modeChoices } from "./approvers.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { InitialScope } from "./credential-scope.ts";
+import { isOfFormerAgent } from "./forking/agent-change.ts";
 import { ForkedLog } from "./forking/forked-log.ts";
 import { forkEarlierRepository, forkedSource, forkRepository } from "./forking/forked-repository.ts";
 import { GitError } from "./git/git.ts";
@@ -60,6 +61,8 @@ interface ForkPoint {
   readonly untilSeq: number;
   /** ID of a checkpoint that was taken for the fork; null if there is none. The log names it only if it differs from the one before. */
   readonly present: string | null;
+  /** Whether the fork has the agent that the original had at `untilSeq`. */
+  readonly isSameAgent: boolean;
   /** Events that follow the copied ones. */
   readonly added: readonly DurableEventBody[];
 }
@@ -97,7 +100,8 @@ export class SessionForker {
     const repository = chosen !== null || source.record.repository === null ? null : unclonedOf(source.record.repository);
     const origin = chosen ?? source.record.source;
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
-    const isSameAgent = agentType === source.record.agentType;
+    const wasOtherAgent = seq !== undefined && (await isOfFormerAgent(this.#options.storage, source.record.id, seq));
+    const isSameAgent = agentType === source.record.agentType && !wasOtherAgent;
     const project = isSameAgent || projectId === null ? {} : await this.#options.defaultsOf(tenantId, projectId);
     const added = forkSettingsEvents({ agentType, settings, userId }, isSameAgent, project);
     const credentialScope = await this.#options.scopeOf(call, agentType);
@@ -124,7 +128,13 @@ export class SessionForker {
       ],
       async (record, log) => {
         if (chosen?.includeUncommitted) await this.#options.repositories.keepUncommitted(tenantId, record.id, chosen);
-        return this.#fill(tenantId, source, { untilSeq, present, added }, Object.assign(record, { source: sourceOf(record) }), log);
+        return this.#fill(
+          tenantId,
+          source,
+          { untilSeq, present, isSameAgent, added },
+          Object.assign(record, { source: sourceOf(record) }),
+          log,
+        );
       },
       keep,
     );
@@ -177,7 +187,7 @@ export class SessionForker {
   async #fill(
     tenantId: string,
     source: SessionRuntime,
-    { untilSeq, present, added }: ForkPoint,
+    { untilSeq, present, isSameAgent, added }: ForkPoint,
     record: SessionRecord,
     log: SessionLog,
   ): Promise<ReadTurn | null> {
@@ -193,7 +203,6 @@ export class SessionForker {
       await log.whenCommitted(log.lastSeq);
       after = reached;
     }
-    const isSameAgent = record.agentType === source.record.agentType;
     if (isSameAgent && untilSeq < source.log.committedSeq) await this.#admitMode(tenantId, source, record.createdBy, copied.choices);
     for (const event of added) log.append(event);
     await log.whenCommitted(log.lastSeq);

@@ -33,6 +33,8 @@ test("a private home has the gateway's tools, passes its conversation to a fork,
   const forked = await gateway.request("POST", `/api/v1/sessions/${session.id}/fork`, { token: "acme~ada", body: {} });
   const fork = await open("acme~ada", ((await forked.json()) as { id: string }).id);
   expect(await fork.run("cat ~/.codex/sessions/*")).toContain("This conversation was forked");
+  const other = await gateway.request("POST", `/api/v1/sessions/${session.id}/fork`, { token: "acme~ada", body: { agentType: "echo" } });
+  expect([other.status, existsSync(layout.agentMemory(((await other.json()) as { id: string }).id))]).toEqual([201, false]);
   await session.client.request({ type: "rewind_session", sessionId: session.id, turnId: first.turnId }, "ack");
   await expect.poll(() => readdir(join(layout.home(session.id), ".codex/sessions")), { timeout: 30_000 }).toEqual([]);
   await fork.delete();

@@ -57,6 +57,8 @@ test("servers survive a rewind, a restart and a fork, and their secrets stay enc
   expect(await readFile(join(first.gateway.dataDir, "tenants/acme/registry.db"), "latin1")).not.toContain(SECRET);
 
   const { agents, call, turn } = await stage(first.gateway.dataDir);
+  const withoutMcp = await call("POST", `sessions/${sessionId}/fork`, { agentType: "echo" });
+  expect(await withoutMcp.text()).toContain("cannot use the session's MCP server tickets");
   const fork = (await (await call("POST", `sessions/${sessionId}/fork`, {})).json()) as Session;
   expect(await turn(sessionId)).toEqual(["docs", "tickets"]);
   expect((await call("DELETE", `sessions/${sessionId}`)).status).toBe(204);
