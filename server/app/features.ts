@@ -5,6 +5,7 @@
 
 export { agUiModule as agUi } from "../features/ag-ui/ag-ui-module.ts";
 export { githubResultsModule as githubResults } from "../features/automations/github/github-results-module.ts";
+export { comparisonsModule as comparisons } from "../features/comparisons/comparisons-module.ts";
 export { searchModule as search } from "../features/search/search-module.ts";
 export { setupModule as setup } from "../features/setup/setup-module.ts";
 export { turnCallsModule as turnCalls } from "../features/turn-calls/turn-calls-module.ts";

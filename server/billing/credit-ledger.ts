@@ -7,7 +7,15 @@ import type { Storage } from "../core/storage/storage.ts";
 import { type AppliedLimit, limitsFor } from "./budget.ts";
 import type { BudgetStore } from "./budget-store.ts";
 import { fromMicros, toMicros, turnCost } from "./credits.ts";
-import { type Reservation, type ReservationState, reservationState, reserveCharged, reserveUncharged, SPENT } from "./reservation.ts";
+import {
+  LACKS_BALANCE,
+  type Reservation,
+  type ReservationState,
+  reservationState,
+  reserveCharged,
+  reserveUncharged,
+  SPENT,
+} from "./reservation.ts";
 import type { ReservedCredits, TurnCredits } from "./turn-charges.ts";
 
 /**
@@ -38,6 +46,23 @@ export class CreditLedger {
       isCharged: async (turnId) => (await this.#state({ turnId, userId: "", tenantId, sessionId, total: 0, least: 0 })).isCharged === 1,
       release: async (turnId) => void (await this.#storage.transact(registryOf(tenantId), releaseTurn(sessionId, turnId, this.#now()))),
     };
+  }
+
+  /**
+   * Checks that balance and budget cover several turns together. Reserves nothing.
+   *
+   * @param amount in millionths
+   * @param purpose names the turns in the error
+   * @throws GatewayError BUDGET_EXCEEDED, INSUFFICIENT_CREDITS
+   */
+  async checkCover(payer: Pick<Reservation, "tenantId" | "sessionId" | "userId">, amount: number, purpose: string): Promise<void> {
+    const { tenantId, sessionId, userId } = payer;
+    await this.#storage.applyWal({ tenantId });
+    const limits = limitsFor((await this.#budgets.read(tenantId)).budget, userId, this.#now());
+    const exceeded = await this.#budgetRejection(payer, limits, amount, purpose);
+    if (exceeded !== null) throw exceeded;
+    if ((await this.#storage.query(registryOf(tenantId), LACKS_BALANCE, [amount])).length === 0) return;
+    throw new GatewayError("INSUFFICIENT_CREDITS", `The tenant's balance does not cover ${purpose}.`, { sessionId });
   }
 
   /** Charges a check of an agent, in millionths, and releases its reservation. It has no log whose end would do that. */
@@ -120,19 +145,31 @@ export class CreditLedger {
     return state as ReservationState;
   }
 
-  /** Returns the error that says why nothing was reserved. */
-  async #rejection(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<GatewayError> {
-    const { tenantId, sessionId, least } = reservation;
-    const { reserved, isCharged } = await this.#state(reservation);
+  /** Returns the error for the first hard limit that does not cover an amount; null if all do. */
+  async #budgetRejection(
+    { tenantId, sessionId }: Pick<Reservation, "tenantId" | "sessionId">,
+    limits: readonly AppliedLimit[],
+    amount: number,
+    purpose: string,
+  ): Promise<GatewayError | null> {
     for (const { period, name, userId, hard, endsAt } of limits) {
       if (hard === null) continue;
       const [row] = await this.#storage.query<{ spent: number }>(registryOf(tenantId), `SELECT ${SPENT} AS spent`, [name, userId]);
-      if ((row?.spent ?? 0) + least - reserved <= hard) continue;
+      if ((row?.spent ?? 0) + amount <= hard) continue;
       const whose = userId === "" ? "The tenant's budget" : "The member's budget";
       const until = `${new Date(endsAt).toISOString().slice(0, 16)}Z`;
-      const message = `${whose} of ${fromMicros(hard)} credits a ${period} does not cover the turn. The next ${period} begins at ${until}.`;
+      const message = `${whose} of ${fromMicros(hard)} credits a ${period} does not cover ${purpose}. The next ${period} begins at ${until}.`;
       return new GatewayError("BUDGET_EXCEEDED", message, { sessionId, retryAfterMs: Math.max(0, endsAt - this.#now()) });
     }
+    return null;
+  }
+
+  /** Returns the error that says why nothing was reserved. */
+  async #rejection(reservation: Reservation, limits: readonly AppliedLimit[]): Promise<GatewayError> {
+    const { sessionId, least } = reservation;
+    const { reserved, isCharged } = await this.#state(reservation);
+    const exceeded = await this.#budgetRejection(reservation, limits, least - reserved, "the turn");
+    if (exceeded !== null) return exceeded;
     // Another turn has returned its reservation in the meantime.
     if (isCharged === 0) return new GatewayError("BUDGET_EXCEEDED", "The budget does not cover the turn.", { sessionId });
     return new GatewayError("INSUFFICIENT_CREDITS", "The tenant's balance does not cover the turn.", { sessionId });

@@ -16,6 +16,9 @@ const IS_CHARGED = `(EXISTS (SELECT 1 FROM credit_ledger WHERE kind = 'grant') A
 /** Credits that turns have spent or reserved. Parameters: the name of a day or month, and a user or `''`. */
 export const SPENT = "coalesce((SELECT amount FROM credit_sums WHERE period = ? AND user_id = ?), 0)";
 
+/** Finds a row if the tenant is charged, and its balance is below an amount. */
+export const LACKS_BALANCE = `SELECT 1 WHERE EXISTS (SELECT 1 FROM credit_ledger WHERE kind = 'grant') AND ${BALANCE} < ?`;
+
 /** A turn that reserves credits until they reach a total, in millionths of a credit. */
 export interface Reservation extends ChargedTurn {
   readonly tenantId: string;

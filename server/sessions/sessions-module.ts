@@ -40,6 +40,7 @@ export interface Sessions extends SessionParts {
   readonly sessions: SessionsService;
   readonly turns: TurnsService;
   readonly history: HistoryService;
+  readonly forker: SessionForker;
   readonly streams: EventStreams;
   readonly background: BackgroundSessions;
   readonly accessChanges: AccessChanges;

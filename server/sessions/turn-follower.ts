@@ -8,7 +8,7 @@ import type { Broadcaster, Subscriber } from "./log/broadcaster.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
-const CHANGE = /^\{"type":"(?:permission_requested|question_requested|queue\.updated)"/;
+const CHANGE = /^\{"type":"(?:permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
 
 export interface TurnFollowerOptions {
   readonly session: SessionRuntime;
@@ -16,7 +16,7 @@ export interface TurnFollowerOptions {
   readonly storage: Pick<Storage, "applyWal" | "query">;
   /** Receives the credits that a turn has cost so far, whether or not they are charged. */
   readonly onSpent?: (turnId: string, credits: string) => void;
-  /** Called after the agent has asked a question or for a permission, and after a change of the queue. */
+  /** Called after the agent has asked a question or for a permission, after the answer, and after a change of the queue. */
   readonly onChange?: () => void;
 }
 

@@ -50,6 +50,7 @@ interface Pool {
 const TAKE_AGAIN_MS = 1000;
 /** Time that running jobs have to end when the gateway shuts down, in ms. The next start repeats those that do not. */
 const SHUTDOWN_MS = 2000;
+const LONG_WAITS: ReadonlySet<Pool["waitsFor"]> = new Set(["agents", "commands"] as const);
 const MOVED = "The job moves to another gateway.";
 
 /** Runs the jobs of all tenants. In a cluster, each attempt runs on the gateway whose transaction has taken it. */
@@ -65,6 +66,7 @@ export class JobRunner {
     { waitsFor: undefined, total: 16, perTenant: 8, used: 0, due: new Set() },
     { waitsFor: "agents", total: 200, perTenant: 100, used: 0, due: new Set() },
     { waitsFor: "endpoints", total: 200, perTenant: 100, used: 0, due: new Set() },
+    { waitsFor: "commands", total: 4, perTenant: 2, used: 0, due: new Set() },
   ];
   /** Attempts that are running, with their tenant. */
   readonly #running = new Map<Promise<void>, string>();
@@ -152,12 +154,12 @@ export class JobRunner {
     await Promise.all([...this.#running].flatMap(([running, owner]) => (owner === tenantId ? [running] : [])));
   }
 
-  /** Takes no more jobs. Those that wait for agents, which can take hours, are left to other gateways at once; the rest run to their end. */
+  /** Takes no more jobs. Those that wait for agents or commands can take hours, and move to other gateways at once; the rest finish. */
   async drain(): Promise<void> {
     this.#takesJobs = false;
     const reason = new LaterError(this.#options.now(), MOVED);
     for (const { running } of this.#tenants.values()) {
-      for (const job of running.values()) if (this.definition(job.type)?.waitsFor === "agents") job.abort(reason);
+      for (const job of running.values()) if (LONG_WAITS.has(this.definition(job.type)?.waitsFor)) job.abort(reason);
     }
     await this.#whenIdle();
   }

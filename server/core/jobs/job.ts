@@ -31,8 +31,11 @@ export interface JobDefinition<Input> {
   readonly type: JobType<Input>;
   /** Time after which an attempt is aborted, in ms. */
   readonly timeLimit: number;
-  /** Set if the job does little but wait for others. Many more of these run at a time, and they take no place of others. */
-  readonly waitsFor?: "agents" | "endpoints";
+  /**
+   * Set if the job does little but wait for others. It then takes no place of other jobs. Many wait for agents and endpoints at a time, but
+   * few for commands, which use the CPU of the gateway's host.
+   */
+  readonly waitsFor?: "agents" | "endpoints" | "commands";
   /** Whether a job is removed as soon as it is done, because there are many, and something else records them. */
   readonly removeWhenDone?: boolean;
   /** Whether each job adds the next one. People cannot cancel such a job, as nothing would continue. */

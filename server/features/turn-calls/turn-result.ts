@@ -40,7 +40,7 @@ function netChanges(changes: readonly TurnFile[]): TurnFile[] {
   return net.sort((left, right) => (left.path < right.path ? -1 : 1));
 }
 
-function addUsage(left: TurnUsage, right: TurnUsage): TurnUsage {
+export function addUsage(left: TurnUsage, right: TurnUsage): TurnUsage {
   const byModel = Map.groupBy([...(left.models ?? []), ...(right.models ?? [])], ({ model }) => model);
   const models = [...byModel].map(([model, all]) => all.reduce((sum, next) => ({ model, ...addAmounts(sum, next) })));
   return {

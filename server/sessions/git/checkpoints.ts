@@ -18,6 +18,7 @@ import type { SessionRuntime } from "../session-runtime.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import type { Checkpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
+import { copyObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
 import type { GitPlace, GitSandboxes } from "./git-sandboxes.ts";
 import { restoreCheckpoint } from "./restore-checkpoint.ts";
@@ -139,6 +140,30 @@ export class Checkpoints {
         // A new repository names no programs, and more work on it follows.
         const isNew = !isInPlace && (await statWorkspaceEntry(storage.layout.workspace(record.id), ".git")) === null;
         return isNew ? sandboxes.reuse(tenantId, record, work) : sandboxes.use(tenantId, record, {}, work);
+      }),
+    );
+  }
+
+  /** Copies the first checkpoint of a fork to the store of its original, which has its history. Appends no event. @throws GitError */
+  copyFromFork(
+    tenantId: string,
+    original: SessionRecord,
+    fork: SessionRecord,
+    { id, head }: Pick<Checkpoint, "id" | "head">,
+  ): Promise<void> {
+    return this.#work.run(original.id, () =>
+      limited("Copying the checkpoint", [], async (signal) => {
+        await mkdir(this.#options.storage.layout.session(original.id), { recursive: true });
+        const [from, to] = [await this.storeOf(tenantId, fork), await this.storeOf(tenantId, original)];
+        const revisions = head === null ? [id] : [id, "--not", head];
+        const isCopied = await copyObjects({
+          from: from.git,
+          to: to.git,
+          revisions,
+          receive: (pack) => to.receive(pack, [id], signal),
+          signal,
+        });
+        if (!isCopied) await to.keep([id], signal);
       }),
     );
   }

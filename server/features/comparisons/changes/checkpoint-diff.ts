@@ -7,7 +7,7 @@ import { paginate } from "../../../core/request/paging.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { type DiffPaths, diffPaths, pathDiff } from "../../../sessions/changes/file-diff.ts";
 import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
-import { changedFiles, changedPaths, totalsOf } from "../../../sessions/changes/tree-diff.ts";
+import { changedFiles, changedPaths, type TreeChange, totalsOf } from "../../../sessions/changes/tree-diff.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import type { FileChange } from "../verdicts/file-change.ts";
 import { readTexts } from "./read-texts.ts";
@@ -48,6 +48,11 @@ export class CheckpointDiff {
   /** Returns the files that differ, sorted by path. */
   files(): Promise<ChangedFile[]> {
     return changedFiles(this.#git, this.#from, this.#to);
+  }
+
+  /** Returns the paths that differ with the IDs of their contents, without detecting renames. */
+  paths(): Promise<TreeChange[]> {
+    return changedPaths(this.#git, this.#from, this.#to);
   }
 
   /** Returns a page of `files`, and the totals of all. @throws GatewayError INVALID_MESSAGE for a cursor of other checkpoints */

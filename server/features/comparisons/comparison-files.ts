@@ -1,0 +1,154 @@
+import { hash } from "node:crypto";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { noRepository } from "../../sessions/changes/comparisons.ts";
+import { type TreeChange, totalsOf } from "../../sessions/changes/tree-diff.ts";
+import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import { CheckpointDiff } from "./changes/checkpoint-diff.ts";
+import type { ComparisonStore } from "./comparison-store.ts";
+import { attemptOf } from "./decisions.ts";
+import { type Cell, matrixOf, resultsOf } from "./progress.ts";
+import { isRunnerFile, settingsMerge } from "./runs/runner-settings.ts";
+import type { TestRunner } from "./runs/test-runner.ts";
+import { BASE, type Progress, type Snapshot, type StoredAttempt, type StoredComparison, type StoredRun } from "./stored-comparison.ts";
+import { provenFailures } from "./verdicts/attempt-verdict.ts";
+import { feedbackPrompt } from "./verdicts/feedback-prompt.ts";
+import type { FileChange } from "./verdicts/file-change.ts";
+import { missingNames } from "./verdicts/missing-names.ts";
+import { testChanges } from "./verdicts/test-changes.ts";
+import { testPathMatcher } from "./verdicts/test-paths.ts";
+
+export interface ComparisonFilesOptions {
+  readonly layout: Layout;
+  readonly store: Pick<ComparisonStore, "output">;
+  readonly sessions: Pick<SessionParts, "git" | "records">;
+  readonly runner: TestRunner;
+  /** Calls `Checkpoints.copyFromFork` on the owner of a session. */
+  readonly copyFromFork: SessionOperation<{ readonly forkId: string; readonly id: string; readonly head: string | null }, null>;
+}
+
+export type RunResult = Omit<StoredRun, "id" | "key"> & { readonly output: string };
+
+const DEFAULT_TIME_LIMIT_MS = 600_000;
+
+/** Reads, compares and tests the files of attempts. All methods can throw a GitError. */
+export class ComparisonFiles {
+  readonly #options: ComparisonFilesOptions;
+
+  constructor(options: ComparisonFilesOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the files of a fork before its turn; null if it has no repository. They outlast the fork in the store of its original. */
+  async readBase(tenantId: string, { sessionId }: StoredComparison, fork: SessionRuntime, signal: AbortSignal): Promise<Snapshot | null> {
+    const { sessions, copyFromFork } = this.#options;
+    const checkpoint = await sessions.git.checkpoints.take(tenantId, fork, signal);
+    if (checkpoint === null) return null;
+    await copyFromFork({ tenantId, sessionId, forkId: fork.record.id, id: checkpoint.id, head: checkpoint.head }, signal);
+    return { sessionId, checkpoint: checkpoint.id, codeDigest: "", testsDigest: "", hasTests: false };
+  }
+
+  /** Describes the present files of an attempt. */
+  async readAttempt(
+    tenantId: string,
+    { progress: { base, settings } }: StoredComparison,
+    session: SessionRuntime,
+    signal: AbortSignal,
+  ): Promise<Pick<StoredAttempt, "snapshot" | "changes" | "testChanges">> {
+    const { layout, sessions } = this.#options;
+    if (base === null) return { snapshot: null };
+    const checkpoint = await sessions.git.checkpoints.take(tenantId, session, signal);
+    if (checkpoint === null) throw noRepository();
+    const side = { sessionId: session.record.id, checkpoint: checkpoint.id };
+    const diff = await CheckpointDiff.open(layout, base, side);
+    const [files, paths] = await Promise.all([diff.files(), diff.paths()]);
+    const isTest = testPathMatcher(settings.paths ?? []);
+    const affectsTests = (path: string) => isTest(path) || isRunnerFile(path, settings.command ?? "") || settingsMerge(path) !== undefined;
+    // A file that leaves or joins the tests by a rename counts as deleted or created.
+    const testFiles = files.flatMap((file) => {
+      const { path, oldPath = path } = file;
+      return isTest(path) && isTest(oldPath) ? [file] : [path, oldPath].filter(isTest).map((one) => ({ path: one }));
+    });
+    return {
+      changes: totalsOf(files),
+      testChanges: testChanges(await diff.contents(testFiles)),
+      snapshot: {
+        ...side,
+        codeDigest: digestOf(paths.filter(({ path }) => !isTest(path))),
+        testsDigest: digestOf(paths.filter(({ path }) => affectsTests(path))),
+        hasTests: testFiles.length > 0,
+      },
+    };
+  }
+
+  /** Compares two sides. @throws GatewayError NOT_FOUND, INVALID_STATE */
+  between(progress: Progress, from: string, to: string): Promise<CheckpointDiff> {
+    const [before, after] = [from, to].map((id) => {
+      const attempt = id === BASE ? null : attemptOf(progress, id);
+      return attempt === null || attempt.changes?.files === 0 ? progress.base : attempt.snapshot;
+    });
+    if (before && after) return CheckpointDiff.open(this.#options.layout, before, after);
+    throw new GatewayError("INVALID_STATE", "Files can be compared only in a git repository, and after the attempt has ended.");
+  }
+
+  /** Runs the test command for a cell. */
+  async test(
+    tenantId: string,
+    { id, sessionId, task, progress }: StoredComparison,
+    { code, tests }: Cell,
+    signal: AbortSignal,
+  ): Promise<RunResult> {
+    const { sessions, runner } = this.#options;
+    const { command, paths: testPaths, setupCommand, timeLimitMs } = progress.settings;
+    if (command === null) throw new Error("A comparison without a test command has a cell.");
+    const { record: session } = await sessions.records.find(tenantId, sessionId);
+    const settings = { command, testPaths, setupCommand, timeLimitMs: timeLimitMs ?? DEFAULT_TIME_LIMIT_MS };
+    const ended = await runner.run({ ...settings, tenantId, group: id, session, code, tests, signal });
+    if (ended.status === "cancelled") throw new GatewayError("SHUTTING_DOWN", "The test run was interrupted.");
+    const result = { ...ended, ...(ended.message !== undefined && { message: safeMessage(ended.message) }) };
+    if (result.status !== "failed" || tests.id === BASE || tests.id === code.id) return result;
+    const [authorChanges, testedChanges] = await Promise.all([
+      this.#changes(progress, BASE, tests.id, "code"),
+      this.#changes(progress, BASE, code.id, "code"),
+    ]);
+    const names = missingNames({ output: result.output, prompt: task.text, authorChanges, testedChanges });
+    return names.length === 0 ? result : { ...result, status: "incompatible", missingNames: names };
+  }
+
+  /** Returns the prompt with the failures of an attempt. @throws GatewayError INVALID_STATE if it has none */
+  async feedback(tenantId: string, { id: comparisonId, progress }: StoredComparison, sessionId: string): Promise<string> {
+    const authors = provenFailures(matrixOf(progress), sessionId);
+    const failed = resultsOf(progress).filter(({ code, tests }) => code.id === sessionId && authors.includes(tests.id));
+    const { command } = progress.settings;
+    if (command === null || failed.length === 0) {
+      throw new GatewayError("INVALID_STATE", "The attempt has no failures on the existing tests or on those of the other attempts.");
+    }
+    const failures = failed.map(async ({ tests, run }) => ({
+      author: tests.id === BASE ? null : attemptOf(progress, tests.id).name,
+      output: await this.#options.store.output({ tenantId, comparisonId }, run.id),
+      files: (await this.#changes(progress, sessionId, tests.id, "tests")).flatMap(({ path, newText: text }) =>
+        text ? [{ path, text }] : [],
+      ),
+    }));
+    return feedbackPrompt(command, await Promise.all(failures));
+  }
+
+  /** Ends all test runs. */
+  close(): Promise<void> {
+    return this.#options.runner.close();
+  }
+
+  async #changes(progress: Progress, from: string, to: string, part: "code" | "tests"): Promise<FileChange[]> {
+    if (from === to) return [];
+    const isTest = testPathMatcher(progress.settings.paths ?? []);
+    const diff = await this.between(progress, from, to);
+    return diff.contents((await diff.files()).filter(({ path }) => isTest(path) === (part === "tests")));
+  }
+}
+
+function digestOf(changes: readonly TreeChange[]): string {
+  return changes.length === 0 ? "" : hash("sha256", JSON.stringify(changes.map(({ bytes, after }) => [bytes.toString("latin1"), after])));
+}

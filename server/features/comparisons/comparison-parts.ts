@@ -1,0 +1,37 @@
+import type { Logger } from "../../core/observability/logger.ts";
+import { requirePermission } from "../../core/request/authorize.ts";
+import { Call } from "../../core/request/call.ts";
+import type { Member } from "../../core/request/membership.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { requireMember } from "../../sessions/owners/background-sessions.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { visibleTo } from "../../sessions/session-not-found.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { ComparisonFiles } from "./comparison-files.ts";
+import type { ComparisonStore } from "./comparison-store.ts";
+import type { ComparisonKey, Requester } from "./stored-comparison.ts";
+
+/** Services that the endpoints and jobs of comparisons share. */
+export interface ComparisonParts {
+  readonly store: ComparisonStore;
+  readonly storage: Storage;
+  readonly sessions: Sessions;
+  /** Loads the code that reads and tests files. */
+  readonly files: () => Promise<ComparisonFiles>;
+  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  readonly log: Logger;
+}
+
+/** Returns a call by which a job continues a member's request. @throws GatewayError if they have lost their access since */
+export async function callFor(
+  { memberOf, log }: ComparisonParts,
+  { tenantId, comparisonId }: ComparisonKey,
+  { userId, isAutomatic }: Requester,
+  session: SessionRuntime,
+): Promise<SessionCall> {
+  const membership = await requireMember(memberOf, { tenantId, userId });
+  requirePermission(membership, "session:write");
+  const context = { membership, session: visibleTo(userId, session), correlationId: comparisonId, log: () => log };
+  return new Call({ ...context, connection: null, http: null, address: null, ...(isAutomatic && { isAutomatic }) });
+}

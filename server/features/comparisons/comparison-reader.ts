@@ -1,0 +1,46 @@
+import type { Comparison } from "../../../generated/gateway/types.ts";
+import type { Person } from "../../core/request/membership.ts";
+import { found } from "../../core/request/resource.ts";
+import { maySee } from "../../core/request/session-access.ts";
+import { readSessions } from "../../sessions/session-store.ts";
+import type { ComparisonParts } from "./comparison-parts.ts";
+import { presentComparison } from "./present-comparison.ts";
+import type { StoredComparison } from "./stored-comparison.ts";
+
+/** A comparison without the attempts that were deleted, or that a person cannot see. */
+export interface VisibleComparison extends StoredComparison {
+  readonly hasHiddenAttempts: boolean;
+}
+
+/** Reads comparisons for people, who see one as far as they see its sessions. */
+export class ComparisonReader {
+  readonly #parts: Pick<ComparisonParts, "store" | "storage">;
+
+  constructor(parts: Pick<ComparisonParts, "store" | "storage">) {
+    this.#parts = parts;
+  }
+
+  /** @throws GatewayError NOT_FOUND */
+  async find(person: Person, comparisonId: string): Promise<VisibleComparison> {
+    const stored = await this.#parts.store.read({ tenantId: person.tenantId, comparisonId });
+    return found(stored && (await this.visiblePart(person, stored)), "comparison");
+  }
+
+  /** Returns a comparison with the ends of its outputs. @throws GatewayError NOT_FOUND */
+  async present(person: Person, stored: StoredComparison | null): Promise<Comparison> {
+    const visible = found(stored && (await this.visiblePart(person, stored)), "comparison");
+    return presentComparison(visible, await this.#parts.store.tails({ tenantId: person.tenantId, comparisonId: visible.id }));
+  }
+
+  /** Returns null if the person cannot see the comparison. */
+  async visiblePart({ tenantId, userId }: Person, comparison: StoredComparison): Promise<VisibleComparison | null> {
+    const { progress, createdBy } = comparison;
+    const ids = [comparison, ...progress.attempts].map(({ sessionId }) => sessionId);
+    const records = await readSessions(this.#parts.storage, tenantId, ids);
+    const seen = new Set<string | null>(records.filter((record) => maySee(userId, record)).map(({ id }) => id));
+    if (!seen.has(comparison.sessionId)) return null;
+    const attempts = progress.attempts.filter(({ sessionId, fork }) => seen.has(sessionId) || (fork !== "done" && userId === createdBy));
+    const keptSessionId = seen.has(progress.keptSessionId) ? progress.keptSessionId : null;
+    return { ...comparison, progress: { ...progress, attempts, keptSessionId }, hasHiddenAttempts: seen.size < records.length };
+  }
+}

@@ -1,0 +1,71 @@
+import type { ComparisonEstimate, ComparisonEstimateRequest, NewAttempt } from "../../../generated/gateway/types.ts";
+import { fromMicros, toMicros } from "../../billing/credits.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import { checkSettingFields } from "../../core/request/known-fields.ts";
+import type { Person } from "../../core/request/membership.ts";
+import { found } from "../../core/request/resource.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { SessionsServiceOptions } from "../../sessions/sessions-service.ts";
+import type { RepositoryStore } from "../repositories/origins/repository-store.ts";
+import { commandOrHint } from "./present-comparison.ts";
+import type { TestSettings } from "./stored-comparison.ts";
+
+export interface ComparisonTermsOptions extends Pick<SessionsServiceOptions, "defaultsOf"> {
+  readonly sessions: Pick<SessionParts, "catalogue" | "credits" | "records">;
+  readonly repositories: Pick<RepositoryStore, "read">;
+}
+
+/** Finds the credits that attempts need, and the settings by which they are tested. */
+export class ComparisonTerms {
+  readonly #options: ComparisonTermsOptions;
+
+  constructor(options: ComparisonTermsOptions) {
+    this.#options = options;
+  }
+
+  async testSettings(tenantId: string, repositoryId: string | undefined): Promise<TestSettings> {
+    const repository = repositoryId === undefined ? null : await this.#options.repositories.read(tenantId, repositoryId);
+    const { testCommand = null, testPaths = null, testTimeLimitMs = null, setupCommand = null } = repository ?? {};
+    return { command: testCommand, paths: testPaths, timeLimitMs: testTimeLimitMs, setupCommand };
+  }
+
+  /** @throws GatewayError BUDGET_EXCEEDED, INSUFFICIENT_CREDITS unless a turn of each attempt can start */
+  async checkCredits({ tenantId, userId }: Person, sessionId: string, attempts: readonly NewAttempt[]): Promise<void> {
+    const amount = this.#reserved(attempts);
+    const purpose = attempts.length === 1 ? "the turn" : `the ${fromMicros(amount)} credits that ${attempts.length} attempts reserve`;
+    if (amount > 0) await this.#options.sessions.credits.checkCover({ tenantId, userId, sessionId }, amount, purpose);
+  }
+
+  async estimate(person: Person, request: ComparisonEstimateRequest): Promise<ComparisonEstimate> {
+    const { attempts } = request;
+    const repositoryId = await this.#repositoryOf(person, request);
+    for (const { agentType, settings } of attempts) {
+      checkSettingFields(settings);
+      (await this.#options.sessions.catalogue.of(person.tenantId, agentType)).check(agentType);
+    }
+    const { command } = await this.testSettings(person.tenantId, repositoryId);
+    const reservation = (some: readonly NewAttempt[]) => this.#reserved(some) > 0 && { reservedCredits: fromMicros(this.#reserved(some)) };
+    return {
+      ...reservation(attempts),
+      attempts: attempts.map((attempt) => ({ agentType: attempt.agentType, ...reservation([attempt]) })),
+      testRuns: command === null ? 0 : (attempts.length + 1) ** 2,
+      ...commandOrHint(repositoryId, command),
+    };
+  }
+
+  async #repositoryOf(person: Person, { sessionId, repositoryId, projectId }: ComparisonEstimateRequest): Promise<string | undefined> {
+    const { sessions, repositories, defaultsOf } = this.#options;
+    if (sessionId !== undefined) {
+      if (repositoryId !== undefined) throw invalidField("/repositoryId", "must not be combined with sessionId");
+      return (await sessions.records.findFor(person, sessionId)).record.source?.repositoryId;
+    }
+    if (repositoryId !== undefined) return found(await repositories.read(person.tenantId, repositoryId), "repository").id;
+    return projectId === undefined ? undefined : (await defaultsOf(person.tenantId, projectId)).source?.repositoryId;
+  }
+
+  /** In millionths of a credit. */
+  #reserved(attempts: readonly NewAttempt[]): number {
+    const { catalogue } = this.#options.sessions;
+    return attempts.reduce((sum, { agentType }) => sum + toMicros(catalogue.pricing(agentType)?.reserve ?? "0"), 0);
+  }
+}

@@ -1,0 +1,48 @@
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { People } from "../../identity/people/people-module.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { repositoriesModule } from "../repositories/repositories-module.ts";
+import { attemptForks } from "./attempt-forks.ts";
+import { attemptJob } from "./attempt-job.ts";
+import type { ComparisonFiles, ComparisonFilesOptions } from "./comparison-files.ts";
+import { ComparisonStore } from "./comparison-store.ts";
+import { ComparisonTerms, type ComparisonTermsOptions } from "./comparison-terms.ts";
+import { ComparisonsOperations } from "./comparisons-operations.ts";
+import { announceJob, attemptEnds, endJob } from "./session-jobs.ts";
+import { testJob } from "./test-job.ts";
+
+interface Needs {
+  readonly sessions: Sessions;
+  readonly people: People;
+  readonly settings: Pick<ComparisonTermsOptions, "defaultsOf">;
+  readonly repositories: ReturnType<typeof repositoriesModule>;
+}
+
+/** Serves comparisons: forks of a session that get one prompt, and test each other. */
+export function comparisonsModule(context: ModuleContext, { sessions, people, settings, repositories }: Needs) {
+  const { storage, log, now } = context;
+  const store = new ComparisonStore(storage, now);
+  const copyFromFork: ComparisonFilesOptions["copyFromFork"] = sessions.owners.define("comparison.base", async ({ record }, request) => {
+    const fork = await sessions.records.find(request.tenantId, request.forkId);
+    await sessions.git.checkpoints.copyFromFork(request.tenantId, record, fork.record, request);
+    return null;
+  });
+  let loaded: Promise<ComparisonFiles> | undefined;
+  const files = () => {
+    loaded ??= Promise.all([import("./comparison-files.ts"), import("./runs/test-runner.ts")]).then(
+      ([{ ComparisonFiles }, { TestRunner }]) => {
+        const runner = new TestRunner(context, sessions, repositories);
+        return new ComparisonFiles({ layout: storage.layout, store, sessions, runner, copyFromFork });
+      },
+    );
+    return loaded;
+  };
+  const parts = { store, storage, sessions, files, memberOf: people.memberOf, log };
+  const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, defaultsOf: settings.defaultsOf });
+  const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
+  return {
+    operations: { comparisons: new ComparisonsOperations({ ...parts, terms, forkAttempt, endAttempts, now }) },
+    jobs: [attemptJob(parts, forkAttempt), testJob(parts), endJob(endAttempts), announceJob(parts)],
+    stop: async () => (await loaded)?.close(),
+  } satisfies Module;
+}

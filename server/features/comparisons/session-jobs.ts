@@ -1,0 +1,65 @@
+import type { Comparison } from "../../../generated/gateway/types.ts";
+import { untilAborted } from "../../../packages/async/timeout.ts";
+import type { JobDefinition } from "../../core/jobs/job.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { openTurnsOf } from "../../sessions/leavers/stop-turns.ts";
+import { nullIfDeleted, stopTurn } from "../../sessions/owners/background-sessions.ts";
+import { type ComparisonParts, callFor } from "./comparison-parts.ts";
+import { ANNOUNCE_JOB, type ComparisonInput, END_JOB, type EndInput } from "./job-types.ts";
+import type { ComparisonKey } from "./stored-comparison.ts";
+
+const SHORT_JOB = { timeLimit: 120_000, waitsFor: "agents", removeWhenDone: true } as const;
+
+/** Applies a stop or a choice to the sessions of the attempts. */
+export type EndAttempts = (input: ComparisonKey & EndInput, signal?: AbortSignal) => Promise<void>;
+
+export function attemptEnds(parts: ComparisonParts): EndAttempts {
+  const { store, sessions } = parts;
+  // The request and the job both ask for it.
+  const archiving = new SerialQueue();
+  const end = sessions.owners.define<EndInput & { archives: boolean }, null>("comparison.end", async (session, input, signal) => {
+    const { sessionId, comparisonId, requester, archives } = input;
+    const turns = openTurnsOf(session).filter(({ clientTurnId }) => archives || clientTurnId?.startsWith(comparisonId));
+    await Promise.all(turns.map(({ turnId }) => stopTurn(session, turnId, requester.userId)));
+    if (!archives) return null;
+    await untilAborted(session.whenNoTurnRuns(), signal);
+    const call = await callFor(parts, input, requester, session);
+    await archiving.run(sessionId, () => sessions.sessions.archiveSession({ type: "archive_session", sessionId }, call));
+    return null;
+  });
+  return async (input, signal) => {
+    const { attempts = [], keptSessionId = null } = (await store.read(input))?.progress ?? {};
+    const ends = attempts.map(async ({ sessionId, step, fork }) => {
+      const archives = keptSessionId !== null && keptSessionId !== sessionId;
+      if (fork === "done" && (archives || step?.isStopped)) await end({ ...input, sessionId, archives }, signal).catch(nullIfDeleted);
+    });
+    // One session that fails must not keep the others running.
+    for (const result of await Promise.allSettled(ends)) if (result.status === "rejected") throw result.reason;
+  };
+}
+
+/** Returns the job that ends the attempts if the request could not. */
+export function endJob(endAttempts: EndAttempts): JobDefinition<EndInput> {
+  return { ...SHORT_JOB, type: END_JOB, run: (input, { tenantId, signal }) => endAttempts({ ...input, tenantId }, signal) };
+}
+
+export function announceJob({ store, sessions }: ComparisonParts): JobDefinition<ComparisonInput> {
+  const append = sessions.owners.define<ComparisonInput & Pick<Comparison, "state">, null>(
+    "comparison.announce",
+    async (session, { comparisonId, state }) => {
+      if (session.deletion !== null) return null;
+      session.append([{ type: "comparison.updated", comparisonId, state }]);
+      await session.log.whenPersisted();
+      return null;
+    },
+  );
+  return {
+    ...SHORT_JOB,
+    type: ANNOUNCE_JOB,
+    async run({ comparisonId }, { tenantId, signal }) {
+      const comparison = await store.read({ tenantId, comparisonId });
+      if (comparison === null) return;
+      await append({ tenantId, comparisonId, sessionId: comparison.sessionId, state: comparison.state }, signal).catch(nullIfDeleted);
+    },
+  };
+}

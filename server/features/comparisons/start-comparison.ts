@@ -1,0 +1,65 @@
+import { randomUUID } from "node:crypto";
+import type { NewComparison } from "../../../generated/gateway/types.ts";
+import { requirePermission } from "../../core/request/authorize.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { titleOf } from "../../sessions/session-title.ts";
+import type { Sessions } from "../../sessions/sessions-module.ts";
+import { attemptName } from "./attempt-names.ts";
+import type { Requester, StoredAttempt, StoredComparison, TestSettings } from "./stored-comparison.ts";
+
+export function requesterOf({ userId, key }: Membership): Requester {
+  return { userId, isAutomatic: key !== null };
+}
+
+/** Rejects a request for which a fork or its turn would be rejected, before anything is created. @throws GatewayError */
+export async function checkNewComparison({ forker, approvers, uploads }: Sessions, call: SessionCall, body: NewComparison): Promise<void> {
+  const { membership, session } = call;
+  const { tenantId, userId } = membership;
+  requirePermission(membership, "session:write");
+  session.assertChangeable();
+  const last = session.log.committedSeq;
+  if ((body.seq ?? 0) > last) throw invalidField("/seq", `must not exceed ${last}, the last event of the session`);
+  for (const { agentType, settings } of body.attempts) await forker.check(call, { agentType, ...(settings && { settings }) });
+  if (body.permissions === "allow") await approvers.admit({ tenantId, userId, creator: userId, action: "approve requests" });
+  for (const attachment of body.attachments ?? []) {
+    if ("data" in attachment || (await uploads.find(tenantId, attachment.fileId, { userId, upTo: "none" })) !== null) continue;
+    throw new GatewayError("FILE_NOT_FOUND", `There is no uploaded file with the ID ${attachment.fileId}.`);
+  }
+}
+
+/** Returns a comparison whose attempts have not begun. */
+export function newComparison(
+  { session, membership }: SessionCall,
+  body: NewComparison,
+  settings: TestSettings,
+  now: number,
+): StoredComparison {
+  const { text, seq = null, permissions = "ask" } = body;
+  const { id: sessionId, name, source } = session.record;
+  const attempts = body.attempts.map(
+    (attempt, index): StoredAttempt => ({
+      index,
+      sessionId: randomUUID(),
+      name: attemptName(attempt, body.attempts),
+      agentType: attempt.agentType,
+      ...(attempt.settings && { settings: attempt.settings }),
+      state: "starting",
+      fork: "planned",
+      step: { round: 1, kind: "task", requester: requesterOf(membership) },
+      snapshot: null,
+    }),
+  );
+  return {
+    id: randomUUID(),
+    sessionId,
+    state: "running",
+    task: { name: titleOf(text) ?? name, text, permissions, ...(source && { repositoryId: source.repositoryId }) },
+    progress: { round: 1, seq, settings, base: null, attempts, runs: [], isStopped: false, keptSessionId: null },
+    createdBy: membership.userId,
+    createdAt: now,
+    updatedAt: now,
+    version: 1,
+  };
+}
