@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
 import { ALL_CHECKS } from "./checks/all-checks.ts";
+import { COMPARISON_SCENARIO } from "./checks/comparison.ts";
 import { SHORT_SCENARIO } from "./checks/short-scenario.ts";
 import type { CheckResult } from "./expected-failures.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
@@ -33,7 +34,7 @@ async function startSuite({ target, ...options }: CheckPlan): Promise<Suite> {
     return { gateway: rig.gateway, checks: Object.entries(LLAMA_CHECKS).map(([name, check]) => [name, () => check(rig)]) };
   }
   const rig = await Rig.start({ ...options, agent: target });
-  const checks: Suite["checks"] = Object.entries({ ...SHORT_SCENARIO, ...ALL_CHECKS }).map(([name, check]) => [
+  const checks: Suite["checks"] = Object.entries({ ...SHORT_SCENARIO, ...COMPARISON_SCENARIO, ...ALL_CHECKS }).map(([name, check]) => [
     name,
     async () => {
       await rig.deleteSessions();

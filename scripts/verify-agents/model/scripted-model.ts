@@ -51,7 +51,7 @@ export class ScriptedModel {
   /** Whether somebody has entered `DEVICE_CODE`. */
   isCodeEntered = false;
   readonly requests: ModelRequest[] = [];
-  readonly #scripts: Step[][] = [];
+  readonly #scripts: ((model: string) => Step | undefined)[] = [];
   readonly #server = createServer((request, response) => {
     this.#serve(request, response).catch((error: Error) => {
       sendError(response, 400, error instanceof z.ZodError ? z.prettifyError(error) : error.message);
@@ -72,7 +72,14 @@ export class ScriptedModel {
 
   /** Adds a script. Returns the marker that selects it in a prompt. */
   script(steps: readonly Step[]): string {
-    return `[script-${this.#scripts.push([...steps]) - 1}]`;
+    return this.scriptByModel({ "": steps });
+  }
+
+  /** Like `script`, for agents that receive the same prompt. @param scripts by the prefix of the model's name */
+  scriptByModel(scripts: Readonly<Record<string, readonly Step[]>>): string {
+    const remaining = Object.entries(scripts).map(([prefix, steps]) => ({ prefix, steps: [...steps] }));
+    const next = (model: string) => remaining.find(({ prefix }) => model.startsWith(prefix))?.steps.shift();
+    return `[script-${this.#scripts.push(next) - 1}]`;
   }
 
   /** Rejects every key while a function runs. */
@@ -115,7 +122,7 @@ export class ScriptedModel {
         .matchAll(MARKER)
         .map(([, number]) => Number(number)),
     );
-    const step = this.#scripts[latest]?.shift() ?? { say: "Done." };
+    const step = this.#scripts[latest]?.(model) ?? { say: "Done." };
     if ("subagent" in step) return { usage: USAGE, call: toolCallFor({ delegate: `Explore ${this.script(step.subagent)}` }, tools) };
     return "say" in step ? { usage: USAGE, thought: step.think, text: step.say } : { usage: USAGE, call: toolCallFor(step, tools) };
   }

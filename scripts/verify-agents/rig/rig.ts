@@ -26,6 +26,9 @@ const POLL_MS = 100;
 export const IMPATIENT = "impatient";
 export const IDLE_MS = 1000;
 
+/** Entry of Claude Code beside the rig's agent, for comparisons. */
+export const SECOND_AGENT = "second";
+
 export interface RigOptions {
   readonly agent: AgentName;
   /** An empty folder for the gateway's data and the agent's home. */
@@ -77,7 +80,8 @@ export class Rig {
     const tapped = recordsMessages ? { command: process.execPath, args: [WIRETAP, command, ...args] } : {};
     const entry: AcpAgent = { runtime: "acp", ...setup.entry, ...tapped };
     const agentsFile = join(folder, "agents.json");
-    await writeFile(agentsFile, JSON.stringify({ [agent]: entry, [IMPATIENT]: { ...entry, idleMs: IDLE_MS } }));
+    const second: AcpAgent = { runtime: "acp", ...AGENTS.claude(model.url).entry };
+    await writeFile(agentsFile, JSON.stringify({ [agent]: entry, [IMPATIENT]: { ...entry, idleMs: IDLE_MS }, [SECOND_AGENT]: second }));
     const gateway = await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env: { ...env, AGENTS_FILE: agentsFile } });
     const rig = new Rig(agent, setup, model, gateway);
     await rig.client.connect();
