@@ -13,6 +13,7 @@ const FILES = await Promise.all([
   import("./commands/session-sharing.ts"),
   import("./commands/rewind.ts"),
   import("./commands/session-changes.ts"),
+  import("./commands/compare.ts"),
   import("./commands/repositories.ts"),
   import("./commands/pull-requests.ts"),
   import("./commands/projects.ts"),

@@ -159,6 +159,8 @@ function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<Session
       const failed = checks.filter((check) => check.state === "failed").map(({ name }) => `, ${name} failed`);
       return style("dim", `  ${harmless(`Pull request #${number} is ${state}${failed.join("")}: ${url}`)}`);
     }
+    case "comparison.updated":
+      return event.state === "ready" ? style("dim", `  A comparison is ready: diminuendo compare show ${event.comparisonId}`) : "";
     case "context.restored":
       return contextLine(event, style);
     case "sandbox.provisioning":

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
+import { stripVTControlCharacters } from "node:util";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { coloured, harmless, plain, type Style } from "./style.ts";
 
@@ -81,9 +82,10 @@ export async function printBody(response: Response): Promise<void> {
 
 /** Formats rows in columns. The last column is not padded. Pure. @param width columns of the terminal, which limit each line */
 export function columns(rows: readonly (readonly string[])[], width = Number.POSITIVE_INFINITY): string {
-  const widths = (rows[0] ?? []).map((_, index) => rows.reduce((widest, row) => Math.max(widest, row[index]?.length ?? 0), 0));
+  const lengthOf = (cell = "") => stripVTControlCharacters(cell).length;
+  const widths = (rows[0] ?? []).map((_, index) => rows.reduce((widest, row) => Math.max(widest, lengthOf(row[index])), 0));
   return rows
-    .map((row) => row.map((cell, index) => (index === row.length - 1 ? cell : cell.padEnd(widths[index] ?? 0))).join("  "))
+    .map((row) => row.map((cell, index) => (index === row.length - 1 ? cell : cell.padEnd((widths[index] ?? 0) + cell.length - lengthOf(cell)))).join("  "))
     .map((line) => (line.length <= width ? line : `${line.slice(0, width - 1)}…`))
     .join("\n");
 }

@@ -4,10 +4,11 @@ import { collect } from "./collect.ts";
 import { CommandError } from "./command.ts";
 import { oneLine } from "./style.ts";
 
-const FULL_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+export const FULL_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 /** Completes the prefix of an ID, to check its form. */
 const ZEROS = "00000000-0000-0000-0000-000000000000";
-const MIN_LENGTH = 4;
+/** Minimum length of the prefix of an ID. */
+export const MIN_LENGTH = 4;
 const SHORT_LENGTH = 8;
 const NAME_LENGTH = 60;
 /** Keys in the metadata of sessions that the gateway has started for a member. */

@@ -5,6 +5,7 @@ import { AGENT_REPORT_MUTANTS } from "./agent-report-mutants.ts";
 import { AGENT_START_MUTANTS } from "./agent-start-mutants.ts";
 import { AUTOMATION_MUTANTS } from "./automation-mutants.ts";
 import { BILLING_MUTANTS } from "./billing-mutants.ts";
+import { COMPARISON_MUTANTS } from "./comparison-mutants.ts";
 import { CHANGE_MUTANTS } from "./change-mutants.ts";
 import { CHECKPOINT_MUTANTS } from "./checkpoint-mutants.ts";
 import { CONCORDANCE_MUTANTS } from "./concordance-mutants.ts";
@@ -48,6 +49,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...AGENT_REPORT_MUTANTS,
   ...MCP_MUTANTS,
   ...CHANGE_MUTANTS,
+  ...COMPARISON_MUTANTS,
   ...FILE_VERSION_MUTANTS,
   ...CHECKPOINT_MUTANTS,
   ...ACTIVITY_MUTANTS,

@@ -472,3 +472,21 @@ interface Comparisons {
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE)
   stop(@path comparisonId: ComparisonId, ...IdempotentRequest): Comparison | Problem;
 }
+
+@requirements("rest-v2")
+enum ComparisonRules {
+  /** Starting a comparison with an unknown agent fails with `AGENT_NOT_FOUND`, and creates no comparison. */
+  `REST-COMPARISON-1`,
+
+  /**
+   * Each attempt runs the prompt with its own agent on its own files. Without a test command, the comparison becomes `ready` with the changes
+   * of each attempt, a `hint`, and no test runs.
+   */
+  `REST-COMPARISON-2`,
+
+  /** Keeping an attempt archives the sessions of the other attempts, and not its own. */
+  `REST-COMPARISON-3`,
+
+  /** Stopping a comparison stops the turns of its attempts. */
+  `REST-COMPARISON-4`,
+}

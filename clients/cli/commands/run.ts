@@ -1,10 +1,9 @@
 import { fstatSync } from "node:fs";
 import { text as textOf } from "node:stream/consumers";
-import type { Attachment, RestClient } from "#sdk";
 import { readSettings } from "../agent-settings.ts";
 import { type Options, UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
-import { type LocalFile, localFile, uploadLocalFile } from "../local-file.ts";
+import { ATTACH_OPTION, uploadAttachments } from "../attachments.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { readPipedInput, withInput } from "../piped-input.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../session-reference.ts";
@@ -18,7 +17,7 @@ const RUN_OPTIONS = {
   session: { type: "string", value: "ID", about: "run the turn in this session (default: create a session)", isSession: true },
   ...CONTINUE_OPTION,
   ...NEW_SESSION_OPTIONS,
-  attach: { type: "string", value: "FILE", about: "send this file with the prompt; repeat it for several", multiple: true },
+...ATTACH_OPTION,
   stdin: { type: "boolean", about: "wait for standard input beside PROMPT, however late it begins" },
   approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
   ...COMMON,
@@ -57,7 +56,7 @@ export const COMMANDS = [
       const sessionId = options.continue ? await latestSession(rest) : options.session;
       const [{ ScriptedTurn }, { unreachableFor }] = await Promise.all([import("./scripted-turn.ts"), import("../connection.ts")]);
       return withSocket(async (client) => {
-        const attachments = await upload(rest, options.attach);
+        const attachments = await uploadAttachments(rest, options.attach);
         if (file !== undefined) attachments.push({ fileId: (await rest.uploadFile(file)).id });
         if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
         const create = async () => client.createSession({ ...(await newSession(rest, options)), ...branchHintOf(prompt, options) });
@@ -91,17 +90,3 @@ function branchHintOf(
   return name !== undefined || source === undefined || words === undefined ? {} : { branchHint: words.join(" ") };
 }
 
-/** Uploads the files to send with the prompt. @throws UsageError */
-async function upload(rest: RestClient, paths: readonly string[]): Promise<Attachment[]> {
-  const files = await Promise.all(paths.map(fileAt));
-  const attachments: Attachment[] = [];
-  for (const file of files) attachments.push({ fileId: (await uploadLocalFile(rest, file)).id });
-  return attachments;
-}
-
-/** Opens a file. Its content is read when it is sent. @throws UsageError */
-async function fileAt(path: string): Promise<LocalFile> {
-  const file = await localFile(path);
-  if (file === null) throw new UsageError(`--attach cannot find the file ${path}.`);
-  return file;
-}

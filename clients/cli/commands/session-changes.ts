@@ -1,8 +1,9 @@
-import type { ChangedFile, ChangedFilePage, DeliveryReceipt } from "#sdk";
+import type { ChangedFilePage, DeliveryReceipt } from "#sdk";
 import { UsageError } from "../arguments.ts";
+import { formatChangedFiles, formatPath, formatTotals } from "../changed-files.ts";
 import { command } from "../command.ts";
 import { changesOf, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
-import { columns, printBody } from "../output.ts";
+import { printBody } from "../output.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
 
@@ -101,25 +102,14 @@ export const COMMANDS = [
   }),
 ];
 
-/** Quotes a path that has control characters. */
-function shown(path: string): string {
-  return harmless(/\p{Cc}/u.test(path) ? JSON.stringify(path) : path);
-}
-
 function table({ items, totals, commits, to }: ChangedFilePage): string {
-  const rowOf = ({ change, path, oldPath, additions, deletions, binary, mode, oldMode, uncommitted, hook }: ChangedFile) => {
-    const kind = oldMode === undefined ? mode !== "file" && mode : `${oldMode} to ${mode}`;
-    const notes = [kind, uncommitted && "uncommitted", hook && "hook"].filter(Boolean);
-    const name = oldPath === undefined ? shown(path) : `${shown(oldPath)} -> ${shown(path)}`;
-    return [change, binary ? "binary" : `+${additions} -${deletions}`, notes.length === 0 ? name : `${name} (${notes.join(", ")})`];
-  };
-  const summary = `${totals.files} ${totals.files === 1 ? "file" : "files"}, +${totals.additions} -${totals.deletions}, tree ${to}`;
+  const summary = `${formatTotals(totals)}, tree ${to}`;
   const log = commits.map(({ commit, subject }) => `${commit.slice(0, SHORT_HASH)} ${oneLine(subject, SUBJECT_LENGTH)}`);
-  return [columns(items.map(rowOf)), "", summary, ...log].join("\n");
+  return [formatChangedFiles(items), "", summary, ...log].join("\n");
 }
 
 function warningOf({ warning, skipped = [] }: ChangedFilePage): { warning?: string } {
-  const lines = skipped.map(({ path, reason }) => `${shown(path)} ${SKIP_REASONS[reason]}.`);
+  const lines = skipped.map(({ path, reason }) => `${formatPath(path)} ${SKIP_REASONS[reason]}.`);
   if (warning !== undefined) lines.push(harmless(warning));
   return lines.length === 0 ? {} : { warning: lines.join("\n") };
 }

@@ -1,0 +1,18 @@
+import type { Mutant } from "./mutant.ts";
+import { onHttp, replacedInBody } from "./tamper.ts";
+
+/** Servers that violate the requirements for comparisons. */
+export const COMPARISON_MUTANTS: readonly Mutant[] = [
+  onHttp({ name: "attempt-with-another-agent", rule: "REST-COMPARISON-1", about: "Replaces the unknown agent of an attempt." }, () => ({
+    request: (request) => (request.path.endsWith("/comparisons") ? replacedInBody(request, "no-such-agent", "echo") : request),
+  })),
+  onHttp({ name: "attempts-with-one-agent", rule: "REST-COMPARISON-2", about: "Runs every attempt with the same agent." }, () => ({
+    request: (request) => (request.path.endsWith("/comparisons") ? replacedInBody(request, '"echo"', '"scripted"') : request),
+  })),
+  onHttp({ name: "keep-only-stops", rule: "REST-COMPARISON-3", about: "Stops a comparison instead of keeping an attempt." }, () => ({
+    request: (request) => ({ ...request, path: request.path.replace(/(?<=\/comparisons\/[^/]+\/)keep$/, "stop") }),
+  })),
+  onHttp({ name: "comparison-ignores-stop", rule: "REST-COMPARISON-4", about: "Answers a stop, and lets the attempts continue." }, () => ({
+    request: (request) => /\/comparisons\/[^/]+\/stop$/.test(request.path) ? { ...request, method: "GET", path: request.path.replace(/\/stop$/, "") } : request,
+  })),
+];
