@@ -35,6 +35,10 @@ const VALUES: Record<string, string> = {
   from: "4b825dc642cb6eb9a060e54bf8d69288fbee4904",
   to: "9c1185a5c5e9fc54612808977ee8f548b2258d31",
 };
+/** Values that differ for the endpoints of one resource. */
+const VALUES_BY_RESOURCE: Record<string, Record<string, string>> = {
+  Comparisons: { comparisonId: "c41d7a52-90be-4e36-a1f8-5b7c2d9e0f13", runId: "1", from: "base", to: "base" },
+};
 const MODULES = { gateway: parameters, concordance: storeParameters } as unknown as Record<string, Record<string, Validator>>;
 
 const CASES = SPECS.flatMap((spec) => casesOf(spec, MODULES[spec.name] ?? {}));
@@ -46,7 +50,8 @@ function casesOf(spec: Spec, validators: Record<string, Validator>): [string, Ca
       const validator = Object.entries(validators).find(([key]) => key.toLowerCase() === exported)?.[1];
       if (validator === undefined) throw new Error(`There is no validator ${exported}.`);
       const required = all.filter((other) => other.in === parameter.in && other.required).map(({ wireName }) => wireName);
-      const others = Object.fromEntries(required.map((wireName) => [wireName, VALUES[wireName] ?? ""]));
+      const values = { ...VALUES, ...VALUES_BY_RESOURCE[resource] };
+      const others = Object.fromEntries(required.map((wireName) => [wireName, values[wireName] ?? ""]));
       const title = `${spec.name} ${resource}.${name} ${parameter.in} ${parameter.wireName}`;
       return [title, { parameter, schema: spec.resolved(parameter.schema), validate: validator, others }];
     }),

@@ -15,15 +15,18 @@ export function formatChangedFiles(files: readonly ChangedFile[]): string {
     const name = oldPath === undefined ? formatPath(path) : `${formatPath(oldPath)} -> ${formatPath(path)}`;
     return [change, binary ? "binary" : `+${additions} -${deletions}`, notes.length === 0 ? name : `${name} (${notes.join(", ")})`];
   };
-return columns(files.map(rowOf));
+  return columns(files.map(rowOf));
 }
 
 export function formatTotals({ files, additions, deletions }: ChangeTotals): string {
-return `${files} ${files === 1 ? "file" : "files"}, +${additions} -${deletions}`;
+  return `${files} ${files === 1 ? "file" : "files"}, +${additions} -${deletions}`;
 }
 
 /** Formats the difference of a file as a unified diff for standard output. */
-export function formatDiff({ path, oldPath = path, change, mode, oldMode, hunks, binary, tooLarge }: ChangedFile & FileDiff, style: Style): string {
+export function formatDiff(
+  { path, oldPath = path, change, mode, oldMode, hunks, binary, tooLarge }: ChangedFile & FileDiff,
+  style: Style,
+): string {
   const styled = (line: string) => (/^[+-]/.test(line) ? style(line.startsWith("+") ? "green" : "red", line) : line);
   return [
     ...(oldMode === undefined ? [] : [`${formatPath(path)}: ${oldMode} to ${mode}`]),

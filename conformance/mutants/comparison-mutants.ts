@@ -13,6 +13,7 @@ export const COMPARISON_MUTANTS: readonly Mutant[] = [
     request: (request) => ({ ...request, path: request.path.replace(/(?<=\/comparisons\/[^/]+\/)keep$/, "stop") }),
   })),
   onHttp({ name: "comparison-ignores-stop", rule: "REST-COMPARISON-4", about: "Answers a stop, and lets the attempts continue." }, () => ({
-    request: (request) => /\/comparisons\/[^/]+\/stop$/.test(request.path) ? { ...request, method: "GET", path: request.path.replace(/\/stop$/, "") } : request,
+    request: (request) =>
+      /\/comparisons\/[^/]+\/stop$/.test(request.path) ? { ...request, method: "GET", path: request.path.replace(/\/stop$/, "") } : request,
   })),
 ];

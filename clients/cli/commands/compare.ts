@@ -33,7 +33,8 @@ export const COMMANDS = [
   command({
     name: "compare start",
     about: "give one task to several agents, and let their attempts test each other",
-    details: "Without PROMPT, or with -, the prompt is read from standard input. It exits with 1 if no attempt completes, and with 5 if the comparison is stopped.",
+    details:
+      "Without PROMPT, or with -, the prompt is read from standard input. It exits with 1 if no attempt completes, and with 5 if the comparison is stopped.",
     example: 'diminuendo compare start "Fix the login" --source . --agent claude,model=opus --agent codex',
     arguments: [{ name: "PROMPT", isOptional: true }],
     options: { ...START_OPTIONS, ...DETACH_OPTION, ...COMMON },
@@ -48,12 +49,22 @@ export const COMMANDS = [
     example: "diminuendo compare list --state ready",
     options: {
       session: { type: "string", value: "ID", about: "only those that began in this session, or have it as an attempt", isSession: true },
-      state: { type: "string", value: "STATE", about: "only those in this state", choices: ["running", "testing", "ready", "stopped", "kept"] },
+      state: {
+        type: "string",
+        value: "STATE",
+        about: "only those in this state",
+        choices: ["running", "testing", "ready", "stopped", "kept"],
+      },
       ...COMMON,
     },
     async run({ options: { session: sessionId, state }, rest }) {
       const found = await collect(rest.comparisons.list({ ...(sessionId !== undefined && { sessionId }), ...(state && { state }) }));
-      const rowOf = (each: Comparison) => [shortId(each.id), each.state, each.attempts.map(({ agentType }) => agentType).join(", "), oneLine(each.name, NAME_LENGTH)];
+      const rowOf = (each: Comparison) => [
+        shortId(each.id),
+        each.state,
+        each.attempts.map(({ agentType }) => agentType).join(", "),
+        oneLine(each.name, NAME_LENGTH),
+      ];
       return listing(found, ["ID", "STATE", "AGENTS", "TASK"], rowOf, "No comparisons. Start one with: diminuendo compare start");
     },
   }),
@@ -80,7 +91,8 @@ export const COMMANDS = [
       const row = findSide(comparison, code) === BASE ? comparison.base : findAttempt(comparison, code);
       const column = findSide(comparison, tests);
       const cell = row.tests.find(({ of }) => of === column);
-      if (cell === undefined) throw new CommandError(harmless(comparison.hint ?? `The code of ${code} has no run with the tests of ${tests}.`));
+      if (cell === undefined)
+        throw new CommandError(harmless(comparison.hint ?? `The code of ${code} has no run with the tests of ${tests}.`));
       const { body: run } = await rest.comparisons.readRun({ comparisonId: comparison.id, runId: cell.id });
       return { json: run, ...(run.output !== "" && { text: printable(run.output).replace(/\n$/, "") }), footer: formatRun(run) };
     },
@@ -161,6 +173,10 @@ export const COMMANDS = [
   }),
 ];
 
-async function resultOfRound(clients: Pick<Clients, "rest" | "gateway">, comparison: Comparison, { detach }: { detach: boolean }): Promise<Result> {
+async function resultOfRound(
+  clients: Pick<Clients, "rest" | "gateway">,
+  comparison: Comparison,
+  { detach }: { detach: boolean },
+): Promise<Result> {
   return detach ? { json: comparison, text: comparison.id } : followComparison(clients, comparison);
 }

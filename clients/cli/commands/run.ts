@@ -2,8 +2,8 @@ import { fstatSync } from "node:fs";
 import { text as textOf } from "node:stream/consumers";
 import { readSettings } from "../agent-settings.ts";
 import { type Options, UsageError } from "../arguments.ts";
-import { command } from "../command.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../attachments.ts";
+import { command } from "../command.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { readPipedInput, withInput } from "../piped-input.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../session-reference.ts";
@@ -17,7 +17,7 @@ const RUN_OPTIONS = {
   session: { type: "string", value: "ID", about: "run the turn in this session (default: create a session)", isSession: true },
   ...CONTINUE_OPTION,
   ...NEW_SESSION_OPTIONS,
-...ATTACH_OPTION,
+  ...ATTACH_OPTION,
   stdin: { type: "boolean", about: "wait for standard input beside PROMPT, however late it begins" },
   approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
   ...COMMON,
@@ -89,4 +89,3 @@ function branchHintOf(
   const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, 5);
   return name !== undefined || source === undefined || words === undefined ? {} : { branchHint: words.join(" ") };
 }
-

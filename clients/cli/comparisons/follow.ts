@@ -15,7 +15,11 @@ const RECONNECT_TIMEOUT_MS = 60_000;
 /** Returns a comparison as the result of a command. */
 export function comparisonResult(comparison: Comparison): Result {
   const advice = adviceFor(comparison);
-  return { json: comparison, text: formatComparison(comparison, styleOf(process.stdout)), ...(advice.length > 0 && { footer: `\n${advice.join("\n")}` }) };
+  return {
+    json: comparison,
+    text: formatComparison(comparison, styleOf(process.stdout)),
+    ...(advice.length > 0 && { footer: `\n${advice.join("\n")}` }),
+  };
 }
 
 /** Shows the progress of a comparison on standard error until it has ended, and returns its result. */
@@ -41,7 +45,9 @@ function notesOf({ id, attempts }: Comparison): string[] {
   return [
     `The comparison continues after Ctrl-C. Stop it with: diminuendo compare stop ${shortId(id)}`,
     ...attempts.flatMap((attempt, index) =>
-      attempt.state === "waiting" ? `${labelOf(attempt, index)} needs an answer: diminuendo chat --session ${shortId(attempt.sessionId)}` : [],
+      attempt.state === "waiting"
+        ? `${labelOf(attempt, index)} needs an answer: diminuendo chat --session ${shortId(attempt.sessionId)}`
+        : [],
     ),
   ];
 }

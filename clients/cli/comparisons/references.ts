@@ -17,7 +17,8 @@ export async function findComparison(rest: RestClient, text: string): Promise<Co
   if (FULL_ID.test(prefix)) return read(prefix);
   if (prefix.length < MIN_LENGTH) throw new UsageError(`COMPARISON must be an ID, or at least its first ${MIN_LENGTH} characters.`);
   const [found, other] = (await collect(rest.comparisons.list())).filter(({ id }) => id.startsWith(prefix));
-  if (found === undefined) throw new CommandError(`No comparison has an ID that begins with ${text}. List them with: diminuendo compare list`);
+  if (found === undefined)
+    throw new CommandError(`No comparison has an ID that begins with ${text}. List them with: diminuendo compare list`);
   if (other !== undefined) throw new UsageError(`Several comparisons have an ID that begins with ${text}. Give more of it.`);
   return read(found.id);
 }
@@ -36,9 +37,13 @@ export function labelOf({ name }: Attempt, index: number): string {
 export function findAttempt({ attempts }: Comparison, text: string): Attempt {
   const lettered = attempts.find((_, index) => letterOf(index) === text.toUpperCase());
   if (lettered !== undefined) return lettered;
-  const [found, other] = attempts.filter(({ name, sessionId }) => name === text || (text.length >= MIN_LENGTH && sessionId.startsWith(text.toLowerCase())));
+  const [found, other] = attempts.filter(
+    ({ name, sessionId }) => name === text || (text.length >= MIN_LENGTH && sessionId.startsWith(text.toLowerCase())),
+  );
   if (found !== undefined && other === undefined) return found;
-  throw new UsageError(`${text} names ${found ? "several attempts" : "no attempt"}. Give the letter of one: ${attempts.map(labelOf).join(", ")}.`);
+  throw new UsageError(
+    `${text} names ${found ? "several attempts" : "no attempt"}. Give the letter of one: ${attempts.map(labelOf).join(", ")}.`,
+  );
 }
 
 /** Returns `base`, or the session ID of the attempt that a text names. Pure. @throws UsageError */
@@ -49,7 +54,8 @@ export function findSide(comparison: Comparison, text: string): string {
 /** Reads a value of `--agent`, such as `codex,mode=auto,name=Fast`. Pure. @throws UsageError */
 export function readAttempt(text: string): NewAttempt {
   const [agentType = "", ...pairs] = text.split(/,(?=[^,=]+=)/);
-  if (!/^[^,=]+$/.test(agentType)) throw new UsageError(`--agent must have the form TYPE[,ID=VALUE…], not ${text}. Repeat it for each attempt.`);
+  if (!/^[^,=]+$/.test(agentType))
+    throw new UsageError(`--agent must have the form TYPE[,ID=VALUE…], not ${text}. Repeat it for each attempt.`);
   const [name, mode] = ["name=", "mode="].map((key) => pairs.findLast((pair) => pair.startsWith(key))?.slice(key.length));
   const option = pairs.filter((pair) => !/^(name|mode)=/.test(pair));
   return { agentType, ...(name !== undefined && { name }), ...readSettings({ mode, option }) };

@@ -57,9 +57,13 @@ export function adviceFor({ id, hint, state, testCommand, repositoryId, attempts
   const lines = hint === undefined ? [] : [harmless(hint)];
   if (state !== "ready") return lines;
   if (testCommand === undefined && repositoryId !== undefined) {
-    lines.push(`Add one with: diminuendo repositories update ${repositoryId} --test COMMAND`, `Then run: diminuendo compare retest ${reference}`);
+    lines.push(
+      `Add one with: diminuendo repositories update ${repositoryId} --test COMMAND`,
+      `Then run: diminuendo compare retest ${reference}`,
+    );
   }
-  if (attempts.some(({ tests }) => tests.some(({ passed }) => !passed))) lines.push(`Open a cell with: diminuendo compare output ${reference} CODE TESTS`);
+  if (attempts.some(({ tests }) => tests.some(({ passed }) => !passed)))
+    lines.push(`Open a cell with: diminuendo compare output ${reference} CODE TESTS`);
   return [...lines, `Keep an attempt with: diminuendo compare keep ${reference} LETTER`];
 }
 
@@ -83,7 +87,10 @@ function detailsOf({ path, change, removedTests, skippedTests }: TestChange): st
 }
 
 function formatMatrix({ base, attempts }: Comparison, style: Style): string {
-  const sides = [{ sessionId: BASE, label: BASE, ...base }, ...attempts.map((attempt, index) => ({ ...attempt, label: labelOf(attempt, index) }))];
+  const sides = [
+    { sessionId: BASE, label: BASE, ...base },
+    ...attempts.map((attempt, index) => ({ ...attempt, label: labelOf(attempt, index) })),
+  ];
   const rows = sides.map(({ sessionId: code, label, tests }) => [
     label,
     ...sides.map(({ sessionId }) => {

@@ -14,8 +14,18 @@ import { formatEstimate } from "./report.ts";
 
 /** Options that choose the attempts, and the files that they begin with. */
 export const PLAN_OPTIONS = {
-  agent: { type: "string", value: "TYPE[,ID=VALUE…]", about: "agent of an attempt, with its name, mode, model or other options; give two to four", multiple: true },
-  session: { type: "string", value: "ID", about: "begin with the conversation and files of this session (default: a new task)", isSession: true },
+  agent: {
+    type: "string",
+    value: "TYPE[,ID=VALUE…]",
+    about: "agent of an attempt, with its name, mode, model or other options; give two to four",
+    multiple: true,
+  },
+  session: {
+    type: "string",
+    value: "ID",
+    about: "begin with the conversation and files of this session (default: a new task)",
+    isSession: true,
+  },
   ...CONTINUE_OPTION,
   ...SOURCE_OPTIONS,
   project: NEW_SESSION_OPTIONS.project,
@@ -34,7 +44,8 @@ export const START_OPTIONS = {
 export async function planComparison(rest: RestClient, options: OptionValues<typeof PLAN_OPTIONS>) {
   const attempts = options.agent.map(readAttempt);
   const [first, second] = attempts;
-  if (first === undefined || second === undefined) throw new UsageError("Give --agent for each attempt, at least twice. diminuendo agents lists them.");
+  if (first === undefined || second === undefined)
+    throw new UsageError("Give --agent for each attempt, at least twice. diminuendo agents lists them.");
   const chosenBy = sessionOptionOf(options);
   if (chosenBy !== null && (options.source ?? options.project) !== undefined) {
     throw new UsageError(`--source and --project apply only to a new task. Omit them with ${chosenBy}.`);
@@ -42,13 +53,22 @@ export async function planComparison(rest: RestClient, options: OptionValues<typ
   const sessionId = options.continue ? await latestSession(rest) : options.session;
   const { source } = await readSource(rest, options);
   const project = options.project === undefined ? {} : { projectId: options.project };
-  const body = { attempts, ...project, ...(sessionId !== undefined && { sessionId }), ...(source && { repositoryId: source.repositoryId }) };
+  const body = {
+    attempts,
+    ...project,
+    ...(sessionId !== undefined && { sessionId }),
+    ...(source && { repositoryId: source.repositoryId }),
+  };
   const { body: estimate } = await rest.comparisons.estimate({ body });
   return { attempts, estimate, sessionId, newSession: { agentType: first.agentType, ...project, ...(source && { source }) } };
 }
 
 /** Shows the estimate, and starts a comparison. Returns null if the user declines. @throws UsageError */
-export async function startComparison(rest: RestClient, prompt: string, options: OptionValues<typeof START_OPTIONS>): Promise<Comparison | null> {
+export async function startComparison(
+  rest: RestClient,
+  prompt: string,
+  options: OptionValues<typeof START_OPTIONS>,
+): Promise<Comparison | null> {
   const { turn, visibility } = options;
   const isNew = sessionOptionOf(options) === null;
   if (isNew && turn !== undefined) throw new UsageError("--turn requires --session or --continue.");

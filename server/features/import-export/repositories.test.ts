@@ -31,7 +31,8 @@ test("a session moves with its repository, and its next turn has the remote, the
   const [here, there] = [await started(), await started()];
   const location = await createRepository({ ".gitignore": ".cache/\n", "a.txt": "a\n", "test/node_modules/b.js": "b\n" });
   const setupCommand = "mkdir -p .cache && echo done >> .cache/setup";
-  const { id: repositoryId } = await here.ada.call("POST", "repositories", { kind: "folder", location, setupCommand });
+  const tests = { testCommand: "npm test", testPaths: ["checks/"], testTimeLimitMs: 5000 };
+  const { id: repositoryId } = await here.ada.call("POST", "repositories", { kind: "folder", location, setupCommand, ...tests });
   const { id } = await here.ada.call("POST", "sessions", { agentType: "shell", source: { repositoryId } });
   const state = await here.shell(
     id,
@@ -49,6 +50,7 @@ test("a session moves with its repository, and its next turn has the remote, the
 
   const imported = await there.ada.import(archive);
   expect([imported.problems, countsOf(imported)]).toEqual([[], { sessions: "1 done", repositories: "1 done" }]);
+  expect(await there.ada.call("GET", `repositories/${repositoryId}`)).toMatchObject(tests);
   expect((await there.ada.export()).report?.contentHash).toBe(report?.contentHash);
   const more = `cat .cache/setup .git/lfs/objects/*/*/${hash}; git fetch -q origin && git commit -qm More && git rev-list --count HEAD`;
   expect(await there.shell(id, `${STATE}; ${more}`)).toBe(`${state}\ndone\nlarge3`);
