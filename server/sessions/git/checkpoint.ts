@@ -84,7 +84,8 @@ function isSkippedPath(value: unknown): value is SkippedPath {
   return isRecord(value) && typeof value["path"] === "string" && SKIP_REASONS.has(value["reason"]);
 }
 
-function commitOf(tree: string, parents: readonly string[], message: string): GitObject {
+/** Returns a commit with a fixed author and time. Pure. */
+export function commitOf(tree: string, parents: readonly string[], message: string): GitObject {
   const lines = [
     `tree ${tree}`,
     ...parents.map((parent) => `parent ${parent}`),

@@ -26,7 +26,8 @@ import { setEntries } from "../../repositories/deliveries/overlay-tree.ts";
 import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 
-export interface RunServices extends Pick<SessionParts, "git" | "provisions" | "catalogue"> {
+export interface RunServices extends Pick<SessionParts, "provisions" | "catalogue"> {
+  readonly git: Pick<SessionParts["git"], "sandboxes">;
   readonly layout: Layout;
   readonly filler: Pick<WorkspaceFiller, "fill">;
   readonly repositories: Pick<SessionRepositories, "end">;
@@ -132,7 +133,7 @@ export class RunWorkspace {
     const [tenantId, session, workspace] = [this.#tenantId, this.#session, this.#workspace];
     const filesPlaced = async () => undefined;
     const given = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal: command.signal, isTerminal: true });
-    const environment = { ...given.environment, ...(command.name === "test" && TEST_ENVIRONMENT) };
+    const environment = { ...given.environment, npm_config_update_notifier: "false", ...(command.name === "test" && TEST_ENVIRONMENT) };
     // An agent may have written its key to a file.
     const secrets = [...given.secrets, ...[...catalogue.entries.keys()].flatMap((agentType) => catalogue.secrets(agentType))];
     return runCommand({ entry: undefined, workspace, provisions: { ...given, environment, secrets }, log }, command);

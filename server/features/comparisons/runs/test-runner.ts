@@ -9,6 +9,11 @@ import { RunGroup } from "./run-group.ts";
 import type { RunServices } from "./run-workspace.ts";
 import type { TestRunRequest, TestRunResult } from "./test-run.ts";
 
+interface RunnerContext extends Pick<ModuleContext, "log"> {
+  readonly storage: Pick<ModuleContext["storage"], "layout">;
+  readonly config: Pick<ModuleContext["config"], "devMode">;
+}
+
 interface OpenGroup {
   readonly group: RunGroup;
   readonly runs: Set<Promise<unknown>>;
@@ -30,8 +35,13 @@ export class TestRunner {
   readonly #stop = new AbortController();
 
   constructor(
-    { storage, config, log }: Pick<ModuleContext, "storage" | "config" | "log">,
-    { git, provisions, catalogue, sandboxPolicy }: Pick<SessionParts, "git" | "provisions" | "catalogue" | "sandboxPolicy">,
+    { storage, config, log }: RunnerContext,
+    {
+      git,
+      provisions,
+      catalogue,
+      sandboxPolicy,
+    }: Pick<RunServices, "git"> & Pick<SessionParts, "provisions" | "catalogue" | "sandboxPolicy">,
     { filler, repositories }: Pick<RunServices, "filler" | "repositories">,
   ) {
     this.#services = { layout: storage.layout, git, provisions, catalogue, filler, repositories, log };
