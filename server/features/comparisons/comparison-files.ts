@@ -136,6 +136,11 @@ export class ComparisonFiles {
     return feedbackPrompt(command, await Promise.all(failures));
   }
 
+  /** Removes the set-ups that the runs of a comparison have shared. */
+  release(comparisonId: string): Promise<void> {
+    return this.#options.runner.release(comparisonId);
+  }
+
   /** Ends all test runs. */
   close(): Promise<void> {
     return this.#options.runner.close();

@@ -31,7 +31,8 @@ export function testJob({ store, files, log }: ComparisonParts): JobDefinition<R
         .test(tenantId, comparison, cell, signal)
         .catch((error: unknown): RunResult => ({ status: "error", message: lastingFailure(error, context, log), output: "" }));
       signal.throwIfAborted();
-      await store.change(key, update(result), () => [storeOutput(comparisonId, runId, output)]);
+      const changed = await store.change(key, update(result), () => [storeOutput(comparisonId, runId, output)]);
+      if (changed?.state !== "running" && changed?.state !== "testing") await (await files()).release(comparisonId);
     },
   };
 }

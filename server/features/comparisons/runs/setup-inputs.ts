@@ -12,6 +12,8 @@ export type SetupInputs = ReadonlyMap<string, boolean>;
 /** Files that tools look up by name. Looking for a missing file leaves no trace. */
 const LOOKED_UP =
   /^\.|^[^.]*$|^(setup\.py|build\.rs)$|\.config\.|\.(json|toml|ya?ml|lockb?|txt|in|cfg|ini|mod|sum|work|xml|gradle|kts|gyp|sh)$/;
+/** Setuptools lists their folders, but only the runner collects them. */
+const PYTHON_TEST = /(^|\/)tests?\/test_[^/]*\.py$/;
 const PROBE = ".git/HEAD";
 
 /**
@@ -44,7 +46,7 @@ export async function watchInputs(workspace: string, files: readonly string[]): 
 export function affectsSetup(inputs: SetupInputs, { path, before, after }: Omit<TreeChange, "bytes">): boolean {
   const isPlain = [before, after].every((file) => file === null || file.mode.startsWith("100"));
   if (!isPlain || basename(path).startsWith(".git") || (before !== null && inputs.get(path) !== false)) return true;
-  if (before !== null && after !== null) return false;
+  if ((before !== null && after !== null) || PYTHON_TEST.test(path)) return false;
   return LOOKED_UP.test(basename(path)) || inputs.get(foldersOf(path).find((folder) => inputs.has(folder)) ?? ".") !== false;
 }
 

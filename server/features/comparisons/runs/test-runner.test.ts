@@ -61,6 +61,7 @@ test.each([
   ["src/deep/new.js", true],
   ["package-lock.json", true],
   ["test/deep/new.js", false],
+  ["src/tests/test_new.py", false],
 ])("a new file %s affects a set-up that has listed src: %s", (path, expected) => {
   const inputs = new Map(Object.entries({ ".": false, src: true, test: false }));
   expect(affectsSetup(inputs, { path, before: null, after: { mode: "100644", id: "" } })).toBe(expected);
