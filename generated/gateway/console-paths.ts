@@ -5,6 +5,7 @@ export const CONSOLE_PATHS: readonly string[] = [
   "/automation-runs/*",
   "/automations",
   "/automations/*",
+  "/comparisons/*",
   "/inbox",
   "/new-room",
   "/operations",

@@ -4,6 +4,7 @@ export * from "./access/pages.ts";
 export * from "./agents/pages.ts";
 export * from "./audit/pages.ts";
 export * from "./automations/pages.ts";
+export * from "./comparisons/pages.ts";
 export * from "./conversation/pages.ts";
 export * from "./credentials/pages.ts";
 export * from "./files/pages.ts";

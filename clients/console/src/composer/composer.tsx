@@ -42,6 +42,8 @@ interface ComposerProps {
   /** Further controls, after the one for files. */
   readonly children?: ComponentChildren;
   readonly autoFocus?: boolean;
+  /** Text of the button that sends. Default: an arrow. */
+  readonly action?: string;
 }
 
 /** Length of the part of a waiting message that is drawn. The style sheet cuts it sooner, with an ellipsis. */
@@ -59,6 +61,7 @@ export function Composer({
   onStop,
   children,
   autoFocus = false,
+  action,
 }: ComposerProps): JSX.Element {
   const { draft, sending, problem } = messageOf(id);
   const files = filesOf(id);
@@ -175,8 +178,14 @@ export function Composer({
               {preferences.value.shortcuts && <Key name="Esc" />}
             </button>
           )}
-          <button type="submit" class="send" aria-label={text.send} title={text.send} disabled={isEmpty || isSending}>
-            <Icon name="up" size={18} />
+          <button
+            type="submit"
+            class={action ? "button primary" : "send"}
+            aria-label={action ?? text.send}
+            title={action ?? text.send}
+            disabled={isEmpty || isSending}
+          >
+            {action ?? <Icon name="up" size={18} />}
           </button>
         </span>
       </div>

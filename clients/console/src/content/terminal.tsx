@@ -63,7 +63,8 @@ function SaveOutput({ start, terminalId, size }: { start: TurnStarted; terminalI
   );
 }
 
-function colored(output: string): (JSX.Element | ReturnType<typeof visibleText>)[] {
+/** Draws text in the colours of its escape sequences. */
+export function colored(output: string): (JSX.Element | ReturnType<typeof visibleText>)[] {
   if (!output.includes("\u001b")) return [visibleText(output)];
   return Anser.ansiToJson(output, { use_classes: true, remove_empty: true }).map(({ content, fg, bg, decorations }) => {
     const classes = [fg, bg === null || bg === undefined ? null : `${bg}-bg`, ...decorations].filter(Boolean).join(" ");

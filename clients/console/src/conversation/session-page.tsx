@@ -33,6 +33,7 @@ import { Failure } from "../ui/failure.tsx";
 import { later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { comparedTurn } from "./compared-turn.ts";
 import { ContextMeter } from "./context-meter.tsx";
 import { QueueList } from "./queue-list.tsx";
 import { hasRepository, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
@@ -43,6 +44,8 @@ import { Turn } from "./turn.tsx";
 import { useShownTurn } from "./use-shown-turn.ts";
 
 const PersonalNote = later(async () => (await import("../composer/personal-note.tsx")).PersonalNote);
+const CompareTurn = later(async () => (await import("../comparisons/compare-turn.tsx")).CompareTurn, true);
+const ComparisonLinks = later(async () => (await import("../comparisons/comparison-links.tsx")).ComparisonLinks, true);
 const RewindDialog = later(async () => (await import("../review/rewind-dialog.tsx")).RewindDialog, true);
 
 function rewind(turn: TurnView | null): void {
@@ -73,6 +76,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
       {session !== undefined && <SessionHeader session={session} view={view} changes={changes} pane={pane} />}
       {!pane.isCovering && (
         <div class="session-main">
+          {view !== null && <ComparisonLinks key={`comparisons ${sessionId}`} sessionId={sessionId} />}
           {view === null ? (
             <div class="scroll-frame">
               <div class="column">
@@ -91,6 +95,9 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
       {isBeside && <Splitter label={text.paneWidth} orientation="vertical" share={paneWidth} />}
       {pane.visited.length > 0 && session !== undefined && view !== null && (
         <Pane key={sessionId} session={session} view={view} pane={pane} changes={changes} />
+      )}
+      {comparedTurn.value?.sessionId === sessionId && session !== undefined && (
+        <CompareTurn session={session} seq={comparedTurn.value.seq} />
       )}
       {rewinding.value !== null && session !== undefined && view !== null && (
         <RewindDialog session={session} view={view} turn={rewinding.value} onClose={() => rewind(null)} />

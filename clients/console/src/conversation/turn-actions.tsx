@@ -9,6 +9,7 @@ import { open, route } from "../page/router.ts";
 import { text as general } from "../texts/en.ts";
 import { turnText as text } from "../texts/turn.ts";
 import { Link } from "../ui/link.tsx";
+import { comparedTurn } from "./compared-turn.ts";
 
 interface TurnActionsProps {
   readonly turn: TurnView;
@@ -28,6 +29,18 @@ export function TurnActions({ turn, end, onRewind, children }: TurnActionsProps)
         </Link>
       )}
       {may("session:create") && <ForkButton end={end} />}
+      {may("session:create") && may("session:write") && (
+        <button
+          type="button"
+          class="quiet"
+          title={text.compareWhy}
+          onClick={() => {
+            comparedTurn.value = end;
+          }}
+        >
+          {text.compare}
+        </button>
+      )}
       {onRewind !== undefined && (
         <button type="button" class="quiet" title={general.rewindWhy} onClick={() => onRewind(turn)}>
           {general.rewind}

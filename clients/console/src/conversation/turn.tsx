@@ -16,6 +16,7 @@ import { outcomeOf } from "../requests/outcome.ts";
 import { text } from "../texts/en.ts";
 import { clockTime, duration } from "../texts/format.ts";
 import { turnText } from "../texts/turn.ts";
+import { usageCost } from "../texts/usage-cost.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -234,10 +235,9 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
       </div>
     );
   }
-  const { inputTokens, cachedInputTokens = 0, cacheWriteTokens = 0, outputTokens, cost, credits, unchargedCredits } = end.usage;
+  const { inputTokens, cachedInputTokens = 0, cacheWriteTokens = 0, outputTokens } = end.usage;
   const reason = end.type === "turn_stopped" ? text.stopped : text.endings[end.stopReason];
-  const price = credits !== undefined ? text.credits(credits) : cost === undefined ? "" : `${cost.amount} ${cost.currency}`;
-  const facts = [reason, took, text.tokens(inputTokens + outputTokens), price, unchargedCredits && text.unchargedCredits(unchargedCredits)];
+  const facts = [reason, took, text.tokens(inputTokens + outputTokens), usageCost(end.usage)];
   return (
     <footer class="turn-end">
       <span title={text.cacheUse(cachedInputTokens, cacheWriteTokens)}>{facts.filter(Boolean).join(" · ")}</span>

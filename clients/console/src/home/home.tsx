@@ -11,6 +11,7 @@ import { decisions } from "../gateway/inbox.ts";
 import { chosenMcpNames, chosenMcpServers } from "../gateway/mcp-servers.ts";
 import { connected } from "../gateway/patience.ts";
 import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
+import { runTurn } from "../gateway/run-turn.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import { draftOf, focusComposer } from "../page/drafts.ts";
 import { prefer, preferences } from "../page/preferences.ts";
@@ -26,7 +27,7 @@ import { Drawing, Icon } from "../ui/icon.tsx";
 import { Later, later } from "../ui/later.tsx";
 import { McpChoice } from "./mcp-choice.tsx";
 import { SandboxNotice } from "./sandbox-notice.tsx";
-import { startTask } from "./start-task.ts";
+import { startTask, type TaskOptions } from "./start-task.ts";
 import { taskSettings } from "./task-choices.ts";
 import { TaskSettings, TaskSettingsControls } from "./task-settings.tsx";
 
@@ -37,6 +38,8 @@ const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadSources = () => import("../repositories/source-bar.tsx");
 const SourceBar = later(async () => (await loadSources()).SourceBar, true);
 const WorkplaceNote = later(async () => (await loadSources()).WorkplaceNote, true);
+const CompareTask = later(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
+const OpenComparisons = later(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
 const SetupOffer = later(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
 
 /** What needs the person, and the field for a new task. On a phone it is also the list of sessions. */
@@ -83,6 +86,7 @@ export function Home(): JSX.Element {
           {isNew && may("session:create") && <FirstSteps />}
           {hasOnlyDemos && may("session:create") && sessions.value !== null && <SetupOffer isFirstVisit={isNew} />}
         </div>
+        {sessions.value !== null && !isNew && <OpenComparisons />}
       </div>
     </div>
   );
@@ -92,14 +96,15 @@ function NewTask(): JSX.Element {
   const known = agents.value ?? [];
   const chosen = chosenAgent();
   const [isPrivate, setPrivate] = useState(false);
-  const start = async ({ text: prompt, attachments }: Message) => {
+  const [isComparing, setComparing] = useState(false);
+  const optionsOf = async (prompt: string): Promise<TaskOptions> => {
     const repository = chosenRepository.value;
     const project = chosenProject.value;
     if (agents.value === null) await connected().then(loadAgents);
     const source = await (await loadSources()).sourceOfTask(prompt);
     const agent = chosenAgent();
     const settings = agent && taskSettings.all.value.get(agent.agentType);
-    const taskOptions = {
+    return {
       ...(agent === undefined ? {} : { agentType: agent.agentType }),
       ...(isPrivate ? { visibility: "private" as const } : {}),
       ...(settings === undefined ? {} : { settings }),
@@ -109,11 +114,9 @@ function NewTask(): JSX.Element {
       ...(Object.keys(chosenMcpServers.value).length === 0 ? {} : { mcpServers: chosenMcpServers.value }),
       ...(chosenMcpNames.value.length === 0 ? {} : { mcpServerNames: chosenMcpNames.value }),
     };
-    const sessionId = await startTask(taskOptions, prompt, attachments);
-    chosenMcpServers.value = {};
-    chosenMcpNames.value = [];
-    chosenRepository.value = null;
-    chosenProject.value = null;
+  };
+  const start = async ({ text: prompt, attachments }: Message) => {
+    const sessionId = await startTask(await optionsOf(prompt), (id) => runTurn(id, prompt, attachments));
     await loadSessionPage().catch(() => undefined);
     open({ page: "conversation", sessionId });
   };
@@ -161,8 +164,14 @@ function NewTask(): JSX.Element {
             <Drawing node={Lock} size={14} /> {isPrivate && text.private}
           </button>
           <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
+          <button type="button" class="choice-chip" onClick={() => setComparing(true)}>
+            <Icon name="plus" size={14} /> {navigationText.compare}
+          </button>
         </Composer>
       </div>
+      {isComparing && chosen !== undefined && (
+        <CompareTask draft={DRAFT} agentType={chosen.agentType} optionsOf={optionsOf} onClose={() => setComparing(false)} />
+      )}
       <WorkplaceNote isSandboxed={chosen?.sandbox?.state === "active"} />
       {chosen !== undefined && <TaskSettings agent={chosen} />}
       {chosen?.sandbox?.cause !== undefined && <SandboxNotice agent={chosen} />}

@@ -1,7 +1,8 @@
-import { type Attachment, GatewayError, type NewSession, type Session } from "#sdk";
+import { GatewayError, type NewSession, type Session } from "#sdk";
 import { client, may } from "../gateway/client.ts";
+import { chosenMcpNames, chosenMcpServers } from "../gateway/mcp-servers.ts";
 import { connected } from "../gateway/patience.ts";
-import { runTurn } from "../gateway/run-turn.ts";
+import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
 import { put } from "../gateway/sessions.ts";
 
 /** A session whose first prompt was rejected, and that the person may not delete. The next task uses it. */
@@ -13,8 +14,13 @@ export type TaskOptions = Pick<
   "agentType" | "repository" | "source" | "branchHint" | "projectId" | "settings" | "mcpServers" | "mcpServerNames" | "visibility"
 >;
 
-/** Creates a session with its first prompt, and returns its ID. A prompt that is rejected leaves no session behind. @throws GatewayError */
-export async function startTask(taskOptions: TaskOptions, prompt: string, attachments: readonly Attachment[]): Promise<string> {
+/**
+ * Creates a session with its first prompt, clears the choices that hold for one task, and returns the session's ID.
+ * A prompt that is rejected leaves no session behind.
+ *
+ * @throws GatewayError
+ */
+export async function startTask(taskOptions: TaskOptions, sendPrompt: (sessionId: string) => Promise<unknown>): Promise<string> {
   await connected();
   const { agentType, ...options } = taskOptions;
   const isPlain = Object.keys(options).length === 0;
@@ -22,7 +28,7 @@ export async function startTask(taskOptions: TaskOptions, prompt: string, attach
   unused = null;
   const { id: sessionId } = session;
   try {
-    await runTurn(sessionId, prompt, attachments);
+    await sendPrompt(sessionId);
   } catch (error) {
     // After other errors the agent may be at work.
     if (error instanceof GatewayError) {
@@ -32,5 +38,9 @@ export async function startTask(taskOptions: TaskOptions, prompt: string, attach
     throw error;
   }
   put(session);
+  chosenMcpServers.value = {};
+  chosenMcpNames.value = [];
+  chosenRepository.value = null;
+  chosenProject.value = null;
   return sessionId;
 }

@@ -8,6 +8,7 @@ import { repositoriesText as text } from "../texts/repositories.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { LinesField, linesOf } from "../ui/lines-field.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { useCredentials } from "../ui/use-lists.ts";
@@ -27,21 +28,29 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
   const [kind, setKind] = useState<string>(repository?.kind ?? "folder");
   const [credential, setCredential] = useState(repository?.credential ?? "");
   const isFolder = kind === "folder";
-  const submit = async ({ name = "", location = "", setup = "", patterns = "" }: Readonly<Record<string, string>>) => {
+  const submit = async ({ name = "", location = "", setup = "", patterns = "", ...form }: Readonly<Record<string, string>>) => {
     const setupCommand = setup.trim();
     const copyFiles = patterns.split(/\r?\n/).filter((line) => line.trim() !== "");
+    const testCommand = form["testCommand"]?.trim() || null;
+    const testPaths = linesOf(form["testPaths"] ?? "");
+    const testTimeLimitMs = form["testSeconds"] ? Math.round(Number(form["testSeconds"]) * 1000) : null;
     const { body } = await requested(
       () => {
         if (repository === undefined) {
           const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
           const provisions = { ...(setupCommand === "" ? {} : { setupCommand }), ...(copyFiles.length === 0 ? {} : { copyFiles }) };
+          const tests = {
+            ...(testCommand && { testCommand }),
+            ...(testPaths.length > 0 && { testPaths }),
+            ...(testTimeLimitMs !== null && { testTimeLimitMs }),
+          };
           return rest.repositories.create({
-            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about, ...provisions },
+            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about, ...provisions, ...tests },
           });
         }
         // Naming a credential takes a further permission, even if it is the same one.
         const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
-        const provisions = { setupCommand: setupCommand || null, copyFiles };
+        const provisions = { setupCommand: setupCommand || null, copyFiles, testCommand, testPaths, testTimeLimitMs };
         return rest.repositories.update({ repositoryId: repository.id, body: { name, ...access, ...provisions } });
       },
       { ...text.fields, location: isFolder ? text.fields.folder : text.fields.url },
@@ -73,6 +82,7 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
           <textarea class="input mono" name="setup" rows={2} defaultValue={repository?.setupCommand} {...VERBATIM} />
           <span class="soft">{text.setupHint}</span>
         </label>
+        <LinesField label={text.testCommand} hint={text.testHint} name="testCommand" lines={repository?.testCommand?.split("\n")} />
         <details class="more-options" open={repository !== undefined}>
           <summary>{text.moreOptions}</summary>
           <Field
@@ -90,6 +100,16 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
               <span class="soft">{text.copyFilesHint}</span>
             </label>
           )}
+          <LinesField label={text.testPaths} hint={text.testPathsHint} name="testPaths" lines={repository?.testPaths} />
+          <Field
+            label={text.testTimeLimit}
+            name="testSeconds"
+            type="number"
+            min={1}
+            step="any"
+            required={false}
+            defaultValue={repository?.testTimeLimitMs === undefined ? "" : String(repository.testTimeLimitMs / 1000)}
+          />
         </details>
       </Form>
     </Dialog>

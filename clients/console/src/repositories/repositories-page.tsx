@@ -69,7 +69,7 @@ export function RepositoriesPage(): JSX.Element {
 }
 
 function Row({ repository, onTask }: { repository: Repository; onTask: (task: Task) => void }): JSX.Element {
-  const { id, name, location, defaultBranch, setupCommand } = repository;
+  const { id, name, location, defaultBranch, setupCommand, testCommand } = repository;
   const begin = () => {
     chooseRepository(id);
     open({ page: "home" });
@@ -82,6 +82,11 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
         {setupCommand !== undefined && (
           <p class="soft cut">
             {text.setup} <code>{setupCommand}</code>
+          </p>
+        )}
+        {testCommand !== undefined && (
+          <p class="soft cut">
+            {text.tests} <code>{testCommand}</code>
           </p>
         )}
         <MirrorState repository={repository} />

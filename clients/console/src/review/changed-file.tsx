@@ -26,10 +26,12 @@ interface ChangedFileProps {
   readonly from: string;
   readonly to: string;
   readonly mayChange: boolean;
+  /** If present, `from` and `to` are sides of this comparison instead of trees. */
+  readonly comparisonId?: string;
 }
 
 /** A file that differs between two trees. Its diff is loaded, and loaded again for other trees, only while it is in sight or has comments. */
-export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange }: ChangedFileProps) => {
+export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange, comparisonId }: ChangedFileProps) => {
   const { path, oldPath, additions, deletions, binary, change, mode } = file;
   const element = useRef<HTMLElement>(null);
   const isNeeded = useIsInSight(element) || shownComments(sessionId).some((comment) => comment.path === path);
@@ -39,13 +41,13 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange }: C
   if (isNeeded && !isHeldBack) trees.current = { from, to };
   const range = trees.current;
   const [attempt, setAttempt] = useState(0);
-  const { value: diff, problem } = useLoaded(
-    async () =>
-      range === null || binary
-        ? null
-        : (await rest.sessionChanges.diff({ sessionId, ...range, path, ...(oldPath === undefined ? {} : { oldPath }) })).body,
-    [range?.from, range?.to, binary, attempt],
-  );
+  const { value: diff, problem } = useLoaded(async () => {
+    if (range === null || binary) return null;
+    const query = { ...range, path, ...(oldPath === undefined ? {} : { oldPath }) };
+    const request =
+      comparisonId === undefined ? rest.sessionChanges.diff({ sessionId, ...query }) : rest.comparisons.diff({ comparisonId, ...query });
+    return (await request).body;
+  }, [range?.from, range?.to, binary, attempt]);
   // Changes of other files leave its rows and colours as they are.
   const lines = useMemo(
     () => (binary || isHeldBack ? [] : diff && linesOf(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? "")))),
@@ -58,7 +60,7 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange }: C
       : diff?.newContent
         ? text.sameContent
         : text.emptyFile;
-  const isFile = change !== "deleted" && (mode === "file" || mode === "executable");
+  const isFile = comparisonId === undefined && change !== "deleted" && (mode === "file" || mode === "executable");
   const imageType = binary && isFile ? imageTypeOf(path) : null;
   return (
     <FileSection
@@ -67,6 +69,7 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange }: C
       element={element}
       mayChange={mayChange}
       isFile={isFile}
+      isSideBySide={comparisonId !== undefined}
       added={additions}
       removed={deletions}
       remarks={remarksOn(file)}

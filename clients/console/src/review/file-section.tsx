@@ -4,6 +4,7 @@ import { useMemo, useState } from "preact/hooks";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
+import { isPhone } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
 import { stored } from "../page/stored.ts";
 import { diffText as text } from "../texts/diff.ts";
@@ -22,6 +23,8 @@ interface FileSectionProps {
   readonly mayChange: boolean;
   /** Whether the workspace has it as a regular file, which can be downloaded. */
   readonly isFile: boolean;
+  /** Whether both versions are side by side where there is room, whatever the person prefers. */
+  readonly isSideBySide?: boolean;
   readonly added: number;
   readonly removed: number;
   readonly remarks: readonly string[];
@@ -118,7 +121,7 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
           sessionId={sessionId}
           path={path}
           lines={lines}
-          isSplit={isSplit.value && hasBothSides}
+          isSplit={(shown.isSideBySide ? !isPhone.value : isSplit.value) && hasBothSides}
           mayComment={mayChange}
           comments={comments}
         />

@@ -10,6 +10,7 @@ export const navigationText = {
   pullRequestStates: { merged: "Merged", closed: "Closed" },
   checkFailed: "a check failed",
   checksRun: "checks are running",
+  compare: "Compare",
   model: "Model",
   byDefault: "Default",
   notOffered: (value: string) => `${value} (not offered)`,

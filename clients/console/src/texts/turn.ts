@@ -13,6 +13,8 @@ export const turnText = {
   forking: "Forking …",
   forkWhy: "Continues in a new session, with the conversation and the files as they were after this turn",
   forkOf: (name: string) => `Fork of ${name}`,
+  compare: "Compare",
+  compareWhy: "Gives the next prompt to several agents, each with the conversation and the files as they were after this turn",
   notAllowed: "not allowed",
   contextUsed: (tokens: string) => `Context: ${tokens}`,
 } as const;

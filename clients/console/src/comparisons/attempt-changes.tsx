@@ -1,0 +1,73 @@
+import "../styles/changes.css";
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Comparison } from "#sdk";
+import { rest } from "../gateway/rest.ts";
+import { open } from "../page/router.ts";
+import { ChangedFileCard } from "../review/changed-file.tsx";
+import { comparisonsText as text } from "../texts/comparisons.ts";
+import { Failure } from "../ui/failure.tsx";
+import { Choice } from "../ui/fields.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { all, PAGE } from "../ui/use-lists.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
+
+interface AttemptChangesProps {
+  readonly comparison: Comparison;
+  /** `base` or the session ID of an attempt, like `to`. */
+  readonly from: string;
+  readonly to: string;
+}
+
+/** The files of two attempts side by side. */
+export function AttemptChanges({ comparison, from, to }: AttemptChangesProps): JSX.Element {
+  const { id: comparisonId, attempts, round } = comparison;
+  const sides = [["base", text.before] as const, ...attempts.map(({ sessionId, name }) => [sessionId, name] as const)];
+  const show = (side: { from: string } | { to: string }) => open({ page: "comparison", comparisonId, from, to, ...side }, true);
+  const states = attempts.filter(({ sessionId }) => sessionId === from || sessionId === to).map(({ state }) => state);
+  return (
+    <div class="changes attempt-changes">
+      <header>
+        <h2 class="unseen">{text.compareChanges}</h2>
+        <Choice label={text.from} value={from} choices={sides} onChange={(from) => show({ from })} />
+        <Choice label={text.to} value={to} choices={sides} onChange={(to) => show({ to })} />
+      </header>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
+      <div class="pane-scroller" tabIndex={0}>
+        <Files key={[from, to, round, states].join()} comparison={comparison} from={from} to={to} />
+      </div>
+    </div>
+  );
+}
+
+function Files({ comparison: { id: comparisonId }, from, to }: AttemptChangesProps): JSX.Element {
+  const [tries, setTries] = useState(0);
+  const [shown, setShown] = useState(PAGE);
+  const { value: files, problem } = useLoaded(() => all(rest.comparisons.changes({ comparisonId, from, to, limit: PAGE })), [tries]);
+  if (problem !== null) return <Failure message={problem.message} onRetry={() => setTries(tries + 1)} />;
+  if (files === null) return <Skeleton />;
+  return (
+    <>
+      {files.length === 0 && <p class="soft padded">{text.sameFiles}</p>}
+      {/* Comments and "Viewed" are stored by session. Those of the attempts do not apply here. */}
+      {files.slice(0, shown).map((file) => (
+        <ChangedFileCard
+          key={file.path}
+          sessionId={comparisonId}
+          comparisonId={comparisonId}
+          file={file}
+          from={from}
+          to={to}
+          mayChange={false}
+        />
+      ))}
+      {files.length > shown && (
+        <p class="more-changes">
+          <button type="button" class="button" onClick={() => setShown(shown + PAGE)}>
+            {text.moreFiles}
+          </button>
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+import type { JSX } from "preact";
+import { useRef } from "preact/hooks";
+import type { NewComparison } from "#sdk";
+import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
+import { agents } from "../gateway/agents.ts";
+import { keepOffer, taskSettings } from "../home/task-choices.ts";
+import { comparisonsText as text } from "../texts/comparisons.ts";
+import { text as general } from "../texts/en.ts";
+import { Choice } from "../ui/fields.tsx";
+import { Icon } from "../ui/icon.tsx";
+
+const MIN_ATTEMPTS = 2;
+const MAX_ATTEMPTS = 4;
+
+interface AttemptRow {
+  readonly key: number;
+  readonly attempt: NewComparison["attempts"][number];
+}
+
+/** Returns the attempts that a new comparison begins with: one of the given agent, and a suggested one. */
+export function firstAttempts(agentType: string): AttemptRow[] {
+  return withSuggestion([{ key: 0, attempt: attemptOf(agentType) }]);
+}
+
+function attemptOf(agentType: string, settings = taskSettings.all.peek().get(agentType) ?? null): AttemptRow["attempt"] {
+  return { agentType, ...(settings && { settings }) };
+}
+
+/** Adds an attempt of a real agent that has none yet, or else of the last agent again. */
+function withSuggestion(rows: readonly AttemptRow[]): AttemptRow[] {
+  const unused = agents
+    .peek()
+    ?.find(({ kind, agentType }) => kind !== "demo" && rows.every(({ attempt }) => attempt.agentType !== agentType));
+  return [...rows, ...rows.slice(-1).map(({ key, attempt }) => ({ key: key + 1, attempt: attemptOf((unused ?? attempt).agentType) }))];
+}
+
+/** Agent, model and settings of each attempt. */
+export function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[]; onChange: (rows: AttemptRow[]) => void }): JSX.Element {
+  const add = useRef<HTMLButtonElement>(null);
+  const choices = (agents.value ?? []).map(({ agentType, title }) => [agentType, title] as const);
+  const isFull = rows.length === MAX_ATTEMPTS;
+  return (
+    <div class="attempt-fields">
+      {rows.map(({ key, attempt: { agentType, settings } }, index) => {
+        const replace = (attempt: AttemptRow["attempt"]) => onChange(rows.with(index, { key, attempt }));
+        const read = (form: HTMLFormElement) =>
+          settingsIn(Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value)])));
+        const remove = () => {
+          onChange(rows.toSpliced(index, 1));
+          add.current?.focus();
+        };
+        return (
+          <fieldset key={key} aria-label={text.attemptNumber(index + 1)}>
+            <Choice label={general.agent} value={agentType} choices={choices} onChange={(other) => replace(attemptOf(other))} />
+            <form key={agentType} onChange={({ currentTarget }) => replace(attemptOf(agentType, read(currentTarget)))}>
+              <SettingFields agentType={agentType} values={settings} onLoad={(offered) => keepOffer(agentType, offered)} />
+            </form>
+            {rows.length > MIN_ATTEMPTS && (
+              <button type="button" class="icon-button" aria-label={text.removeAttempt(index + 1)} onClick={remove}>
+                <Icon name="close" />
+              </button>
+            )}
+          </fieldset>
+        );
+      })}
+      <button ref={add} type="button" class="button small" aria-disabled={isFull} onClick={() => isFull || onChange(withSuggestion(rows))}>
+        {isFull ? text.atMost(MAX_ATTEMPTS) : text.addAttempt}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,156 @@
+import type { JSX } from "preact";
+import type { Attempt, Comparison, TestRun } from "#sdk";
+import { describeVerdict } from "#sdk/view";
+import { Counts } from "../content/counts.tsx";
+import { may } from "../gateway/client.ts";
+import { summaryOfOthers } from "../home/main-settings.ts";
+import { offers } from "../home/task-choices.ts";
+import { comparisonsText as text } from "../texts/comparisons.ts";
+import { duration } from "../texts/format.ts";
+import { usageCost } from "../texts/usage-cost.ts";
+import { entriesOf } from "../ui/fields.tsx";
+import { Icon } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
+import { ChangedTests } from "./changed-tests.tsx";
+import { attemptName, isActive, isUnfinished, provenFailures } from "./comparison-state.ts";
+import { TestResult } from "./test-result.tsx";
+
+/** A dialog that a row opens. */
+export type AttemptTask =
+  | { readonly name: "output"; readonly runs: readonly TestRun[] }
+  | { readonly name: "keep" | "feedback"; readonly attempt: Attempt };
+
+interface AttemptRowsProps {
+  readonly comparison: Comparison;
+  readonly attempt: Attempt;
+  /** Number of columns after the name. */
+  readonly width: number;
+  readonly onTask: (task: AttemptTask) => void;
+}
+
+/** The results of an attempt, and below them its findings in words. */
+export function AttemptRows(properties: AttemptRowsProps): JSX.Element {
+  const { comparison, attempt, onTask } = properties;
+  const { sessionId, name, state, changes, durationMs } = attempt;
+  return (
+    <tbody class={state === "waiting" ? "is-waiting" : undefined}>
+      <tr>
+        <th scope="rowgroup" rowSpan={2}>
+          <Link to={{ page: "conversation", sessionId }}>{name}</Link>
+          <p class="soft">{settingsOf(attempt)}</p>
+        </th>
+        {comparison.testCommand !== undefined && <VerdictCells {...properties} />}
+        <td data-label={text.changes}>
+          {changes === undefined ? (
+            "–"
+          ) : (
+            <Link
+              to={{ page: "comparison", comparisonId: comparison.id, from: "base", to: sessionId }}
+              class="test-result"
+              title={text.files(changes.files)}
+            >
+              {changes.additions + changes.deletions === 0 ? (
+                text.files(changes.files)
+              ) : (
+                <Counts added={changes.additions} removed={changes.deletions} />
+              )}
+            </Link>
+          )}
+        </td>
+        <td data-label={text.time} class="time">
+          {durationMs === undefined ? "–" : duration(durationMs)}
+        </td>
+        <td data-label={text.cost}>{(attempt.usage && usageCost(attempt.usage)) || "–"}</td>
+        <td class="attempt-action">
+          {comparison.keptSessionId === sessionId && <strong class="good">{text.kept}</strong>}
+          {comparison.state !== "kept" &&
+            (state === "completed" || state === "stopped" || changes !== undefined) &&
+            may("session:archive") && (
+              <button
+                type="button"
+                class="button small"
+                aria-label={text.keepAttempt(name)}
+                onClick={() => onTask({ name: "keep", attempt })}
+              >
+                {text.keep}
+              </button>
+            )}
+        </td>
+      </tr>
+      <tr class="attempt-findings">
+        <Findings {...properties} />
+      </tr>
+    </tbody>
+  );
+}
+
+/** Lists the model, options and mode, which distinguish the attempts of one agent. */
+function settingsOf({ agentType, settings }: Attempt): string {
+  const offer = offers.all.value.get(agentType);
+  const mode = offer?.modes?.available.find(({ modeId }) => modeId === settings?.modeId)?.name ?? settings?.modeId;
+  return [summaryOfOthers(settings, offer, []), mode].filter(Boolean).join(", ");
+}
+
+function VerdictCells({ comparison, attempt, onTask }: AttemptRowsProps): JSX.Element {
+  const { sessionId, tests, verdict } = attempt;
+  const withAndWithoutChange = (side: string) => [...tests, ...comparison.base.tests].filter(({ of }) => of === side);
+  const evidence = {
+    existingTests: withAndWithoutChange("base"),
+    ownTests: withAndWithoutChange(sessionId),
+    othersTests: tests.filter(({ of }) => of !== "base" && of !== sessionId),
+  };
+  const labels = verdict && describeVerdict(verdict);
+  return (
+    <>
+      {entriesOf(text.columns).map(([column, title]) => {
+        const runs = evidence[column];
+        // The others' tests count only once they have passed with their own code.
+        const label =
+          (runs.some(isUnfinished) && tests.length > 0) || (labels && column === "othersTests" && isActive(comparison))
+            ? ({ text: text.states.testing, tone: "neutral" } as const)
+            : labels?.[column];
+        return (
+          <td key={column} data-label={title}>
+            {label === undefined ? (
+              "–"
+            ) : (
+              <TestResult label={label} onOpen={runs.length === 0 ? undefined : () => onTask({ name: "output", runs })} />
+            )}
+          </td>
+        );
+      })}
+    </>
+  );
+}
+
+function Findings({ comparison, attempt, width, onTask }: AttemptRowsProps): JSX.Element {
+  const { sessionId, name, state, error } = attempt;
+  const failures = provenFailures(comparison, attempt);
+  return (
+    <td colSpan={width}>
+      {state === "waiting" && (
+        <Link to={{ page: "conversation", sessionId }} class="test-result caution">
+          <Icon name="permission" size={14} />
+          <strong>{text.attemptStates.waiting}</strong>
+        </Link>
+      )}
+      {state !== "waiting" && state !== "completed" && (
+        <p class={state === "failed" ? "bad" : "soft"}>{[text.attemptStates[state], error].filter(Boolean).join(": ")}</p>
+      )}
+      <ChangedTests comparisonId={comparison.id} attempt={attempt} />
+      {failures.length > 0 && (
+        <p class="attempt-failures">
+          <TestResult
+            label={{ text: text.fails(failures.map(({ of }) => attemptName(comparison, of))), tone: "bad" }}
+            onOpen={() => onTask({ name: "output", runs: failures })}
+          />
+          {comparison.state === "ready" && may("session:write") && (
+            <button type="button" class="button small" onClick={() => onTask({ name: "feedback", attempt })}>
+              {text.sendFailures(name)}
+            </button>
+          )}
+        </p>
+      )}
+    </td>
+  );
+}

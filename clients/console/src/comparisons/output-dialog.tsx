@@ -1,0 +1,74 @@
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+import type { Comparison, TestRun } from "#sdk";
+import { describeTestRun } from "#sdk/view";
+import { colored } from "../content/terminal.tsx";
+import { screenLines } from "../content/terminal-lines.ts";
+import { rest } from "../gateway/rest.ts";
+import { comparisonsText as text } from "../texts/comparisons.ts";
+import { text as general } from "../texts/en.ts";
+import { duration } from "../texts/format.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Problem } from "../ui/form.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { attemptName, isUnfinished, runsOf } from "./comparison-state.ts";
+import { TestResult } from "./test-result.tsx";
+
+interface OutputDialogProps {
+  readonly comparison: Comparison;
+  readonly runs: readonly TestRun[];
+  readonly onClose: () => void;
+}
+
+/** The current output of the test runs behind a cell, failures first. */
+export function OutputDialog({ comparison, runs, onClose }: OutputDialogProps): JSX.Element {
+  const shown = runsOf(comparison)
+    .filter(({ run }) => runs.some(({ id }) => id === run.id))
+    .sort((one, other) => Number(other.run.passed === false) - Number(one.run.passed === false));
+  return (
+    <Dialog title={text.output} class="large comparison-dialog" onClose={onClose}>
+      {shown.length === 0 && <p class="soft">{text.replacedRuns}</p>}
+      {shown.map(({ run, code }) => (
+        <Output
+          key={`${run.id} ${run.status}`}
+          comparisonId={comparison.id}
+          run={run}
+          title={text.runTitle(code, attemptName(comparison, run.of))}
+        />
+      ))}
+    </Dialog>
+  );
+}
+
+function Output({ comparisonId, run, title }: { comparisonId: string; run: TestRun; title: string }): JSX.Element {
+  const { value: whole, problem } = useLoaded(async () => (await rest.comparisons.readRun({ comparisonId, runId: run.id })).body, []);
+  const { output, exitCode, durationMs, message, missingNames } = whole ?? run;
+  const screen = useMemo(() => colored(screenLines(output).join("\n")), [output]);
+  const facts = [exitCode !== undefined && general.exitCode(exitCode), durationMs !== undefined && duration(durationMs)];
+  return (
+    <section class="test-output">
+      <h3>{title}</h3>
+      <p>
+        <TestResult label={describeTestRun(run)} />
+        <span class="soft">{facts.map((fact) => fact && ` · ${fact}`)}</span>
+      </p>
+      {run.status === "incompatible" && (
+        <p>
+          {text.incompatible} <code>{missingNames?.join(", ")}</code>
+        </p>
+      )}
+      {message !== undefined && <p>{message}</p>}
+      <Problem message={problem?.message ?? null} />
+      {whole?.outputTruncated && <p class="soft">{text.truncated}</p>}
+      {whole?.output === "" && !isUnfinished(run) && <p class="soft">{text.noOutput}</p>}
+      {output !== "" && (
+        <div class="terminal card">
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
+          <div class="screen" tabIndex={0}>
+            <pre>{screen}</pre>
+          </div>
+        </div>
+      )}
+    </section>
+  );
+}

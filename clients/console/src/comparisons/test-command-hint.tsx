@@ -1,0 +1,36 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Repository } from "#sdk";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { RegistrationDialog } from "../repositories/registration-dialog.tsx";
+import { comparisonsText as text } from "../texts/comparisons.ts";
+import { Problem, useAction } from "../ui/form.tsx";
+
+/** Explains that nothing is tested, and opens the repository's form for people who may add a test command. */
+export function TestCommandHint({ repositoryId, onSaved }: { repositoryId: string | undefined; onSaved: () => void }): JSX.Element {
+  const [edited, setEdited] = useState<Repository | null>(null);
+  const { run, problem } = useAction();
+  const done = () => {
+    setEdited(null);
+    onSaved();
+  };
+  return (
+    <div class="comparison-note">
+      <p>
+        {text.noTestCommand} {repositoryId === undefined ? text.needsRepository : !may("integration:manage") && text.askForCommand}
+      </p>
+      {repositoryId !== undefined && may("integration:manage") && (
+        <button
+          type="button"
+          class="button small"
+          onClick={() => run(async () => setEdited((await rest.repositories.read({ repositoryId })).body))}
+        >
+          {text.addTestCommand}
+        </button>
+      )}
+      <Problem message={problem} />
+      {edited !== null && <RegistrationDialog repository={edited} onDone={done} onClose={() => setEdited(null)} />}
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+import { useEffect, useState } from "preact/hooks";
+import { GatewayError } from "#sdk";
+import { connection } from "../gateway/client.ts";
+import type { Loaded } from "../ui/use-loaded.ts";
+
+/** Pauses between two requests while something runs, and otherwise, in ms. */
+const ACTIVE_MS = 1000;
+const IDLE_MS = 30_000;
+
+/** Keeps a value up to date while the page is visible. After a temporary failure it returns the last value with the problem. */
+export function useRefreshed<Value>(
+  load: () => Promise<Value>,
+  isActive: (value: Value) => boolean,
+): Loaded<Value> & { readonly reload: () => void } {
+  const [state, setState] = useState<Loaded<Value>>({ value: null, problem: null });
+  const [reloads, setReloads] = useState(0);
+  const reload = () => setReloads((count) => count + 1);
+  const isConnected = connection.value === "open";
+  useEffect(() => {
+    let isCurrent = true;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const show = (next: Loaded<Value>) => {
+      if (!isCurrent) return;
+      setState(next);
+      timer = setTimeout(reload, next.value !== null && isActive(next.value) ? ACTIVE_MS : IDLE_MS);
+    };
+    if (isConnected && !document.hidden) {
+      load().then(
+        (value) => show({ value, problem: null }),
+        (problem: Error) => show({ value: problem instanceof GatewayError && !problem.retryable ? null : state.value, problem }),
+      );
+    }
+    document.addEventListener("visibilitychange", reload);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+      document.removeEventListener("visibilitychange", reload);
+    };
+  }, [reloads, isConnected]);
+  return { ...state, reload };
+}

@@ -1,0 +1,87 @@
+import { count, text } from "./en.ts";
+
+const testsOf = (name: string | undefined) => (name === undefined ? "the existing tests" : `the tests of ${name}`);
+
+/** Texts of comparisons. The words for results are in the SDK's `view`. */
+export const comparisonsText = {
+  // Start
+  startTitle: "Compare attempts",
+  startWhy: "Each attempt gets the same prompt and its own copy of the files.",
+  startAfterTurn: "Each attempt gets the same prompt, with the conversation and the files as they were after this turn.",
+  attemptNumber: (position: number) => `Attempt ${position}`,
+  addAttempt: "Add an attempt",
+  removeAttempt: (position: number) => `Remove attempt ${position}`,
+  atMost: (limit: number) => `At most ${limit} attempts`,
+  permissions: "When an attempt asks for a permission",
+  permissionChoices: { ask: "Ask me", allow: "Allow it", reject: "Reject it" },
+  estimate: (credits: string | undefined, runs: number) =>
+    `Reserves ${text.credits(credits ?? "no")} · ${runs === 0 ? "no test runs" : `up to ${runs} test runs of`}`,
+  start: (attempts: number) => `Start ${attempts} attempts`,
+  noTestCommand: "Without a test command, only changes and cost are compared.",
+  needsRepository: "Start the task in a repository that has one: see Settings, Repositories.",
+  askForCommand: "An administrator can add one under Settings, Repositories.",
+  addTestCommand: "Add a test command",
+
+  // Results
+  comparison: "Comparison",
+  comparisons: "Comparisons",
+  linkTo: (attempts: number, name: string) => `Comparison of ${count(attempts, "attempt", "attempts")}: ${name}`,
+  origin: "Original session",
+  prompt: "Prompt",
+  states: {
+    running: "Attempts are running",
+    testing: "Testing",
+    ready: "Ready to compare",
+    stopped: "Stopped",
+    kept: "One attempt was kept",
+  },
+  attemptStates: {
+    starting: "Starting",
+    running: "Working",
+    waiting: "Waits for your answer",
+    completed: "Done",
+    failed: "Failed",
+    stopped: "Stopped",
+  },
+  progress: (done: number, all: number) => `${done} of ${all} test runs`,
+  round: (round: number) => `round ${round}`,
+  testedWith: "tested with",
+  attempt: "Attempt",
+  columns: { existingTests: "Existing tests", ownTests: "Own tests", othersTests: "Others' tests" },
+  changes: "Changes",
+  files: (files: number) => count(files, "file", "files"),
+  time: "Time",
+  cost: "Cost",
+  choice: "Choice",
+  fails: (names: readonly (string | undefined)[]) => `Fails ${new Intl.ListFormat("en").format(names.map(testsOf))}`,
+  andMore: (more: number) => `and ${more} more`,
+  allRuns: "All test runs",
+  allRunsWhy: "Each row's code with each column's tests. Choose a result to read its output.",
+  code: "Code",
+  before: "Before the change",
+  testsOf: (name: string) => `Tests of ${name}`,
+  output: "Test output",
+  runTitle: (code: string | undefined, tests: string | undefined) =>
+    `Code ${code === undefined ? "before the change" : `of ${code}`} with ${testsOf(tests)}`,
+  incompatible: "These tests use names that this code does not have, so they do not show whether it is correct.",
+  truncated: "The command wrote more than was stored.",
+  noOutput: "No output.",
+  replacedRuns: "A new round has replaced these test runs.",
+  compareChanges: "Compare changes",
+  from: "From (−)",
+  to: "To (+)",
+  sameFiles: "Their files are the same.",
+  moreFiles: "Show more files",
+
+  // Actions
+  stop: "Stop all",
+  retest: "Test again",
+  sendFailures: (name: string) => `Send failures to ${name}`,
+  send: "Send",
+  sendEffects: "It gets the failing tests and their output as its next prompt. After that turn, the attempts are compared again.",
+  keep: "Keep",
+  kept: "Kept",
+  keepAttempt: (name: string) => `Keep ${name}`,
+  keepEffects: "This ends the comparison and archives the other attempts. You continue in the session of this one.",
+  cancel: "Cancel",
+} as const;
