@@ -1,0 +1,69 @@
+import { expect, test } from "vitest";
+import type { Comparison, SessionPage } from "../../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { comparisonClient } from "./testing/test-comparisons.ts";
+
+async function start() {
+  const catalogue = new AgentCatalogue({ priced: { runtime: "demo", script: "echo", pricing: { reserve: "5", turn: "1" } } });
+  const gateway = await startTestGateway({ catalogue, withTokens: true, config: { creditGrants: "tenant" } });
+  const [ada, ben] = [comparisonClient(gateway, "acme~ada"), comparisonClient(gateway, "acme~ben")];
+  return { ada, ben, origin: (await ada.post("/sessions", { agentType: "echo" })).id };
+}
+
+const isWaiting = ({ attempts }: Comparison) => attempts[0]?.state === "waiting";
+
+test("balance and budget have to cover all attempts together", async () => {
+  const { ada, origin } = await start();
+  const attempts = [{ agentType: "priced" }, { agentType: "priced" }];
+  const create = () => ada.call("POST", `/sessions/${origin}/comparisons`, { text: "Hello", attempts });
+  expect(await ada.post("/comparisons/estimate", { sessionId: origin, attempts })).toMatchObject({ reservedCredits: "10", testRuns: 0 });
+  await ada.post("/billing/grants", { amount: "9" });
+  expect(await create()).toMatchObject({ code: "INSUFFICIENT_CREDITS" });
+  await ada.post("/billing/grants", { amount: "1" });
+  await ada.call("PUT", "/billing/budget", { tenant: { day: { hard: "9" } } });
+  expect(await create()).toMatchObject({ code: "BUDGET_EXCEEDED" });
+  expect((await ada.call<SessionPage>("GET", "/sessions")).items).toHaveLength(1);
+  await ada.call("PUT", "/billing/budget", { tenant: { day: { hard: "10" } } });
+  expect((await ada.until((await create()).id)).attempts).toMatchObject([
+    { name: "priced 1", state: "completed", usage: { credits: "1" } },
+    { name: "priced 2", state: "completed", usage: { credits: "1" } },
+  ]);
+});
+
+test("others see nothing of a private attempt, or of the comparison of a private session", async () => {
+  const { ada, ben, origin } = await start();
+  const { id, attempts } = await ada.start(origin, "Hello", ["echo", "echo"]);
+  const [hidden, shown] = attempts.map(({ sessionId }) => sessionId);
+  await ada.call("PATCH", `/sessions/${hidden}`, { visibility: "private" });
+  expect((await ben.until(id)).attempts).toMatchObject([{ sessionId: shown }]);
+  expect(await ben.call("GET", `/comparisons?sessionId=${hidden}`)).toMatchObject({ items: [] });
+  expect(await ben.call("GET", `/comparisons/${id}/changes?from=base&to=${hidden}`)).toMatchObject({ code: "NOT_FOUND" });
+  expect(await ben.call("POST", `/comparisons/${id}/keep`, { sessionId: shown })).toMatchObject({ code: "FORBIDDEN" });
+  await ada.call("PATCH", `/sessions/${origin}`, { visibility: "private" });
+  const second = await ada.start(origin, "Again", ["echo", "echo"]);
+  expect((await ada.until(second.id)).attempts).toMatchObject([{ state: "completed" }, { state: "completed" }]);
+  expect(await ben.call("GET", "/comparisons")).toMatchObject({ items: [] });
+  expect(await ben.call("GET", `/comparisons/${id}`)).toMatchObject({ code: "NOT_FOUND" });
+});
+
+test("an attempt that waits ends when it is deleted, another one is kept, or its member is removed", async () => {
+  const { ada, ben, origin } = await start();
+  const begin = async () => ada.until((await ben.start(origin, "Fix it", ["coding-agent", "echo"])).id, (one) => isWaiting(one) && one.attempts[1]?.state === "completed");
+  const [deleted, kept, removed] = await Promise.all([begin(), begin(), begin()]);
+  await ada.call("DELETE", `/sessions/${deleted.attempts[0]?.sessionId}`);
+  expect((await ada.until(deleted.id)).attempts).toMatchObject([{ name: "echo" }]);
+  await ada.post(`/comparisons/${kept.id}/keep`, { sessionId: kept.attempts[1]?.sessionId });
+  expect(await ada.call("GET", `/sessions/${kept.attempts[0]?.sessionId}`)).toMatchObject({ archived: true });
+  await ada.call("DELETE", "/members/ben");
+  expect((await ada.until(removed.id)).attempts).toMatchObject([{ state: "stopped" }, { state: "completed" }]);
+});
+
+test("attempts get the attachments, and the policy answers their requests", async () => {
+  const { ada, origin } = await start();
+  const attachments = [{ name: "a.txt", mimeType: "text/plain", data: btoa("Hello") }];
+  const { id } = await ada.start(origin, "Fix it", ["coding-agent", "echo"], { permissions: "allow", attachments });
+  const sessionId = (await ada.until(id)).attempts[0]?.sessionId ?? "";
+  expect(await ada.events(sessionId, "turn_started")).toMatchObject([{ attachments }]);
+  expect((await ada.events(sessionId, "approval_resolved"))[0]).toMatchObject({ approved: true });
+});
