@@ -28,6 +28,9 @@ const SOURCES = globSync(join(import.meta.dirname, "../**/*.ts"))
   .filter((path) => !/server\/test\/|\/testing\/|test\.ts$/.test(path))
   .map((path) => ({ path, code: readFileSync(path, "utf8").replaceAll(/^\s*(\/\/|\/?\*).*$/gm, "") }));
 
+/** Fields whose name means something else in the response: the session of an attempt, and that of its comparison. */
+const HOMONYMS: ReadonlySet<string> = new Set(["Comparisons.feedback sessionId", "Comparisons.keep sessionId"]);
+
 const tenantFor = shareTenants();
 
 const queryOf = ({ parameters }: Endpoint) => parameters.filter((parameter) => parameter.in === "query");
@@ -76,7 +79,7 @@ async function ignoredByEndpoint(endpoint: Endpoint): Promise<string[]> {
     const request = await tenant.prepare(endpoint, { ...values, body });
     const answer = await tenant.send(request);
     if (answer.body?.details?.[0]?.path === `/body/${name}`) usage.reject(endpoint.body ?? {}, name);
-    if (answer.status >= 400 || !(name in answered)) continue;
+    if (answer.status >= 400 || !(name in answered) || HOMONYMS.has(`${endpoint.key} ${name}`)) continue;
     usage.compare(endpoint.body ?? {}, name, body[name], answer.body[name]);
     // An answer may repeat a value that was not stored.
     const isReadable = endpoint.method !== "POST" && endpointAt("GET", endpoint.path) !== undefined;

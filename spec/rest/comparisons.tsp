@@ -265,6 +265,9 @@ model ComparisonEstimateRequest {
 model AttemptEstimate {
   agentType: AgentType;
 
+  /** Display name of the attempt, if the request has one. */
+  name?: SessionName;
+
   /** Credits that its turn reserves. Absent if it reserves none. */
   reservedCredits?: Decimal;
 }

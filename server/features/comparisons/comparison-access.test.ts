@@ -49,7 +49,11 @@ test("others see nothing of a private attempt, or of the comparison of a private
 
 test("an attempt that waits ends when it is deleted, another one is kept, or its member is removed", async () => {
   const { ada, ben, origin } = await start();
-  const begin = async () => ada.until((await ben.start(origin, "Fix it", ["coding-agent", "echo"])).id, (one) => isWaiting(one) && one.attempts[1]?.state === "completed");
+  const begin = async () =>
+    ada.until(
+      (await ben.start(origin, "Fix it", ["coding-agent", "echo"])).id,
+      (one) => isWaiting(one) && one.attempts[1]?.state === "completed",
+    );
   const [deleted, kept, removed] = await Promise.all([begin(), begin(), begin()]);
   await ada.call("DELETE", `/sessions/${deleted.attempts[0]?.sessionId}`);
   expect((await ada.until(deleted.id)).attempts).toMatchObject([{ name: "echo" }]);

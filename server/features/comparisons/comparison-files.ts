@@ -6,6 +6,7 @@ import { noRepository } from "../../sessions/changes/comparisons.ts";
 import { type TreeChange, totalsOf } from "../../sessions/changes/tree-diff.ts";
 import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { CheckpointDiff } from "./changes/checkpoint-diff.ts";
 import type { ComparisonStore } from "./comparison-store.ts";
@@ -24,7 +25,7 @@ import { testPathMatcher } from "./verdicts/test-paths.ts";
 export interface ComparisonFilesOptions {
   readonly layout: Layout;
   readonly store: Pick<ComparisonStore, "output">;
-  readonly sessions: Pick<SessionParts, "git" | "records">;
+  readonly sessions: Pick<SessionParts, "git" | "records" | "catalogue" | "sandboxPolicy">;
   readonly runner: TestRunner;
   /** Calls `Checkpoints.copyFromFork` on the owner of a session. */
   readonly copyFromFork: SessionOperation<{ readonly forkId: string; readonly id: string; readonly head: string | null }, null>;
@@ -101,10 +102,10 @@ export class ComparisonFiles {
     { code, tests }: Cell,
     signal: AbortSignal,
   ): Promise<RunResult> {
-    const { sessions, runner } = this.#options;
+    const { runner } = this.#options;
     const { command, paths: testPaths, setupCommand, timeLimitMs } = progress.settings;
     if (command === null) throw new Error("A comparison without a test command has a cell.");
-    const { record: session } = await sessions.records.find(tenantId, sessionId);
+    const session = await this.#rulesForRuns(tenantId, sessionId, progress);
     const settings = { command, testPaths, setupCommand, timeLimitMs: timeLimitMs ?? DEFAULT_TIME_LIMIT_MS };
     const ended = await runner.run({ ...settings, tenantId, group: id, session, code, tests, signal });
     if (ended.status === "cancelled") throw new GatewayError("SHUTTING_DOWN", "The test run was interrupted.");
@@ -144,6 +145,16 @@ export class ComparisonFiles {
   /** Ends all test runs. */
   close(): Promise<void> {
     return this.#options.runner.close();
+  }
+
+  /** Returns the session whose rules apply to all runs. Without a sandbox, any of the agents must be able to run commands. */
+  async #rulesForRuns(tenantId: string, sessionId: string, { attempts }: Progress): Promise<SessionRecord> {
+    const { records, catalogue, sandboxPolicy } = this.#options.sessions;
+    const { record } = await records.find(tenantId, sessionId);
+    if (sandboxPolicy.isolationOf(record.agentType, record.restrictions?.hosts) !== undefined) return record;
+    const agents = await catalogue.of(tenantId);
+    const { agentType } = [record, ...attempts].find((one) => agents.runsCommands(one.agentType)) ?? record;
+    return { ...record, agentType };
   }
 
   async #changes(progress: Progress, from: string, to: string, part: "code" | "tests"): Promise<FileChange[]> {

@@ -52,6 +52,10 @@ export class ComparisonStore {
     return (await this.#query(tenantId, `SELECT ${NAMES} FROM comparisons WHERE id = ?`, [comparisonId]))[0] ?? null;
   }
 
+  async exists({ tenantId, comparisonId }: ComparisonKey): Promise<boolean> {
+    return (await this.#storage.query({ kind: "registry", tenantId }, "SELECT 1 FROM comparisons WHERE id = ?", [comparisonId])).length > 0;
+  }
+
   /** Lists the comparisons whose session a person sees, newest first. */
   async list(
     { tenantId, userId }: Person,

@@ -47,7 +47,11 @@ export class ComparisonTerms {
     const reservation = (some: readonly NewAttempt[]) => this.#reserved(some) > 0 && { reservedCredits: fromMicros(this.#reserved(some)) };
     return {
       ...reservation(attempts),
-      attempts: attempts.map((attempt) => ({ agentType: attempt.agentType, ...reservation([attempt]) })),
+      attempts: attempts.map((attempt) => ({
+        agentType: attempt.agentType,
+        ...(attempt.name !== undefined && { name: attempt.name }),
+        ...reservation([attempt]),
+      })),
       testRuns: command === null ? 0 : (attempts.length + 1) ** 2,
       ...commandOrHint(repositoryId, command),
     };

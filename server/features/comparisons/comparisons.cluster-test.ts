@@ -6,7 +6,7 @@ import { comparisonClient, shellTeam, tableOf, taskOf, WORK } from "./testing/te
 
 test("one gateway runs the jobs of a comparison whose sessions another one owns", { timeout: 120_000 }, async () => {
   const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
-  const { owner, worker } = await startTwoGateways({ catalogue: new AgentCatalogue(shellTeam()), config });
+  const { owner, worker } = await startTwoGateways({ catalogue: new AgentCatalogue(shellTeam()), config, logLevel: "error" });
   const origin = await comparisonClient(owner, ADA).open();
   const api = comparisonClient(worker, ADA);
   const { id, attempts } = await api.start(origin, taskOf(WORK));

@@ -72,7 +72,7 @@ test("without a test command, changes are compared; a retest adds the tests desp
   expect(await api.call("GET", `/comparisons/${id}`)).toMatchObject({ code: "NOT_FOUND" });
 });
 
-test("stop ends turns and test runs", SLOW, async () => {
+test("stop ends turns and test runs, and the deletion of the session ends test runs", SLOW, async () => {
   const api = await start();
   const { id } = await api.start(await api.open({ testCommand: "sleep 300" }), taskOf({ ...WORK, b: "sleep 300" }));
   const { attempts } = await api.until(id, ({ base }) => base.tests.length === 2 && base.tests[0]?.status === "running");
@@ -83,7 +83,12 @@ test("stop ends turns and test runs", SLOW, async () => {
   expect(tableOf(stopped)).toEqual(["cancelled cancelled", "cancelled cancelled", ""]);
   await expect.poll(() => api.events(slow, "turn_stopped"), PATIENT).toHaveLength(1);
   // The job of a run ends with its processes.
-  await expect
-    .poll(async () => (await api.gateway.request("GET", "/metrics")).text(), PATIENT)
-    .toMatch(/^\w*(running_jobs|jobs_running) 0$/m);
+  const metrics = async () => (await api.gateway.request("GET", "/metrics")).text();
+  const whenIdle = () => expect.poll(metrics, PATIENT).toMatch(/^\w*running_jobs 0$|^\w*jobs_running 0$/m);
+  await whenIdle();
+
+  await api.post(`/comparisons/${id}/retest`);
+  await api.until(id, ({ state, base }) => state === "testing" && base.tests[0]?.status === "running");
+  await api.call("DELETE", `/sessions/${stopped.sessionId}`);
+  await whenIdle();
 });

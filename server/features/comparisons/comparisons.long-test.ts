@@ -11,7 +11,7 @@ test("kills during a fork, the turns and the test runs repeat no fork and no pro
   const dataDir = await temporaryFolder();
   const agents = join(dataDir, "agents.json");
   await writeFile(agents, JSON.stringify(shellTeam()));
-  const gateway = await GatewayProcess.start({ dataDir, env: { AGENTS_FILE: agents, REPOSITORY_ROOTS: tmpdir() } });
+  const gateway = await GatewayProcess.start({ dataDir, env: { AGENTS_FILE: agents, REPOSITORY_ROOTS: `*=${tmpdir()}` } });
   const crash = () => gateway.kill().then(() => gateway.restart());
   const api = comparisonClient(gateway);
   const origin = await api.open();

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { type Fixture, oncePerTest, uniqueName } from "../../../test/endpoints/fixture.ts";
 import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { PATIENT } from "./test-comparisons.ts";
 
 const twice = (agentType: string) => [{ agentType }, { agentType }];
@@ -12,6 +13,16 @@ async function started(tenant: TestTenant, agentType: string, fields: object = {
   const text = uniqueName();
   const { id, attempts } = await tenant.call("Comparisons.create", { path: { sessionId }, body: { text, attempts: twice(agentType) } });
   return { path: { comparisonId: id }, sessionId: attempts[0].sessionId, text };
+}
+
+async function running(tenant: TestTenant, fields: object = {}) {
+  const { text, ...ids } = await started(tenant, "scripted", fields);
+  const turns = [];
+  while (turns.length < 2) {
+    const turn = await tenant.agents.next();
+    if (turn.input.text === text) turns.push(turn);
+  }
+  return { ...ids, turns };
 }
 
 async function whenReady(tenant: TestTenant, path: { comparisonId: string }) {
@@ -26,13 +37,10 @@ async function ready(tenant: TestTenant) {
 
 /** Returns a comparison whose first attempt fails the existing tests. */
 async function tested(tenant: TestTenant) {
-  const { id: repositoryId } = await tenant.call("Repositories.create", { body: { testCommand: "test ! -e a.txt" } });
-  const { path, sessionId, text } = await started(tenant, "scripted", { source: { repositoryId } });
-  const turns = [];
-  while (turns.length < 2) {
-    const turn = await tenant.agents.next();
-    if (turn.input.text === text) turns.push(turn);
-  }
+  const { id: repositoryId } = await tenant.call("Repositories.create", {
+    body: { kind: "folder", location: await createRepository(), testCommand: "test ! -e a.txt" },
+  });
+  const { path, sessionId, turns } = await running(tenant, { source: { repositoryId } });
   await writeFile(join(tenant.gateway.workspaceOf(sessionId), "a.txt"), "Changed\n");
   for (const turn of turns) turn.complete();
   await whenReady(tenant, path);
@@ -61,7 +69,7 @@ export default {
     },
     "Comparisons.feedback": async (tenant) => naming(await tested(tenant)),
     "Comparisons.keep": async (tenant) => naming(await ready(tenant)),
-    "Comparisons.stop": async (tenant) => ({ path: (await started(tenant, "scripted")).path }),
+    "Comparisons.stop": async (tenant) => ({ path: (await running(tenant)).path }),
     Comparisons: async (tenant) => ({ path: (await ready(tenant)).path }),
   },
 } satisfies Fixture;
