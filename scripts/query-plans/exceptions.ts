@@ -42,10 +42,14 @@ export const SMALL: ReadonlySet<string> = new Set([
 
 /** Columns whose value names one thing, so that the rows with it are few. Those of a user, a room or a webhook are not. */
 export const SINGLE_KEYS: ReadonlySet<string> = new Set([
-  ...["dedupe_key", "delivery", "hash", "lane", "path", "run_id", "session_id", "source", "subject", "turn_id"],
+  ...["comparison_id", "dedupe_key", "delivery", "hash", "lane", "path", "run_id", "session_id", "source", "subject", "turn_id"],
 ]);
 
 export const SQLITE_EXCEPTIONS: readonly Exception[] = [
+  {
+    reason: "Ends with its page, and skips only the comparisons of other people's private sessions.",
+    statements: ["server/features/comparisons/comparison-store.ts: FROM comparisons WHERE TRUE"],
+  },
   {
     reason: "Runs once for a person who is erased, in a job.",
     statements: ["server/features/notifications/inbox/inbox-store.ts: DELETE FROM inbox_items WHERE user_id"],

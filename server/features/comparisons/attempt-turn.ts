@@ -1,4 +1,4 @@
-import { readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
+import { readTurnDuration, readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
 import { upToDateQuery } from "../../sessions/history/session-query.ts";
 import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -25,7 +25,6 @@ type TurnFields = Pick<StoredAttempt, "state" | "error" | "usage" | "durationMs"
 
 /** Number of times that a turn is started if its agent exits with the gateway. */
 const MAX_STARTS = 3;
-const STARTED_AT = "SELECT json ->> '$.ts' AS ts FROM events WHERE type = 'turn_started' AND seq < ? ORDER BY seq DESC LIMIT 1";
 
 /** Runs the turn of a step to its end, and returns the fields that it changes. A repeated call waits for the same turn. */
 export async function runAttemptTurn(parts: ComparisonParts, turn: AttemptTurn): Promise<TurnFields> {
@@ -34,9 +33,7 @@ export async function runAttemptTurn(parts: ComparisonParts, turn: AttemptTurn):
   for (let start = 1; ; start++) {
     const end = await runOnce(parts, turn, `${comparisonId}.${round}.${start}`);
     if (end !== null) {
-      const query = await upToDateQuery(parts.storage, end.sessionId);
-      const [started = end] = await query<{ ts: number }>(STARTED_AT, [end.seq]);
-      durationMs += Math.max(0, end.ts - started.ts);
+      durationMs += await readTurnDuration(await upToDateQuery(parts.storage, end.sessionId), end);
       if (end.usage !== undefined) usage = usage === undefined ? end.usage : addUsage(usage, end.usage);
     }
     const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : outcomeOf(end);

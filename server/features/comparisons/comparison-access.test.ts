@@ -26,7 +26,7 @@ test("balance and budget have to cover all attempts together", async () => {
   expect((await ada.call<SessionPage>("GET", "/sessions")).items).toHaveLength(1);
   await ada.call("PUT", "/billing/budget", { tenant: { day: { hard: "10" } } });
   expect((await ada.until((await create()).id)).attempts).toMatchObject([
-    { name: "priced 1", state: "completed", usage: { credits: "1" } },
+    { name: "priced 1", durationMs: expect.any(Number), state: "completed", usage: { credits: "1" } },
     { name: "priced 2", state: "completed", usage: { credits: "1" } },
   ]);
 });

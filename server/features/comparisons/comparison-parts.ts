@@ -3,6 +3,7 @@ import { requirePermission } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
 import type { Member } from "../../core/request/membership.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import { requireMember } from "../../sessions/owners/background-sessions.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { visibleTo } from "../../sessions/session-not-found.ts";
@@ -33,5 +34,5 @@ export async function callFor(
   const membership = await requireMember(memberOf, { tenantId, userId });
   requirePermission(membership, "session:write");
   const context = { membership, session: visibleTo(userId, session), correlationId: comparisonId, log: () => log };
-  return new Call({ ...context, connection: null, http: null, address: null, ...(isAutomatic && { isAutomatic }) });
+  return new Call<SessionRuntime, Subscriber>({ ...context, connection: null, http: null, address: null, ...(isAutomatic && { isAutomatic }) });
 }

@@ -48,7 +48,7 @@ export class ComparisonStore {
     this.#now = now;
   }
 
-  async read({ tenantId, comparisonId }: ComparisonKey): Promise<StoredComparison | null> {
+  async read({ tenantId, comparisonId }: ComparisonKey): Promise<Numbered | null> {
     return (await this.#query(tenantId, `SELECT ${NAMES} FROM comparisons WHERE id = ?`, [comparisonId]))[0] ?? null;
   }
 
@@ -56,7 +56,7 @@ export class ComparisonStore {
     return (await this.#storage.query({ kind: "registry", tenantId }, "SELECT 1 FROM comparisons WHERE id = ?", [comparisonId])).length > 0;
   }
 
-  /** Lists the comparisons whose session a person sees, newest first. */
+  /** Lists the comparisons whose session a person sees, newest first. The caller checks access to that of an attempt. */
   async list(
     { tenantId, userId }: Person,
     { sessionId, state }: { readonly sessionId?: string | undefined; readonly state?: string | undefined },
@@ -72,15 +72,16 @@ export class ComparisonStore {
         [...values, ...(state === undefined ? [] : [state]), before, userId, userId, limit],
       );
     if (sessionId === undefined) return where("TRUE", []);
-    const parent = await this.idOfAttempt(tenantId, sessionId);
+    const parent = await this.#ofAttempt(tenantId, sessionId);
+    const isListed = parent !== null && parent.number < before && parent.state === (state ?? parent.state);
     // The comparison that has created a session is older than those that begin from it.
-    return [...(await where("session_id = ?", [sessionId])), ...(parent === null ? [] : await where("id = ?", [parent]))];
+    return [...(await where("session_id = ?", [sessionId])), ...(isListed ? [parent] : [])];
   }
 
-  /** Returns the ID of the comparison in which a session is an attempt; null if there is none. */
-  async idOfAttempt(tenantId: string, sessionId: string): Promise<string | null> {
-    const sql = "SELECT comparison_id AS id FROM comparison_attempts WHERE session_id = ?";
-    return (await this.#storage.query<{ id: string }>({ kind: "registry", tenantId }, sql, [sessionId]))[0]?.id ?? null;
+  /** Returns the comparison in which a session is an attempt; null if there is none. */
+  async #ofAttempt(tenantId: string, sessionId: string): Promise<Numbered | null> {
+    const sql = `SELECT ${NAMES} FROM comparisons WHERE id = (SELECT comparison_id FROM comparison_attempts WHERE session_id = ?)`;
+    return (await this.#query(tenantId, sql, [sessionId]))[0] ?? null;
   }
 
   async attachments({ tenantId, comparisonId }: ComparisonKey): Promise<Attachment[]> {

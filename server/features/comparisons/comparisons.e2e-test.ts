@@ -84,7 +84,7 @@ test("stop ends turns and test runs, and the deletion of the session ends test r
   await expect.poll(() => api.events(slow, "turn_stopped"), PATIENT).toHaveLength(1);
   // The job of a run ends with its processes.
   const metrics = async () => (await api.gateway.request("GET", "/metrics")).text();
-  const whenIdle = () => expect.poll(metrics, PATIENT).toMatch(/^\w*running_jobs 0$|^\w*jobs_running 0$/m);
+  const whenIdle = () => expect.poll(metrics, PATIENT).toMatch(/^diminuendo_running_jobs 0$/m);
   await whenIdle();
 
   await api.post(`/comparisons/${id}/retest`);

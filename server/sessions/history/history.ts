@@ -128,6 +128,13 @@ export async function readTurnStartAt(query: Query, seq: number): Promise<number
   return row?.type === "turn_started" ? row.seq : null;
 }
 
+/** Returns the time from the start of a turn to its end, in ms. */
+export async function readTurnDuration(query: Query, end: TurnEnd): Promise<number> {
+  const start = (await readTurnStartAt(query, end.seq - 1)) ?? end.seq;
+  const [started = end] = await query<{ ts: number }>("SELECT json ->> '$.ts' AS ts FROM events WHERE seq = ?", [start]);
+  return Math.max(0, end.ts - started.ts);
+}
+
 /** Returns the last messages before an event, in chronological order: at most `limit`, and no more than fit on a page. */
 export async function readHistoryBefore(
   query: Query,

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import type { AcpAgent, Comparison, ProblemDetails } from "../../../../generated/gateway/types.ts";
+import type { AcpAgent, Comparison } from "../../../../generated/gateway/types.ts";
 import { SHELL_AGENT } from "../../../agents/sandbox/testing/shell-agent-entry.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 
@@ -34,7 +34,7 @@ export function tableOf({ base, attempts }: Comparison): string[] {
 }
 
 export function comparisonClient(gateway: { readonly url: string }, token?: string) {
-  async function call<Body = Comparison>(method: string, path: string, body?: object): Promise<Body & Partial<ProblemDetails>> {
+  async function call<Body = Comparison>(method: string, path: string, body?: object): Promise<Body & { code?: string }> {
     const headers = { ...(token && { authorization: `Bearer ${token}` }), ...(body && { "content-type": "application/json" }) };
     const response = await fetch(`${gateway.url}/api/v1${path}`, { method, headers, ...(body && { body: JSON.stringify(body) }) });
     return JSON.parse((await response.text()) || "{}");
