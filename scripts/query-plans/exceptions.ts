@@ -47,6 +47,10 @@ export const SINGLE_KEYS: ReadonlySet<string> = new Set([
 
 export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   {
+    reason: "Stops at the first grant.",
+    statements: ["server/billing/reservation.ts: SELECT 1 WHERE EXISTS"],
+  },
+  {
     reason: "Ends with its page, and skips only the comparisons of other people's private sessions.",
     statements: ["server/features/comparisons/comparison-store.ts: FROM comparisons WHERE TRUE"],
   },
@@ -100,6 +104,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     reason: "The request is about everything that the statement reads: an export, a report, a whole conversation or workspace.",
     statements: [
       "server/billing/usage-report.ts: FROM usage",
+      "server/sessions/forking/agent-change.ts: FROM events",
       "server/sessions/changes/checkpoint-history.ts: AS moment",
       "server/sessions/changes/checkpoint-history.ts: 'commit.delivered'",
       "server/sessions/history/history.ts: SELECT count(*) AS messages",

@@ -100,7 +100,8 @@ export class SessionForker {
     const repository = chosen !== null || source.record.repository === null ? null : unclonedOf(source.record.repository);
     const origin = chosen ?? source.record.source;
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
-    const wasOtherAgent = seq !== undefined && (await isOfFormerAgent(this.#options.storage, source.record.id, seq));
+    // A session without events has no database yet.
+    const wasOtherAgent = untilSeq < source.log.committedSeq && (await isOfFormerAgent(this.#options.storage, source.record.id, untilSeq));
     const isSameAgent = agentType === source.record.agentType && !wasOtherAgent;
     const project = isSameAgent || projectId === null ? {} : await this.#options.defaultsOf(tenantId, projectId);
     const added = forkSettingsEvents({ agentType, settings, userId }, isSameAgent, project);

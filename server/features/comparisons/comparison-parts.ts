@@ -34,5 +34,11 @@ export async function callFor(
   const membership = await requireMember(memberOf, { tenantId, userId });
   requirePermission(membership, "session:write");
   const context = { membership, session: visibleTo(userId, session), correlationId: comparisonId, log: () => log };
-  return new Call<SessionRuntime, Subscriber>({ ...context, connection: null, http: null, address: null, ...(isAutomatic && { isAutomatic }) });
+  return new Call<SessionRuntime, Subscriber>({
+    ...context,
+    connection: null,
+    http: null,
+    address: null,
+    ...(isAutomatic && { isAutomatic }),
+  });
 }
