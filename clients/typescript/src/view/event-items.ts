@@ -26,6 +26,7 @@ type EventWithoutItems = Extract<
       | `checkpoint.${string}`
       | `commit.${string}`
       | "pull_request.updated"
+      | "comparison.updated"
       | `process.${string}`
       | "session_rewound";
   }
