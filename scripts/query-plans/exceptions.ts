@@ -52,7 +52,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Ends with its page, and skips only the comparisons of other people's private sessions.",
-    statements: ["server/features/comparisons/comparison-store.ts: FROM comparisons WHERE TRUE"],
+    statements: [
+      "server/features/comparisons/comparison-store.ts: FROM comparisons WHERE TRUE",
+      "server/features/comparisons/comparison-store.ts: FROM comparisons WHERE state",
+    ],
   },
   {
     reason: "Runs once for a person who is erased, in a job.",

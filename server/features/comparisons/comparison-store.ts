@@ -63,19 +63,20 @@ export class ComparisonStore {
     before: number,
     limit: number,
   ): Promise<Numbered[]> {
-    const where = (condition: string, values: SqlValue[]) =>
+    const select = (condition: string, values: SqlValue[]) =>
       this.#query(
         tenantId,
         // @reads sessions: a page must not have gaps where sessions are private.
-        `SELECT ${NAMES} FROM comparisons WHERE ${condition} ${state === undefined ? "" : "AND state = ?"} AND number < ?
+        `SELECT ${NAMES} FROM comparisons WHERE ${condition} AND number < ?
           AND (SELECT ${IS_VISIBLE} FROM sessions WHERE sessions.id = session_id) ORDER BY number DESC LIMIT ?`,
-        [...values, ...(state === undefined ? [] : [state]), before, userId, userId, limit],
+        [...values, before, userId, userId, limit],
       );
-    if (sessionId === undefined) return where("TRUE", []);
+    if (sessionId === undefined) return state === undefined ? select("TRUE", []) : select("state = ?", [state]);
+    const own = await select("session_id = ? AND state = coalesce(?, state)", [sessionId, state ?? null]);
     const parent = await this.#ofAttempt(tenantId, sessionId);
     const isListed = parent !== null && parent.number < before && parent.state === (state ?? parent.state);
     // The comparison that has created a session is older than those that begin from it.
-    return [...(await where("session_id = ?", [sessionId])), ...(isListed ? [parent] : [])];
+    return isListed ? [...own, parent] : own;
   }
 
   /** Returns the comparison in which a session is an attempt; null if there is none. */

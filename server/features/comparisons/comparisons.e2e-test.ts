@@ -54,13 +54,19 @@ test("three attempts test each other, one gets feedback, and one is kept", SLOW,
   await expect.poll(async () => (await api.events(origin, "comparison.updated")).at(-1), PATIENT).toMatchObject({ state: "kept" });
 });
 
-test("without a test command, changes are compared; a retest adds the tests despite failed and deleted attempts", SLOW, async () => {
+test("without a test command, changes are compared; a retest follows rewinds, deletions and a new command", SLOW, async () => {
   const api = await start();
   const origin = await api.open({});
   const { id } = await api.start(origin, taskOf(WORK), ["a", "b", "broken"]);
   const { hint, attempts, repositoryId } = await api.until(id);
   expect(hint).toContain("testCommand");
   expect(attempts).toMatchObject([{ changes: { files: 2 }, tests: [] }, {}, { state: "failed", error: expect.any(String) }]);
+
+  const rewound = attempts[0]?.sessionId ?? "";
+  await api.post(`/sessions/${rewound}/rewind`, { turnId: (await api.events(rewound, "turn_started"))[0]?.["turnId"] });
+  expect(await api.call("GET", `/comparisons/${id}/changes?from=base&to=${rewound}`)).toMatchObject({ totals: { files: 2 } });
+  await api.post(`/comparisons/${id}/retest`);
+  expect((await api.until(id)).attempts[0]?.changes?.files).toBe(0);
 
   await api.call("DELETE", `/sessions/${attempts[0]?.sessionId}`);
   for (const sessionId of [origin, attempts[1]?.sessionId]) await api.post(`/sessions/${sessionId}/archive`);
