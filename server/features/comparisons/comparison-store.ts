@@ -48,7 +48,7 @@ export class ComparisonStore {
     this.#now = now;
   }
 
-  async read({ tenantId, comparisonId }: ComparisonKey): Promise<Numbered | null> {
+  async read({ tenantId, comparisonId }: ComparisonKey): Promise<StoredComparison | null> {
     return (await this.#query(tenantId, `SELECT ${NAMES} FROM comparisons WHERE id = ?`, [comparisonId]))[0] ?? null;
   }
 
