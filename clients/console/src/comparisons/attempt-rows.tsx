@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import type { Attempt, Comparison, TestRun } from "#sdk";
 import { describeVerdict } from "#sdk/view";
+import { summaryOfOthers } from "../composer/main-settings.ts";
+import { offers } from "../composer/task-choices.ts";
 import { Counts } from "../content/counts.tsx";
 import { may } from "../gateway/client.ts";
-import { summaryOfOthers } from "../home/main-settings.ts";
-import { offers } from "../home/task-choices.ts";
 import { comparisonsText as text } from "../texts/comparisons.ts";
 import { duration } from "../texts/format.ts";
 import { usageCost } from "../texts/usage-cost.ts";

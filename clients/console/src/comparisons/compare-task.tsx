@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import type { NewComparison } from "#sdk";
 import { findInChosenRepository } from "../composer/find-files.ts";
+import { startTask, type TaskOptions } from "../composer/start-task.ts";
 import { chosenProject } from "../gateway/repositories.ts";
-import { startTask, type TaskOptions } from "../home/start-task.ts";
 import { chosen } from "../repositories/source-choice.ts";
 import { StartDialog, startComparison } from "./start-dialog.tsx";
 

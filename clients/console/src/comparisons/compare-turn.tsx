@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Session } from "#sdk";
 import { findInWorkspace } from "../composer/find-files.ts";
-import { comparedTurn } from "../conversation/compared-turn.ts";
+import { comparedTurn } from "./compared-turn.ts";
 import { StartDialog, startComparison } from "./start-dialog.tsx";
 
 function close(): void {

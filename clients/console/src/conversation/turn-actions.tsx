@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { TurnEnding, TurnView } from "#sdk/view";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { comparedTurn } from "../comparisons/compared-turn.ts";
 import { may } from "../gateway/client.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { attempt } from "../page/problems.ts";
@@ -9,7 +10,6 @@ import { open, route } from "../page/router.ts";
 import { text as general } from "../texts/en.ts";
 import { turnText as text } from "../texts/turn.ts";
 import { Link } from "../ui/link.tsx";
-import { comparedTurn } from "./compared-turn.ts";
 
 interface TurnActionsProps {
   readonly turn: TurnView;

@@ -4,6 +4,8 @@ import { useState } from "preact/hooks";
 import type { Agent } from "#sdk";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { findInChosenRepository } from "../composer/find-files.ts";
+import { startTask, type TaskOptions } from "../composer/start-task.ts";
+import { taskSettings } from "../composer/task-choices.ts";
 import { loadSessionPage } from "../conversation/later-session-page.tsx";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
@@ -27,8 +29,6 @@ import { Drawing, Icon } from "../ui/icon.tsx";
 import { Later, later } from "../ui/later.tsx";
 import { McpChoice } from "./mcp-choice.tsx";
 import { SandboxNotice } from "./sandbox-notice.tsx";
-import { startTask, type TaskOptions } from "./start-task.ts";
-import { taskSettings } from "./task-choices.ts";
 import { TaskSettings, TaskSettingsControls } from "./task-settings.tsx";
 
 /** Name of the draft of a new task. */

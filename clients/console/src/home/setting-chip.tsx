@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { type MainSetting, nameOfValue, valueIn, withValue } from "../composer/main-settings.ts";
+import { loadOffer, projectDefaults, taskSettings } from "../composer/task-choices.ts";
 import { agentSettingsText } from "../texts/agent-settings.ts";
 import { navigationText as text } from "../texts/navigation.ts";
 import { Icon } from "../ui/icon.tsx";
 import { placeMenu } from "../ui/menu.tsx";
-import { type MainSetting, nameOfValue, valueIn, withValue } from "./main-settings.ts";
-import { loadOffer, projectDefaults, taskSettings } from "./task-choices.ts";
 
 interface SettingChipProps {
   readonly agentType: string;

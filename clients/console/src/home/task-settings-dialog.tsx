@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import type { Agent } from "#sdk";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
+import { keepOffer, projectDefaults, taskSettings } from "../composer/task-choices.ts";
 import { agentSettingsText as text } from "../texts/agent-settings.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Form } from "../ui/form.tsx";
-import { keepOffer, projectDefaults, taskSettings } from "./task-choices.ts";
 
 interface TaskSettingsDialogProps {
   readonly agent: Agent;

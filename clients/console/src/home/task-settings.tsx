@@ -1,12 +1,12 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import type { Agent } from "#sdk";
+import { mainSettings, summaryOfOthers } from "../composer/main-settings.ts";
+import { offers, taskSettings } from "../composer/task-choices.ts";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
-import { mainSettings, summaryOfOthers } from "./main-settings.ts";
 import { SettingChip } from "./setting-chip.tsx";
-import { offers, taskSettings } from "./task-choices.ts";
 
 const loadDialog = async () => (await import("./task-settings-dialog.tsx")).TaskSettingsDialog;
 
