@@ -63,6 +63,13 @@ test("an attempt that waits ends when it is deleted, another one is kept, or its
   expect((await ada.until(removed.id)).attempts).toMatchObject([{ state: "stopped" }, { state: "completed" }]);
 });
 
+test("a comparison can be tested again right after it was stopped", async () => {
+  const { ada, origin } = await start();
+  const { id } = await ada.until((await ada.start(origin, "Fix it", ["coding-agent", "coding-agent"])).id, isWaiting);
+  await ada.post(`/comparisons/${id}/stop`);
+  expect(await ada.post(`/comparisons/${id}/retest`)).toMatchObject({ round: 2 });
+});
+
 test("attempts get the attachments, and the policy answers their requests", async () => {
   const { ada, origin } = await start();
   const attachments = [{ name: "a.txt", mimeType: "text/plain", data: btoa("Hello") }];

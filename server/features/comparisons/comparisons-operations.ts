@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Comparison } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
@@ -34,6 +35,7 @@ export interface ComparisonsOptions extends ComparisonParts {
 
 /** Time for which a request waits for its effect on the sessions of the attempts, in ms. Jobs finish the work, and report failures. */
 const EFFECT_MS = 10_000;
+const POLL_MS = 100;
 
 /** REST endpoints of comparisons. */
 export class ComparisonsOperations implements rest.ComparisonsOperations<SessionCall> {
@@ -106,7 +108,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
     const { sessions, terms, files } = this.#options;
     const { membership } = call;
     const { tenantId, userId } = membership;
-    const comparison = await this.#findWhole(comparisonId, call);
+    const comparison = await this.#findSettled(comparisonId, call);
     const attempt = endedAttempt(comparison.progress, sessionId);
     const text = await reportingGitErrors(async () => (await files()).feedback(tenantId, comparison, sessionId));
     const { record } = await sessions.records.find(tenantId, sessionId);
@@ -122,7 +124,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
   }
 
   async retest({ comparisonId }: rest.ComparisonsRetestInput, call: SessionCall) {
-    const comparison = await this.#findWhole(comparisonId, call);
+    const comparison = await this.#findSettled(comparisonId, call);
     const settings = await this.#options.terms.testSettings(call.membership.tenantId, comparison.task.repositoryId);
     const entry = { type: "comparison.retested", ...aboutComparison(comparison) } as const;
     return this.#change(call, comparison, entry, (progress) => retest(progress, settings, requesterOf(call.membership)));
@@ -152,6 +154,15 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
     const comparison = await this.#reader.find(membership, comparisonId);
     if (comparison.hasHiddenAttempts) throw new GatewayError("FORBIDDEN", "Only those who can see all attempts can change a comparison.");
     return comparison;
+  }
+
+  /** Finds a comparison for a new round. Attempts appear as stopped before their jobs, on any gateway, have recorded them, so it waits for that. */
+  async #findSettled(comparisonId: string, call: SessionCall): Promise<VisibleComparison> {
+    for (let waitedMs = 0; ; waitedMs += POLL_MS) {
+      const comparison = await this.#findWhole(comparisonId, call);
+      if (waitedMs >= EFFECT_MS || !comparison.progress.attempts.some(({ step }) => step?.isStopped)) return comparison;
+      await sleep(POLL_MS);
+    }
   }
 
   async #end(call: SessionCall, comparison: StoredComparison, entry: EntryDraft, edit: (progress: Progress) => void) {
