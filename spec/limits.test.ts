@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { LIMITS } from "../generated/gateway/limits.ts";
 import { parsed } from "./test/example-files.ts";
 import { type FieldLocation, placed, placesIn } from "./test/places.ts";
 import { everywhere, type Spec } from "./test/specs.ts";
@@ -53,6 +54,12 @@ test("a text or list that a client sends has a limit, or a form that leaves no c
     return (schema.type === "string" && schema.maxLength === undefined) || (schema.type === "array" && schema.maxItems === undefined);
   });
   expect(unbounded.map(nameOf)).toEqual([]);
+});
+
+test("the table of limits agrees with the schemas of comparisons", () => {
+  const attempts = FIELDS.find((field) => nameOf(field) === "gateway NewComparison/attempts");
+  expect(attempts?.schema).toMatchObject({ minItems: LIMITS.minComparisonAttempts, maxItems: LIMITS.comparisonAttempts });
+  expect(FIELDS.find(({ pointer }) => pointer === "/testTimeLimitMs")?.schema.maximum).toBe(LIMITS.testTimeLimit);
 });
 
 test.each(MAX_LENGTH_OF_LETTERS)("%s takes %i characters, and not one more", (_, limit, place) => {

@@ -344,6 +344,12 @@ export const LIMITS = {
   mcpServers: 20,
   /** Maximum number of agents that a tenant adds. In agents. */
   tenantAgents: 100,
+  /** Minimum number of attempts in a comparison. In attempts. */
+  minComparisonAttempts: 2,
+  /** Maximum number of attempts in a comparison. In attempts. */
+  comparisonAttempts: 4,
+  /** Maximum time limit that a repository can set for a test run. In ms. */
+  testTimeLimit: 3600000,
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms. */
   acpHttpIdle: 60000,
   /** Maximum number of configuration subscriptions of a connection. In subscriptions. */

@@ -1809,11 +1809,13 @@ export function serializeAttempt(value: Attempt): string {
   if (value.changes !== undefined) json += ",\"changes\":" + serializeChangeTotals(value.changes);
   if (value.testChanges !== undefined) json += ",\"testChanges\":" + `[${value.testChanges.map(serializeTestChange).join(",")}]`;
   if (value.verdict !== undefined) json += ",\"verdict\":" + serializeAttemptVerdict(value.verdict);
+  if (value.provenFailures !== undefined) json += ",\"provenFailures\":" + (JSON.stringify(value.provenFailures) ?? "null");
   return json + "}";
 }
 
 export function serializeAttemptEstimate(value: AttemptEstimate): string {
   let json = "{\"agentType\":" + JSON.stringify(value.agentType);
+  if (value.name !== undefined) json += ",\"name\":" + JSON.stringify(value.name);
   if (value.reservedCredits !== undefined) json += ",\"reservedCredits\":" + JSON.stringify(value.reservedCredits);
   return json + "}";
 }

@@ -503,6 +503,15 @@ enum Limit {
   /** Maximum number of agents that a tenant adds. */
   @unit("agents") tenantAgents: 100,
 
+  /** Minimum number of attempts in a comparison. */
+  @unit("attempts") minComparisonAttempts: 2,
+
+  /** Maximum number of attempts in a comparison. */
+  @unit("attempts") comparisonAttempts: 4,
+
+  /** Maximum time limit that a repository can set for a test run. */
+  @unit("ms") testTimeLimit: 3600000,
+
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. */
   @unit("ms") acpHttpIdle: 60000,
 

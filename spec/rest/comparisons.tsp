@@ -163,6 +163,9 @@ model Attempt {
 
   /** Summary of the runs. Absent if the attempt is not tested. */
   verdict?: AttemptVerdict;
+
+  /** Origins of the tests that it fails although they pass with their own code. Feedback sends these. Absent if the attempt is not tested. */
+  provenFailures?: ComparisonSide[];
 }
 
 /** Attempts at one task, with the results of each attempt's code on the existing tests and on the tests of every attempt. */

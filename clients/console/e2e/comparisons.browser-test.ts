@@ -57,7 +57,7 @@ test("a developer sees without a diff which of three attempts missed an edge cas
 
   await page.getByRole("link", { name: "Compare changes" }).click();
   await page.locator(".split .diff-cell.added", { hasText: "quantity || 1" }).waitFor();
-  await page.goBack();
+  await page.getByRole("link", { name: "3 attempts · ready to compare" }).click();
   await button("Keep careful").click();
   await button("Keep").click();
   await page.getByRole("link", { name: "Comparison of 3 attempts" }).click();

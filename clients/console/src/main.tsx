@@ -6,6 +6,7 @@ import { returnFromSignIn } from "./gateway/authorization.ts";
 import { client, identity } from "./gateway/client.ts";
 import { enter } from "./gateway/enter.ts";
 import { followInbox } from "./gateway/inbox.ts";
+import { watchComparisons } from "./gateway/open-comparisons.ts";
 import { loadGithub } from "./gateway/repositories.ts";
 import { onRequest, watchSessions } from "./gateway/sessions.ts";
 import { isEntering, signInAgain } from "./gateway/token.ts";
@@ -36,6 +37,7 @@ keepFocus();
 guardInputMethods();
 
 watchSessions();
+watchComparisons();
 trackSeenSessions();
 const loadNotifications = () => import("./gateway/notifications.ts");
 onRequest.add((session, request) => {

@@ -1,2 +1,2 @@
 // Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{ct as e,lt as t,st as n}from"./index.js";function r(r,i){let a=n(r);a.value=t(a.value,i),setTimeout(e)}export{r as t};
+import{dt as e,ft as t,pt as n}from"./index.js";function r(r,i){let a=e(r);a.value=n(a.value,i),setTimeout(t)}export{r as t};

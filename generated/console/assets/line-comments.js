@@ -1,5 +1,5 @@
 // Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{M as e}from"./styles.js";import{kt as t,o as n}from"./index.js";import{t as r}from"./pane.js";var i=300;function a(e){let t=e.trim();return t.length>i?`${t.slice(0,i).toWellFormed()}…`:t}function o(e,t){return[e,...t.toSorted((e,t)=>e.path.localeCompare(t.path)||e.line-t.line).map(({path:e,side:t,line:n,quote:r,text:i})=>`\`${e}:${n}\`${t===`old`?` (removed line)`:``}
+import{M as e}from"./styles.js";import{Nt as t,o as n}from"./index.js";import{t as r}from"./pane.js";var i=300;function a(e){let t=e.trim();return t.length>i?`${t.slice(0,i).toWellFormed()}…`:t}function o(e,t){return[e,...t.toSorted((e,t)=>e.path.localeCompare(t.path)||e.line-t.line).map(({path:e,side:t,line:n,quote:r,text:i})=>`\`${e}:${n}\`${t===`old`?` (removed line)`:``}
 > ${r}
 
 ${i.trim()}`)].filter(e=>e!==``).join(`

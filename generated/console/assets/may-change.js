@@ -1,2 +1,2 @@
 // Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{At as e,kt as t}from"./index.js";function n(t){return e(`session:write`)&&!t.archived&&!r(t)}function r(e){return e?.isPersonal===!0&&e.createdBy!==t.value?.userId}export{n,r as t};
+import{Nt as e,Pt as t}from"./index.js";function n(e){return t(`session:write`)&&!e.archived&&!r(e)}function r(t){return t?.isPersonal===!0&&t.createdBy!==e.value?.userId}export{n,r as t};

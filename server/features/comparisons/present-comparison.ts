@@ -5,7 +5,7 @@ import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { TAIL_LENGTH } from "./comparison-store.ts";
 import { type CellResult, matrixOf, resultsOf } from "./progress.ts";
 import { BASE, type StoredAttempt, type StoredComparison } from "./stored-comparison.ts";
-import { attemptVerdict } from "./verdicts/attempt-verdict.ts";
+import { attemptVerdict, provenFailures } from "./verdicts/attempt-verdict.ts";
 
 /** Returns a comparison as clients get it. Pure. @param tails see `ComparisonStore.tails` */
 export function presentComparison(comparison: StoredComparison, tails: ReadonlyMap<string, string> = new Map()): Comparison {
@@ -16,7 +16,14 @@ export function presentComparison(comparison: StoredComparison, tails: ReadonlyM
     results.filter(({ code }) => code.id === codeId).map((result) => presentRun(result, tails.get(result.run.id) ?? "", TAIL_LENGTH));
   const presentAttempt = ({ index: _index, fork: _fork, step: _step, snapshot: _snapshot, ...shown }: StoredAttempt): Attempt => {
     const tests = rowOf(shown.sessionId);
-    return { ...shown, tests, ...(tests.length > 0 && { verdict: attemptVerdict(matrix, shown.sessionId) }) };
+    return {
+      ...shown,
+      tests,
+      ...(tests.length > 0 && {
+        verdict: attemptVerdict(matrix, shown.sessionId),
+        provenFailures: provenFailures(matrix, shown.sessionId),
+      }),
+    };
   };
   return {
     ...{ id, sessionId, name, text, state, round: progress.round, createdBy },

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import type { NewComparison } from "#sdk";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { keepOffer, taskSettings } from "../composer/task-choices.ts";
 import { agents } from "../gateway/agents.ts";
@@ -8,9 +9,6 @@ import { comparisonsText as text } from "../texts/comparisons.ts";
 import { text as general } from "../texts/en.ts";
 import { Choice } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
-
-const MIN_ATTEMPTS = 2;
-const MAX_ATTEMPTS = 4;
 
 interface AttemptRow {
   readonly key: number;
@@ -38,7 +36,7 @@ function withSuggestion(rows: readonly AttemptRow[]): AttemptRow[] {
 export function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[]; onChange: (rows: AttemptRow[]) => void }): JSX.Element {
   const add = useRef<HTMLButtonElement>(null);
   const choices = (agents.value ?? []).map(({ agentType, title }) => [agentType, title] as const);
-  const isFull = rows.length === MAX_ATTEMPTS;
+  const isFull = rows.length === LIMITS.comparisonAttempts;
   return (
     <div class="attempt-fields">
       {rows.map(({ key, attempt: { agentType, settings } }, index) => {
@@ -55,7 +53,7 @@ export function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[];
             <form key={agentType} onChange={({ currentTarget }) => replace(attemptOf(agentType, read(currentTarget)))}>
               <SettingFields agentType={agentType} values={settings} onLoad={(offered) => keepOffer(agentType, offered)} />
             </form>
-            {rows.length > MIN_ATTEMPTS && (
+            {rows.length > LIMITS.minComparisonAttempts && (
               <button type="button" class="icon-button" aria-label={text.removeAttempt(index + 1)} onClick={remove}>
                 <Icon name="close" />
               </button>
@@ -64,7 +62,7 @@ export function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[];
         );
       })}
       <button ref={add} type="button" class="button small" aria-disabled={isFull} onClick={() => isFull || onChange(withSuggestion(rows))}>
-        {isFull ? text.atMost(MAX_ATTEMPTS) : text.addAttempt}
+        {isFull ? text.atMost(LIMITS.comparisonAttempts) : text.addAttempt}
       </button>
     </div>
   );

@@ -1,10 +1,11 @@
 import type { JSX } from "preact";
 import type { Attempt, Comparison, TestRun } from "#sdk";
-import { describeVerdict } from "#sdk/view";
+import { describeTestRun, describeVerdict } from "#sdk/view";
 import { summaryOfOthers } from "../composer/main-settings.ts";
 import { offers } from "../composer/task-choices.ts";
 import { Counts } from "../content/counts.tsx";
 import { may } from "../gateway/client.ts";
+import { isActive } from "../gateway/open-comparisons.ts";
 import { comparisonsText as text } from "../texts/comparisons.ts";
 import { duration } from "../texts/format.ts";
 import { usageCost } from "../texts/usage-cost.ts";
@@ -12,7 +13,7 @@ import { entriesOf } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { ChangedTests } from "./changed-tests.tsx";
-import { attemptName, isActive, isUnfinished, provenFailures } from "./comparison-state.ts";
+import { attemptName, isUnfinished } from "./comparison-state.ts";
 import { TestResult } from "./test-result.tsx";
 
 /** A dialog that a row opens. */
@@ -104,11 +105,13 @@ function VerdictCells({ comparison, attempt, onTask }: AttemptRowsProps): JSX.El
     <>
       {entriesOf(text.columns).map(([column, title]) => {
         const runs = evidence[column];
+        const aborted = runs.find(({ status }) => status === "timed_out" || status === "error");
+        const result = aborted && labels?.[column].tone === "neutral" ? describeTestRun(aborted) : labels?.[column];
         // The others' tests count only once they have passed with their own code.
         const label =
           (runs.some(isUnfinished) && tests.length > 0) || (labels && column === "othersTests" && isActive(comparison))
             ? ({ text: text.states.testing, tone: "neutral" } as const)
-            : labels?.[column];
+            : result;
         return (
           <td key={column} data-label={title}>
             {label === undefined ? (
@@ -125,7 +128,7 @@ function VerdictCells({ comparison, attempt, onTask }: AttemptRowsProps): JSX.El
 
 function Findings({ comparison, attempt, width, onTask }: AttemptRowsProps): JSX.Element {
   const { sessionId, name, state, error } = attempt;
-  const failures = provenFailures(comparison, attempt);
+  const failures = attempt.tests.filter(({ of }) => attempt.provenFailures?.includes(of));
   return (
     <td colSpan={width}>
       {state === "waiting" && (

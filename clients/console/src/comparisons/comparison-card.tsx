@@ -2,6 +2,7 @@ import "../styles/comparisons.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Attempt, Comparison } from "#sdk";
+import { hasFailed, isActive } from "../gateway/open-comparisons.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { comparisonsText as text } from "../texts/comparisons.ts";
@@ -9,7 +10,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Link } from "../ui/link.tsx";
 import { Dot } from "../ui/status.tsx";
 import { AttemptRows, type AttemptTask } from "./attempt-rows.tsx";
-import { isActive, isUnfinished, runsOf } from "./comparison-state.ts";
+import { isUnfinished, runsOf } from "./comparison-state.ts";
 import { OutputDialog } from "./output-dialog.tsx";
 
 interface ComparisonCardProps {
@@ -34,7 +35,7 @@ export function ComparisonCard({ comparison, isBrief, onChange, children }: Comp
   const runs = runsOf(comparison);
   const progress = state === "testing" && text.progress(runs.filter(({ run }) => !isUnfinished(run)).length, runs.length);
   const facts = [progress, round > 1 && text.round(round), testCommand && text.testedWith];
-  const [first, second] = attempts.filter(({ changes }) => changes !== undefined);
+  const [first, second] = attempts.filter(({ changes }) => changes !== undefined && changes.files > 0);
   const columns = [text.attempt, ...(testCommand === undefined ? [] : Object.values(text.columns)), text.changes, text.time, text.cost];
   return (
     <div class="card comparison-card">
@@ -45,7 +46,7 @@ export function ComparisonCard({ comparison, isBrief, onChange, children }: Comp
             <Link to={{ page: "comparison", comparisonId }}>{name}</Link>
           </h3>
         ) : (
-          <h2>{text.states[state]}</h2>
+          <h2>{hasFailed(comparison) ? text.allFailed : text.states[state]}</h2>
         )}
         <span class="soft">
           {facts.filter(Boolean).join(" · ")} <code>{testCommand}</code>

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Comparison } from "#sdk";
 import { may } from "../gateway/client.ts";
+import { hasFailed, isActive, reloadComparisons } from "../gateway/open-comparisons.ts";
 import { openSession } from "../gateway/open-session.ts";
 import { rest } from "../gateway/rest.ts";
 import { groups } from "../gateway/sessions.ts";
@@ -17,7 +18,7 @@ import { later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { ComparisonCard } from "./comparison-card.tsx";
-import { isActive, runsOf } from "./comparison-state.ts";
+import { runsOf } from "./comparison-state.ts";
 import { RunMatrix } from "./run-matrix.tsx";
 import { TestCommandHint } from "./test-command-hint.tsx";
 import { useRefreshed } from "./use-refreshed.ts";
@@ -40,7 +41,9 @@ function Page({ comparisonId, sides }: { comparisonId: string; sides: { from: st
     [comparison?.sessionId],
   );
   useEffect(() => {
-    if (comparison !== null) announce(text.states[comparison.state]);
+    if (comparison === null) return;
+    announce(hasFailed(comparison) ? text.allFailed : text.states[comparison.state]);
+    reloadComparisons();
   }, [comparison?.state]);
   return (
     <PageFrame
@@ -83,7 +86,7 @@ function Results({ comparison, onChange }: { comparison: Comparison; onChange: (
       <ComparisonCard comparison={comparison} isBrief={false} onChange={onChange}>
         {state !== "kept" && may("session:write") && (
           <button type="button" class="button small" aria-disabled={isBusy} onClick={() => isBusy || request(next)}>
-            {text[next]}
+            {next === "retest" && testCommand === undefined ? text.compareAgain : text[next]}
           </button>
         )}
       </ComparisonCard>

@@ -3,9 +3,8 @@ import { GatewayError } from "#sdk";
 import { connection } from "../gateway/client.ts";
 import type { Loaded } from "../ui/use-loaded.ts";
 
-/** Pauses between two requests while something runs, and otherwise, in ms. */
+/** Pause between two requests while something runs, in ms. */
 const ACTIVE_MS = 1000;
-const IDLE_MS = 30_000;
 
 /** Keeps a value up to date while the page is visible. After a temporary failure it returns the last value with the problem. */
 export function useRefreshed<Value>(
@@ -22,7 +21,7 @@ export function useRefreshed<Value>(
     const show = (next: Loaded<Value>) => {
       if (!isCurrent) return;
       setState(next);
-      timer = setTimeout(reload, next.value !== null && isActive(next.value) ? ACTIVE_MS : IDLE_MS);
+      if (next.value !== null && isActive(next.value)) timer = setTimeout(reload, ACTIVE_MS);
     };
     if (isConnected && !document.hidden) {
       load().then(

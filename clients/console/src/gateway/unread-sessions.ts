@@ -1,6 +1,7 @@
 import { computed, effect, signal, untracked } from "@preact/signals";
 import { route } from "../page/router.ts";
 import { client, identity } from "./client.ts";
+import { shownOriginId } from "./open-comparisons.ts";
 import { remembered } from "./remembered.ts";
 import { isUnread } from "./session-groups.ts";
 import { sessions } from "./sessions.ts";
@@ -12,7 +13,7 @@ const FIRST_VISIT = "";
 const seen = remembered("seen", (value) => typeof value === "number");
 const isVisible = signal(!document.hidden);
 /** ID of the session that the person looks at; null if there is none. */
-const shownId = computed(() => (isVisible.value && "sessionId" in route.value ? route.value.sessionId : null));
+const shownId = computed(() => (isVisible.value ? ("sessionId" in route.value ? route.value.sessionId : shownOriginId.value) : null));
 /** Time by which the gateway's clock is ahead, in ms. */
 let clockOffset = 0;
 

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { NewRepository, Repository } from "#sdk";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -106,6 +107,7 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
             name="testSeconds"
             type="number"
             min={1}
+            max={LIMITS.testTimeLimit / 1000}
             step="any"
             required={false}
             defaultValue={repository?.testTimeLimitMs === undefined ? "" : String(repository.testTimeLimitMs / 1000)}

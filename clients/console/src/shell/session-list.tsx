@@ -2,6 +2,7 @@ import Folder from "lucide/dist/esm/icons/folder.mjs";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { SessionActivity } from "#sdk";
+import { openComparisons, shownOriginId } from "../gateway/open-comparisons.ts";
 import type { RepositoryGroup } from "../gateway/session-groups.ts";
 import type { SessionPages } from "../gateway/session-pages.ts";
 import { addSessions, archived, groups, isFull, older, sessions } from "../gateway/sessions.ts";
@@ -107,8 +108,9 @@ function Rows({ entries, hasPlaces }: { entries: readonly SessionActivity[]; has
         <SessionRow
           key={entry.session.id}
           entry={entry}
-          isCurrent={entry.session.id === currentSessionId.value}
+          isCurrent={entry.session.id === (shownOriginId.value ?? currentSessionId.value)}
           isUnread={unreadSessions.value.has(entry.session.id)}
+          comparison={openComparisons.value.find(({ sessionId }) => sessionId === entry.session.id)}
           hasPlace={hasPlaces}
         />
       ))}

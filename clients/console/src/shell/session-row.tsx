@@ -4,9 +4,10 @@ import GitPullRequest from "lucide/dist/esm/icons/git-pull-request.mjs";
 import GitPullRequestClosed from "lucide/dist/esm/icons/git-pull-request-closed.mjs";
 import Lock from "lucide/dist/esm/icons/lock.mjs";
 import type { JSX } from "preact";
-import type { SessionActivity, SessionPullRequest } from "#sdk";
+import type { Comparison, SessionActivity, SessionPullRequest } from "#sdk";
 import { Counts } from "../content/counts.tsx";
 import { agentTitle } from "../gateway/agents.ts";
+import { hasFailed, isActive } from "../gateway/open-comparisons.ts";
 import { placeOf } from "../gateway/session-groups.ts";
 import { now } from "../page/clock.ts";
 import { text } from "../texts/en.ts";
@@ -23,17 +24,24 @@ interface SessionRowProps {
   readonly isUnread: boolean;
   /** Whether it names the repository, because its group does not. */
   readonly hasPlace: boolean;
+  /** Open comparison that began in the session. The row leads to it while the session itself is idle. */
+  readonly comparison: Comparison | undefined;
 }
 
 /** A session in the list: its state, name and age, and below them its agent, the size of its changes and its pull request. */
-export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace }: SessionRowProps) => {
+export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison }: SessionRowProps) => {
   const { session, pendingRequests, activeTurn } = entry;
   const [state, word] = stateOf(entry, isUnread);
   const isWaiting = state === "needs-you";
+  const shown = state === "idle" || state === "unread" ? comparison : undefined;
   return (
     <li>
-      <Link to={{ page: "conversation", sessionId: session.id }} class="row" aria-current={isCurrent ? "page" : undefined}>
-        <Dot state={state} />
+      <Link
+        to={shown ? { page: "comparison", comparisonId: shown.id } : { page: "conversation", sessionId: session.id }}
+        class="row"
+        aria-current={isCurrent ? "page" : undefined}
+      >
+        <Dot state={shown && isActive(shown) ? "working" : state} />
         <span class="cut name" dir="auto" title={session.name}>
           {session.name}
         </span>
@@ -45,11 +53,15 @@ export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace }: Sessio
             </span>
           )}
           <span class="cut">
-            {(hasPlace ? placeOf(session)?.name : undefined) ?? agentTitle(session.agentType)}
+            {shown
+              ? navigationText.attempts(shown.attempts.length, hasFailed(shown) ? "failed" : shown.state)
+              : ((hasPlace ? placeOf(session)?.name : undefined) ?? agentTitle(session.agentType))}
             {word !== "" && <span class={state === "failed" ? "bad" : state === "working" ? "unseen" : ""}> · {word}</span>}
             {isUnread && <span class="unseen"> · {navigationText.unread}</span>}
           </span>
-          {!isWaiting && session.changes !== undefined && <Counts added={session.changes.additions} removed={session.changes.deletions} />}
+          {!isWaiting && !shown && session.changes !== undefined && (
+            <Counts added={session.changes.additions} removed={session.changes.deletions} />
+          )}
           {!isWaiting && session.pullRequest !== undefined && <PullRequestMark pullRequest={session.pullRequest} />}
         </span>
       </Link>

@@ -35,6 +35,7 @@ export const comparisonsText = {
     stopped: "Stopped",
     kept: "One attempt was kept",
   },
+  allFailed: "All attempts failed",
   attemptStates: {
     starting: "Starting",
     running: "Working",
@@ -75,6 +76,7 @@ export const comparisonsText = {
 
   // Actions
   stop: "Stop all",
+  compareAgain: "Compare again",
   retest: "Test again",
   sendFailures: (name: string) => `Send failures to ${name}`,
   send: "Send",

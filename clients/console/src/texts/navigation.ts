@@ -5,6 +5,7 @@ export const navigationText = {
   otherSessions: "Other sessions",
   unread: "Unread",
   asksPermission: "asks for permission",
+  attempts: (attempts: number, state: string) => `${attempts} attempts · ${state === "ready" ? "ready to compare" : state}`,
   asksQuestion: "asks a question",
   pullRequest: "Pull request",
   pullRequestStates: { merged: "Merged", closed: "Closed" },

@@ -726,6 +726,8 @@ export interface Attempt {
   tests: TestRun[];
   /** Summary of the runs. Absent if the attempt is not tested. */
   verdict?: AttemptVerdict;
+  /** Origins of the tests that it fails although they pass with their own code. Feedback sends these. Absent if the attempt is not tested. */
+  provenFailures?: ComparisonSide[];
 }
 
 /** Data of a journal entry about an attempt. */
@@ -738,6 +740,8 @@ export interface AttemptEntry {
 /** Reservation for one attempt. */
 export interface AttemptEstimate {
   agentType: AgentType;
+  /** Display name of the attempt, if the request has one. */
+  name?: SessionName;
   /** Credits that its turn reserves. Absent if it reserves none. */
   reservedCredits?: Decimal;
 }

@@ -37,7 +37,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   const { id, method, params, result } = JSON.parse(line);
   if (method === undefined) waiting.get(id)(result);
   else if (method in RESULTS) send({ id, result: RESULTS[method] });
-  else if (method === "session/prompt") void prompt(id, params.prompt.at(-1).text);
+  else if (method === "session/prompt") void prompt(id, params.prompt.findLast(({ type }) => type === "text").text);
   else if (method === "session/cancel") {
     isCancelled = true;
     cancel();

@@ -491,6 +491,15 @@ MCP_SERVERS: Final = 20
 TENANT_AGENTS: Final = 100
 """Maximum number of agents that a tenant adds. In agents."""
 
+MIN_COMPARISON_ATTEMPTS: Final = 2
+"""Minimum number of attempts in a comparison. In attempts."""
+
+COMPARISON_ATTEMPTS: Final = 4
+"""Maximum number of attempts in a comparison. In attempts."""
+
+TEST_TIME_LIMIT: Final = 3600000
+"""Maximum time limit that a repository can set for a test run. In ms."""
+
 ACP_HTTP_IDLE: Final = 60000
 """Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms."""
 

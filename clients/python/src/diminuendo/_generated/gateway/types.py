@@ -1764,12 +1764,16 @@ class Attempt(TypedDict):
     """Runs of its code, one for each set of tests."""
     verdict: NotRequired[AttemptVerdict]
     """Summary of the runs. Absent if the attempt is not tested."""
+    provenFailures: NotRequired[list[ComparisonSide]]
+    """Origins of the tests that it fails although they pass with their own code. Feedback sends these. Absent if the attempt is not tested."""
 
 
 class AttemptEstimate(TypedDict):
     """Reservation for one attempt."""
 
     agentType: AgentType
+    name: NotRequired[SessionName]
+    """Display name of the attempt, if the request has one."""
     reservedCredits: NotRequired[Decimal]
     """Credits that its turn reserves. Absent if it reserves none."""
 
