@@ -1,6 +1,8 @@
 import { randomUUID } from "node:crypto";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { shortened } from "../../core/util/shortened.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { nullIfDeleted } from "../../sessions/owners/background-sessions.ts";
 import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
@@ -26,7 +28,9 @@ export function attemptForks(parts: ComparisonParts): ForkAttempt {
 
 async function fork(parts: ComparisonParts, origin: SessionRuntime, input: ComparisonKey & AttemptInput): Promise<void> {
   const { store, sessions } = parts;
-  const progress = (await store.read(input))?.progress;
+  const comparison = await store.read(input);
+  if (comparison === null) return;
+  const { progress, task } = comparison;
   const attempt = attemptAt(progress, input);
   if (attempt === undefined || attempt.fork === "done") return;
   const planned = { tenantId: input.tenantId, sessionId: attempt.sessionId };
@@ -34,14 +38,15 @@ async function fork(parts: ComparisonParts, origin: SessionRuntime, input: Compa
   if (!isComplete) {
     if (attempt.step.isStopped) return;
     const call = await callFor(parts, input, attempt.step.requester, origin);
-    const seq = progress?.seq ?? (await presentSeq(parts, call));
+    const seq = progress.seq ?? (await presentSeq(parts, call));
     // An incomplete fork has been deleted, and the ID of a deleted session cannot be used again.
     const sessionId = attempt.fork === "begun" ? randomUUID() : attempt.sessionId;
     await store.change(input, (changed) => {
       changed.seq = seq;
       updateAttempt(changed, input, { sessionId, fork: "begun" });
     });
-    const { name, agentType, settings } = attempt;
+    const { agentType, settings } = attempt;
+    const name = shortened(`${task.name} (${attempt.name})`, SCALARS.SessionName.maxLength);
     await sessions.forker.fork(call, omitUndefined({ seq, name, agentType, settings }), () => [], sessionId);
   }
   await store.change(input, (changed) => updateAttempt(changed, input, { fork: "done" }));

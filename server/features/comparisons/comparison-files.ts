@@ -16,11 +16,9 @@ import { isRunnerFile, settingsMerge } from "./runs/runner-settings.ts";
 import type { TestRunner } from "./runs/test-runner.ts";
 import { BASE, type Progress, type Snapshot, type StoredAttempt, type StoredComparison, type StoredRun } from "./stored-comparison.ts";
 import { provenFailures } from "./verdicts/attempt-verdict.ts";
-import { feedbackPrompt } from "./verdicts/feedback-prompt.ts";
 import type { FileChange } from "./verdicts/file-change.ts";
-import { missingNames } from "./verdicts/missing-names.ts";
-import { testChanges } from "./verdicts/test-changes.ts";
-import { testPathMatcher } from "./verdicts/test-paths.ts";
+import { testPathsAmong } from "./verdicts/test-paths.ts";
+import { describeTestChanges, judgeFailure, writeFeedback } from "./verdicts/verdict-tasks.ts";
 
 export interface ComparisonFilesOptions {
   readonly layout: Layout;
@@ -66,7 +64,8 @@ export class ComparisonFiles {
     const side = { sessionId: session.record.id, checkpoint: checkpoint.id };
     const diff = await CheckpointDiff.open(layout, base, side);
     const [files, paths] = await Promise.all([diff.files(), diff.paths()]);
-    const isTest = testPathMatcher(settings.paths ?? []);
+    const testPaths = await testPathsAmong(paths, settings.paths);
+    const isTest = (path: string) => testPaths.has(path);
     const affectsTests = (path: string) => isTest(path) || isRunnerFile(path, settings.command ?? "") || settingsMerge(path) !== undefined;
     // A file that leaves or joins the tests by a rename counts as deleted or created.
     const testFiles = files.flatMap((file) => {
@@ -75,7 +74,7 @@ export class ComparisonFiles {
     });
     return {
       changes: totalsOf(files),
-      testChanges: testChanges(await diff.contents(testFiles)),
+      testChanges: await describeTestChanges(tenantId, await diff.contents(testFiles)),
       snapshot: {
         ...side,
         codeDigest: digestOf(paths.filter(({ path }) => !isTest(path))),
@@ -115,8 +114,12 @@ export class ComparisonFiles {
       this.#changes(progress, BASE, tests.id, "code"),
       this.#changes(progress, BASE, code.id, "code"),
     ]);
-    const names = missingNames({ output: result.output, prompt: task.text, authorChanges, testedChanges });
-    return names.length === 0 ? result : { ...result, status: "incompatible", missingNames: names };
+    const verdict = await judgeFailure(tenantId, { ...result, prompt: task.text, authorChanges, testedChanges });
+    return {
+      ...result,
+      ...verdict,
+      ...(verdict.message && result.message && { message: safeMessage(`${verdict.message} ${result.message}`) }),
+    };
   }
 
   /** Returns the prompt with the failures of an attempt. @throws GatewayError INVALID_STATE if it has none */
@@ -134,7 +137,7 @@ export class ComparisonFiles {
         text ? [{ path, text }] : [],
       ),
     }));
-    return feedbackPrompt(command, await Promise.all(failures));
+    return writeFeedback(tenantId, command, await Promise.all(failures));
   }
 
   /** Removes the set-ups that the runs of a comparison have shared. */
@@ -151,7 +154,11 @@ export class ComparisonFiles {
   async #rulesForRuns(tenantId: string, sessionId: string, { attempts }: Progress): Promise<SessionRecord> {
     const { records, catalogue, sandboxPolicy } = this.#options.sessions;
     const { record } = await records.find(tenantId, sessionId);
-    if (sandboxPolicy.isolationOf(record.agentType, record.restrictions?.hosts) !== undefined) return record;
+    // Code that an agent has written in a sandbox must not run outside of one.
+    const isolated = [record, ...attempts].find(
+      (one) => sandboxPolicy.isolationOf(one.agentType, record.restrictions?.hosts) !== undefined,
+    );
+    if (isolated !== undefined) return { ...record, agentType: isolated.agentType };
     const agents = await catalogue.of(tenantId);
     const { agentType } = [record, ...attempts].find((one) => agents.runsCommands(one.agentType)) ?? record;
     return { ...record, agentType };
@@ -159,9 +166,10 @@ export class ComparisonFiles {
 
   async #changes(progress: Progress, from: string, to: string, part: "code" | "tests"): Promise<FileChange[]> {
     if (from === to) return [];
-    const isTest = testPathMatcher(progress.settings.paths ?? []);
     const diff = await this.between(progress, from, to);
-    return diff.contents((await diff.files()).filter(({ path }) => isTest(path) === (part === "tests")));
+    const files = await diff.files();
+    const testPaths = await testPathsAmong(files, progress.settings.paths);
+    return diff.contents(files.filter(({ path }) => testPaths.has(path) === (part === "tests")));
   }
 }
 

@@ -58,7 +58,7 @@ export function keep(progress: Progress, sessionId: string): void {
  * @param spared session of an attempt that continues
  */
 export function stop(progress: Progress, spared?: string): void {
-  if (stateOf(progress) === "ready") return;
+  if (["ready", "kept"].includes(stateOf(progress))) return;
   progress.isStopped = true;
   for (const attempt of progress.attempts) {
     if (attempt.step === null || attempt.step.kind === "retest" || attempt.sessionId === spared) continue;

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { changedPaths, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
 import { absentPaths, type Checkpoint, commitOf, encodeCheckpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
@@ -26,6 +27,7 @@ export async function combine(
   const isTest = testPathMatcher(testPaths ?? undefined);
   const [files, settings, doubtful]: [TreeChange[], TreeChange[], string[]] = [[], [], []];
   for (const change of await changedPaths(git, code.tree, tests.tree)) {
+    await yieldIfBusy();
     if (isTest(change.path)) files.push(change);
     else if (isRunnerFile(change.path, command)) settings.push(change);
     else if (mayAffectRunner(change.path, command)) doubtful.push(change.path);

@@ -125,7 +125,7 @@ async function setUp(workspace: RunWorkspace, { setupCommand: command, signal }:
   return {
     status: "error",
     message: message ?? `The set-up command failed with exit code ${exitCode}.`,
-    output: output.take(true).join(""),
+    ...(await outputOf(workspace, output)),
   };
 }
 
@@ -133,7 +133,7 @@ async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal 
   signal.throwIfAborted();
   const [output, startedAt] = [new SetupOutput(), performance.now()];
   const { exitCode, isLate, ...explained } = await workspace.run({ name: "test", command, timeLimitMs, output, signal });
-  const ran = { ...explained, durationMs: Math.round(performance.now() - startedAt), output: output.take(true).join("") };
+  const ran = { ...explained, durationMs: Math.round(performance.now() - startedAt), ...(await outputOf(workspace, output)) };
   if (exitCode === null) return { ...ran, status: isLate ? "timed_out" : "error" };
   if (!NOT_STARTED.includes(exitCode)) return { ...ran, exitCode, status: exitCode === 0 ? "passed" : "failed" };
   return {
@@ -142,4 +142,8 @@ async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal 
     status: "error",
     message: "A program of the test command is missing or cannot run. A set-up command can install it.",
   };
+}
+
+async function outputOf(workspace: RunWorkspace, output: SetupOutput): Promise<Pick<TestRunResult, "output" | "outputTruncated">> {
+  return { output: await workspace.withRelativePaths(output.take(true).join("")), ...(output.isTruncated && { outputTruncated: true }) };
 }

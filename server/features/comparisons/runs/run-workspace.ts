@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
-import { mkdir, rename } from "node:fs/promises";
+import { mkdir, realpath, rename } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
 import { startBySpawner } from "../../../agents/sandbox/runner/spawner.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
@@ -137,6 +138,17 @@ export class RunWorkspace {
     // An agent may have written its key to a file.
     const secrets = [...given.secrets, ...[...catalogue.entries.keys()].flatMap((agentType) => catalogue.secrets(agentType))];
     return runCommand({ entry: undefined, workspace, provisions: { ...given, environment, secrets }, log }, command);
+  }
+
+  /** Writes the workspace as `.` and the home as `~`. Their paths reveal the data folder, and do not exist after the run. */
+  async withRelativePaths(output: string): Promise<string> {
+    let text = output;
+    for (const folder of this.#folders) {
+      const paths = [folder, await realpath(folder).catch(() => folder)];
+      const forms = paths.flatMap((path) => [pathToFileURL(path).href, path]).sort((one, other) => other.length - one.length);
+      for (const form of forms) text = text.replaceAll(form, folder === this.#workspace ? "." : "~");
+    }
+    return text;
   }
 
   /** Never rejects. */

@@ -36,9 +36,9 @@ const mergePackage: Merge = (code, tests, command) => {
   if (!isRecord(own) || !isRecord(other)) return code;
   const before = JSON.stringify(own);
   const [scripts = {}, wanted = {}] = [own["scripts"], other["scripts"]].map((value) => (isRecord(value) ? value : {}));
-  const names = Object.keys({ ...scripts, ...wanted });
-  const namedIn = (line: unknown) => names.filter((name) => wordsOf(String(line)).includes(name) && !/^(build|compile)/.test(name));
-  const used = new Set([...names.filter((name) => TEST_SCRIPT.test(name)), ...namedIn(command)]);
+  const names = new Set(Object.keys({ ...scripts, ...wanted }));
+  const namedIn = (line: unknown) => wordsOf(String(line)).filter((name) => names.has(name) && !/^(build|compile)/.test(name));
+  const used = new Set([...[...names].filter((name) => TEST_SCRIPT.test(name)), ...namedIn(command)]);
   for (const name of used) {
     scripts[name] = wanted[name];
     for (const called of namedIn(wanted[name])) used.add(called);

@@ -31,4 +31,5 @@ export interface TestRunResult {
   readonly message?: string;
   /** Output of the test command, or of the set-up command if that has failed. Of a long one, the start and the end. */
   readonly output: string;
+  readonly outputTruncated?: true;
 }

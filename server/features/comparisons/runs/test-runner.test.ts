@@ -29,8 +29,9 @@ test("runs combine code and tests, share only valid set-ups, and leave nothing b
   expect(await run(hiding, base, given)).toMatchObject({ output: "env v2 old a", message: expect.stringContaining("run-tests.sh") });
   expect(await readFile(count, "utf8")).toBe("xx");
 
-  const failed = await run(hiding, base, { ...given, command: "echo first; seq 90000; echo last >&2; exit 3" });
-  expect(failed).toMatchObject({ status: "failed", exitCode: 3, output: expect.stringMatching(/^first.*omitted.*last\n$/s) });
+  const failed = await run(hiding, base, { ...given, command: "echo first $PWD/a file://$PWD/b; seq 90000; echo last >&2; exit 3" });
+  expect(failed).toMatchObject({ status: "failed", exitCode: 3, output: expect.stringMatching(/^first \.\/a \.\/b\n.*omitted.*last\n$/s) });
+  expect(failed.outputTruncated).toBe(true);
   expect(await run(hiding, base, { ...given, command: "sleep 60", timeLimitMs: 50 })).toMatchObject({ status: "timed_out" });
   expect(await run(base, base, { ...given, setupCommand: "echo no; false" })).toMatchObject({ status: "error", output: "no\n" });
   expect(await run({ ...base, checkpoint: "0".repeat(40) }, base, given)).toMatchObject({ status: "error" });

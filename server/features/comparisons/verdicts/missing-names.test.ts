@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { type FailedRun, missingNames } from "./missing-names.ts";
 // Real output of each runner, without the stack frames of the runner itself.
 import RECORDED from "./testing/recorded-runs.json" with { type: "json" };
+import { judgeFailure } from "./verdict-tasks.ts";
 
 test.each(RECORDED)("$name: incompatible is $isIncompatible", ({ isIncompatible, ...run }) => {
   expect(missingNames({ ...run, prompt: "Fix slugs.", testedChanges: [] }).length > 0).toBe(isIncompatible);
@@ -32,4 +33,12 @@ test("a name that the tested attempt removed is a failure", () => {
 
 test("a name that the author only calls is a failure", () => {
   expect(missingNames({ ...RUN, output: "TypeError: slug(...).slice is not a function" })).toEqual([]);
+});
+
+test("a truncated output can hide a failure, so its run is not incompatible", async () => {
+  expect(await judgeFailure("acme", RUN)).toEqual({ status: "incompatible", missingNames: ["truncate"] });
+  expect(await judgeFailure("acme", { ...RUN, outputTruncated: true })).toEqual({
+    status: "failed",
+    message: expect.stringContaining("too long"),
+  });
 });

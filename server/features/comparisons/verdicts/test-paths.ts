@@ -1,3 +1,4 @@
+import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { matchesPattern, namesOf, parsePattern } from "../../../files/workspace/ignore-pattern.ts";
 
 const DEFAULT_TEST_PATHS: readonly string[] = [
@@ -38,4 +39,18 @@ export function testPathMatcher(testPaths: readonly string[] = []): (path: strin
         ?.isNegated === false
     );
   };
+}
+
+/** Returns the paths of those files that belong to the tests. Lets other work run in between. */
+export async function testPathsAmong(
+  files: readonly { readonly path: string }[],
+  patterns: readonly string[] | null,
+): Promise<Set<string>> {
+  const isTest = testPathMatcher(patterns ?? []);
+  const found = new Set<string>();
+  for (const { path } of files) {
+    await yieldIfBusy();
+    if (isTest(path)) found.add(path);
+  }
+  return found;
 }

@@ -18,6 +18,10 @@ export class SetupOutput {
     this.#left = maxLength - TAIL_LENGTH;
   }
 
+  get isTruncated(): boolean {
+    return this.#omitted > 0;
+  }
+
   add(text: string): void {
     const kept = boundary(text, this.#left);
     this.#pending += text.slice(0, kept);
