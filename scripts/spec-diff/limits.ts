@@ -3,7 +3,7 @@ import type { Changes } from "./change.ts";
 import { paired } from "./pairs.ts";
 
 /**
- * Limits whose increase breaks clients: sizes and times that bind the server, and windows that limit the rate of clients. For all
+ * Limits whose increase breaks clients: minimums, sizes and times that bind the server, and windows that limit the rate of clients. For all
  * other limits, a decrease breaks clients.
  */
 export const RAISING_BREAKS: ReadonlySet<string> = new Set([
@@ -21,6 +21,7 @@ export const RAISING_BREAKS: ReadonlySet<string> = new Set([
   "watchProgress",
   "proposalTimeout",
   "configTimeout",
+  "minComparisonAttempts",
 ]);
 
 /** Limits without effect on clients. */
