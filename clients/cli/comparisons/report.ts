@@ -76,7 +76,7 @@ function factsOf({ error, verdict, testChanges, changes, durationMs, usage }: At
     ["Others' tests", texts && toned(texts.othersTests, style)],
     ["Test changes", testChanges && toned(describeTestChanges(testChanges), style)],
     ...(testChanges ?? []).flatMap(detailsOf).map((line): [string, string] => ["", line]),
-    ["Size and cost", listed(changes && formatTotals(changes), durationOf(durationMs), usage && costOf(usage))],
+    ["Size and cost", listed(changes && formatTotals(changes), durationOf(durationMs), usage && listed(costOf(usage), unchargedOf(usage)))],
   ];
 }
 
@@ -111,6 +111,10 @@ function costOf({ credits, cost, inputTokens, outputTokens }: TurnUsage): string
   if (credits !== undefined) return `${credits} credits`;
   if (cost !== undefined) return harmless(`${cost.amount} ${cost.currency}`);
   return inputTokens + outputTokens === 0 ? undefined : `${inputTokens + outputTokens} tokens`;
+}
+
+function unchargedOf({ unchargedCredits }: TurnUsage): string | undefined {
+  return unchargedCredits && `${unchargedCredits} credits (not charged)`;
 }
 
 function durationOf(ms: number | undefined): string | undefined {

@@ -4,6 +4,7 @@ import { found } from "../../core/request/resource.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import { readSessions } from "../../sessions/session-store.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
+import type { OutdatedHint } from "./outdated-results.ts";
 import { presentComparison } from "./present-comparison.ts";
 import type { StoredComparison } from "./stored-comparison.ts";
 
@@ -12,11 +13,15 @@ export interface VisibleComparison extends StoredComparison {
   readonly hasHiddenAttempts: boolean;
 }
 
+interface ReaderParts extends Pick<ComparisonParts, "store" | "storage"> {
+  readonly outdatedHint: OutdatedHint;
+}
+
 /** Reads comparisons for people, who see one as far as they see its sessions. */
 export class ComparisonReader {
-  readonly #parts: Pick<ComparisonParts, "store" | "storage">;
+  readonly #parts: ReaderParts;
 
-  constructor(parts: Pick<ComparisonParts, "store" | "storage">) {
+  constructor(parts: ReaderParts) {
     this.#parts = parts;
   }
 
@@ -29,7 +34,9 @@ export class ComparisonReader {
   /** Returns a comparison with the ends of its outputs. @throws GatewayError NOT_FOUND */
   async present(person: Person, stored: StoredComparison | null): Promise<Comparison> {
     const visible = found(stored && (await this.visiblePart(person, stored)), "comparison");
-    return presentComparison(visible, await this.#parts.store.tails({ tenantId: person.tenantId, comparisonId: visible.id }));
+    const view = presentComparison(visible, await this.#parts.store.tails({ tenantId: person.tenantId, comparisonId: visible.id }));
+    const hint = view.hint ?? (await this.#parts.outdatedHint(person.tenantId, visible));
+    return hint === undefined ? view : { ...view, hint };
   }
 
   /** Returns null if the person cannot see the comparison. */

@@ -8,6 +8,7 @@ import type { ComparisonFiles, ComparisonFilesOptions } from "./comparison-files
 import { ComparisonStore } from "./comparison-store.ts";
 import { ComparisonTerms, type ComparisonTermsOptions } from "./comparison-terms.ts";
 import { ComparisonsOperations } from "./comparisons-operations.ts";
+import { outdatedResults } from "./outdated-results.ts";
 import { announceJob, attemptEnds, endJob } from "./session-jobs.ts";
 import { testJob } from "./test-job.ts";
 
@@ -41,7 +42,9 @@ export function comparisonsModule(context: ModuleContext, { sessions, people, se
   const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, defaultsOf: settings.defaultsOf });
   const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
   return {
-    operations: { comparisons: new ComparisonsOperations({ ...parts, terms, forkAttempt, endAttempts, now }) },
+    operations: {
+      comparisons: new ComparisonsOperations({ ...parts, terms, outdatedHint: outdatedResults(parts), forkAttempt, endAttempts, now }),
+    },
     jobs: [attemptJob(parts, forkAttempt), testJob(parts), endJob(endAttempts), announceJob(parts)],
     stop: async () => (await loaded)?.close(),
   } satisfies Module;

@@ -20,6 +20,7 @@ import { aboutComparison } from "./comparison-store.ts";
 import type { ComparisonTerms } from "./comparison-terms.ts";
 import { attemptOf, endedAttempt, keep, retest, sendFeedback, stop } from "./decisions.ts";
 import { END_JOB } from "./job-types.ts";
+import type { OutdatedHint } from "./outdated-results.ts";
 import { cellId, presentComparison, presentRun } from "./present-comparison.ts";
 import { resultsOf } from "./progress.ts";
 import type { EndAttempts } from "./session-jobs.ts";
@@ -30,6 +31,7 @@ export interface ComparisonsOptions extends ComparisonParts {
   readonly terms: ComparisonTerms;
   readonly forkAttempt: ForkAttempt;
   readonly endAttempts: EndAttempts;
+  readonly outdatedHint: OutdatedHint;
   readonly now: () => number;
 }
 

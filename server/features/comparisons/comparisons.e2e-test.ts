@@ -47,6 +47,10 @@ test("three attempts test each other, one gets feedback, and one is kept", SLOW,
   // The same runs, by their IDs.
   expect([second.base, second.attempts[0], second.attempts[2]]).toEqual([first.base, first.attempts[0], first.attempts[2]]);
 
+  expect(second.hint).toBeUndefined();
+  await api.post(`/sessions/${c}/rewind`, { turnId: (await api.events(c, "turn_started"))[0]?.["turnId"] });
+  expect((await api.until(id)).hint).toContain('The files of "c" have changed');
+
   expect(await api.post(`${path}/keep`, { sessionId: b })).toMatchObject({ state: "kept", keptSessionId: b });
   const sessions = await Promise.all([a, b, c].map((sessionId) => api.call<Session>("GET", `/sessions/${sessionId}`)));
   expect(sessions.map(({ archived }) => archived)).toEqual([true, false, true]);

@@ -5,6 +5,7 @@ import type { SessionRuntime } from "../session-runtime.ts";
 
 const FIRST = `SELECT json ->> '$.checkpoint' AS checkpoint FROM events WHERE type = 'checkpoint.created' ORDER BY seq LIMIT 1`;
 const NEWEST = `SELECT json ->> '$.checkpoint' AS checkpoint FROM events WHERE type = 'checkpoint.created' ORDER BY seq DESC LIMIT 1`;
+const TREES = `SELECT json ->> '$.checkpoint' AS checkpoint, json ->> '$.tree' AS tree FROM events WHERE type = 'checkpoint.created' ORDER BY seq`;
 const DELIVERED = `SELECT json ->> '$.commit' AS id FROM events WHERE type = 'commit.delivered' AND json ->> '$.how' = ? ORDER BY seq DESC`;
 /** Reads the log and not the conversation, which lacks rewound turns. */
 const MARKS = `
@@ -45,6 +46,12 @@ export class CheckpointHistory {
 
   async newest(session: SessionRuntime): Promise<string | null> {
     return (await this.#query<{ checkpoint: string }>(session, NEWEST, []))[0]?.checkpoint ?? null;
+  }
+
+  /** Whether the newest checkpoint has other working files than an earlier one. */
+  async hasChangedSince(session: SessionRuntime, id: string): Promise<boolean> {
+    const rows = await this.#query<{ checkpoint: string; tree: string }>(session, TREES, []);
+    return rows.some(({ checkpoint, tree }) => checkpoint === id && tree !== rows.at(-1)?.tree);
   }
 
   /** Returns the commits that were delivered in one way, newest first. */
