@@ -7,7 +7,7 @@ import { TurnFollower } from "../../sessions/turn-follower.ts";
 import { outcomeOf } from "../automations/turn-outcome.ts";
 import { answerByPolicy, answerRequests } from "../turn-calls/request-policy.ts";
 import { addUsage } from "../turn-calls/turn-result.ts";
-import type { ComparisonParts } from "./comparison-parts.ts";
+import { type ComparisonParts, callFor } from "./comparison-parts.ts";
 import type { AttemptInput } from "./job-types.ts";
 import { attemptAt, updateAttempt } from "./progress.ts";
 import type { AttemptStep, ComparisonKey, StoredAttempt, StoredComparison } from "./stored-comparison.ts";
@@ -68,6 +68,8 @@ async function runOnce(parts: ComparisonParts, turn: AttemptTurn, clientTurnId: 
       signal.throwIfAborted();
       const attachments = attempt.step.kind === "task" ? await store.attachments(input) : [];
       const prompt = { text: attempt.step.text ?? task.text, ...(attachments.length > 0 && { attachments }) };
+      // The member may have lost their access while the fork was cloned.
+      await callFor(parts, input, attempt.step.requester, session);
       ({ turnId } = await sessions.turns.acceptTurn({ type: "run_turn", sessionId, clientTurnId, whenBusy: "queue", ...prompt }, call));
       call.replied();
     }

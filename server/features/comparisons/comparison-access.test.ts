@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { Comparison, SessionPage } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { SessionForker } from "../../sessions/session-forker.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { comparisonClient } from "./testing/test-comparisons.ts";
 
@@ -68,6 +69,25 @@ test("a comparison can be tested again right after it was stopped", async () => 
   const { id } = await ada.until((await ada.start(origin, "Fix it", ["coding-agent", "coding-agent"])).id, isWaiting);
   await ada.post(`/comparisons/${id}/stop`);
   expect(await ada.post(`/comparisons/${id}/retest`)).toMatchObject({ round: 2 });
+});
+
+test("no turn starts for a member who is removed while the forks are cloned", async () => {
+  const { ada, ben, origin } = await start();
+  const cloned = Promise.withResolvers<void>();
+  const whenCloned = vi.spyOn(SessionForker.prototype, "whenCloned");
+  onTestFinished(() => whenCloned.mockRestore());
+  const waiting = new Set<string>();
+  whenCloned.mockImplementation(async ({ session: { record } }) => {
+    if (record.id === origin) return;
+    waiting.add(record.id);
+    await cloned.promise;
+  });
+  const { id } = await ben.start(origin, "Hello", ["echo", "echo"]);
+  await expect.poll(() => waiting.size, { timeout: 10_000 }).toBe(2);
+  await ada.call("DELETE", "/members/ben");
+  cloned.resolve();
+  expect((await ada.until(id)).attempts).toMatchObject([{ state: "failed" }, { state: "failed" }]);
+  for (const sessionId of waiting) expect(await ada.events(sessionId, "turn_started")).toEqual([]);
 });
 
 test("attempts get the attachments, and the policy answers their requests", async () => {

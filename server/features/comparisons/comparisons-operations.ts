@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Comparison } from "../../../generated/gateway/types.ts";
@@ -201,9 +202,9 @@ function ok<Body>(body: Body) {
   return { status: 200, body } as const;
 }
 
-/** The ETag also changes when an attempt becomes visible or hidden. */
-function versionOf({ version, progress }: StoredComparison, { attempts }: Comparison): string {
-  return `${version}.${progress.attempts.map((one) => Number(attempts.some(({ sessionId }) => sessionId === one.sessionId))).join("")}`;
+/** The ETag also changes when an attempt becomes visible, hidden or outdated. */
+function versionOf({ version }: StoredComparison, { attempts, hint }: Comparison): string {
+  return `${version}.${hash("sha256", JSON.stringify([attempts.map(({ sessionId }) => sessionId), hint])).slice(0, 16)}`;
 }
 
 function auditedState({ state, progress: { round } }: StoredComparison) {
