@@ -80,6 +80,7 @@ export class ComparisonFiles {
         codeDigest: digestOf(paths.filter(({ path }) => !isTest(path))),
         testsDigest: digestOf(paths.filter(({ path }) => affectsTests(path))),
         hasTests: testFiles.length > 0,
+        skippedPath: checkpoint.skipped[0]?.path,
       },
     };
   }

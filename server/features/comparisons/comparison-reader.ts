@@ -35,8 +35,8 @@ export class ComparisonReader {
   async present(person: Person, stored: StoredComparison | null): Promise<Comparison> {
     const visible = found(stored && (await this.visiblePart(person, stored)), "comparison");
     const view = presentComparison(visible, await this.#parts.store.tails({ tenantId: person.tenantId, comparisonId: visible.id }));
-    const hint = view.hint ?? (await this.#parts.outdatedHint(person.tenantId, visible));
-    return hint === undefined ? view : { ...view, hint };
+    const outdated = view.testCommand && (await this.#parts.outdatedHint(person.tenantId, visible));
+    return outdated ? { ...view, hint: `${outdated} ${view.hint ?? ""}`.trimEnd() } : view;
   }
 
   /** Returns null if the person cannot see the comparison. */

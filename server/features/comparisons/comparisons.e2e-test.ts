@@ -62,9 +62,9 @@ test("three attempts test each other, one gets feedback, and one is kept", SLOW,
 test("without a test command, changes are compared; a retest follows rewinds, deletions and a new command", SLOW, async () => {
   const api = await start();
   const origin = await api.open({});
-  const { id } = await api.start(origin, taskOf(WORK), ["a", "b", "broken"]);
+  const { id } = await api.start(origin, taskOf({ ...WORK, b: `git worktree add -q --detach nested\n${WORK.b}` }), ["a", "b", "broken"]);
   const { hint, attempts, repositoryId } = await api.until(id);
-  expect(hint).toContain("testCommand");
+  expect(hint).toMatch(/testCommand.* of "b" are not compared, such as "nested"/);
   expect(attempts).toMatchObject([{ changes: { files: 2 }, tests: [] }, {}, { state: "failed", error: expect.any(String) }]);
 
   const rewound = attempts[0]?.sessionId ?? "";

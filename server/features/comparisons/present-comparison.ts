@@ -25,15 +25,23 @@ export function presentComparison(comparison: StoredComparison, tails: ReadonlyM
       }),
     };
   };
+  const command = commandOrHint(repositoryId, progress.settings.command);
+  const hint = [command.hint ?? [], ...progress.attempts.map(skippedHint)].flat().join(" ");
   return {
     ...{ id, sessionId, name, text, state, round: progress.round, createdBy },
     ...omitUndefined({ repositoryId, keptSessionId: progress.keptSessionId ?? undefined }),
-    ...commandOrHint(repositoryId, progress.settings.command),
+    ...command,
+    ...(hint !== "" && { hint }),
     createdAt: isoTime(comparison.createdAt),
     updatedAt: isoTime(comparison.updatedAt),
     base: { tests: rowOf(BASE) },
     attempts: progress.attempts.map(presentAttempt),
   };
+}
+
+function skippedHint({ name, snapshot }: StoredAttempt): string[] {
+  const path = snapshot?.skippedPath;
+  return path === undefined ? [] : [`Nested repositories and very large files of "${name}" are not compared, such as "${path}".`];
 }
 
 export function presentRun(result: CellResult, output: string, maxLength = output.length): TestRun {

@@ -32,6 +32,8 @@ export interface Snapshot {
   readonly testsDigest: string;
   /** Whether any test file has changed. `testsDigest` also covers the settings of the test runner. */
   readonly hasTests: boolean;
+  /** The first path that the checkpoint has skipped, if any. */
+  readonly skippedPath?: string | undefined;
 }
 
 /** The outstanding work of an attempt: a turn, if it has one, and then reading its files. */
