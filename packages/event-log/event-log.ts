@@ -153,13 +153,15 @@ export class EventLog {
 
   async #commit(): Promise<void> {
     this.#committing = true;
-    while (this.#isDue) {
+    if (this.#isDue) {
       const batch = this.#current;
       this.#current = new Batch();
       if (this.#deferred.size > 0) this.#deferred.clear();
       await this.#commitBatch(batch);
     }
     this.#committing = false;
+    // A commit may complete without I/O. The next one waits for a new tick, so that a busy log cannot starve the event loop.
+    if (this.#isDue) this.#schedule();
     if (this.#current.isEmpty) for (const resolve of this.#idle.splice(0)) resolve();
   }
 

@@ -40,8 +40,6 @@ export class SharedStorage extends Storage {
   readonly logs: SharedLogs;
   readonly disk: LocalDisk;
   readonly #log: Logger;
-  /** Long, because no journal waits for the writer thread, and a read of a copy notifies it by itself. */
-  protected override readonly noticeDelayMs = 250;
   readonly #entryListeners: StorageParts["entryListeners"];
   /** Tenants with new entries in their journals, and whether this gateway has added any. */
   readonly #unannounced = new Map<string, boolean>();

@@ -25,6 +25,8 @@ const LOG_BYTES: Readonly<Record<DatabaseKind, number>> = {
   rooms: 64 * 1024 * 1024,
   session: 64 * 1024 * 1024,
 };
+/** Size of the page cache of a connection. Logs are appended to and read in order, and the operating system caches the files, too. */
+const CACHE_KIB: Readonly<Record<DatabaseKind, number>> = { platform: 1024, registry: 2048, rooms: 1024, session: 96 };
 /** Size to which the file of a write-ahead log shrinks with the first commit after a checkpoint. */
 export const EMPTY_LOG_BYTES = 256 * 1024;
 
@@ -99,6 +101,7 @@ export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
   try {
     const version = Number(database.pragma("user_version", { simple: true }));
     if (version < MIGRATIONS[kind].length) throw new StorageError("outdated", "The database was not migrated yet.");
+    database.pragma(`cache_size = -${CACHE_KIB[kind]}`);
   } catch (error) {
     // On a full disk the writer reads the database, and requires that it is closed here.
     database.close();
@@ -123,6 +126,7 @@ export function openForWriting(path: string, kind: DatabaseKind, migrations = MI
     database.pragma("wal_autocheckpoint = 0");
     database.pragma(`journal_size_limit = ${EMPTY_LOG_BYTES}`);
     database.pragma("foreign_keys = ON");
+    database.pragma(`cache_size = -${CACHE_KIB[kind]}`);
     // The address of an erased member must not stay in the free space of the file.
     if (kind === "registry") database.pragma("secure_delete = ON");
     keepTemporaryInMemory(database);

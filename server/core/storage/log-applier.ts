@@ -22,7 +22,7 @@ import {
   renewEpoch,
   type SessionRow,
 } from "./session-database.ts";
-import { hasUnstartedTurn } from "./session-entries.ts";
+import { concernsRegistry, hasUnstartedTurn } from "./session-entries.ts";
 import { WalReader, type WalSection } from "./wal-reader.ts";
 import type { WalPosition } from "./write-ahead-log.ts";
 
@@ -52,15 +52,17 @@ export interface LogApplierOptions {
   removeTree?: (path: string) => Promise<void>;
 }
 
-/** Delay before events are applied, unless they are requested earlier, in ms. */
-const DELAY_MS = 50;
+/** Delay before events are applied to the database of their session, unless they are requested earlier, in ms. */
+const DELAY_MS = 3000;
+/** Time without events of any session after which waiting would not make the portions larger, in ms. */
+const QUIET_MS = 400;
 /**
  * Delay while more sessions have events than databases can be open, in ms. Events are then applied in larger portions, because each one
  * requires opening a database.
  */
 const CROWDED_DELAY_MS = 5000;
-/** In the same situation, size from which the events of a session are applied without the delay. */
-const CROWDED_BYTES = 256 * 1024;
+/** Size from which the events of a session are applied without the delay. */
+const PORTION_BYTES = 256 * 1024;
 
 const PARKED = "parked.journal";
 
@@ -78,7 +80,11 @@ export class LogApplier {
   readonly #backlogs = new Map<string, Backlog>();
   /** In a cluster: the epoch of each session that has a copy. */
   readonly #copies = new Map<string, string>();
+  /** Sessions with sections for which `concernsRegistry` holds, since the last `applyUrgent`. */
+  readonly #urgent = new Set<string>();
   #bytes = 0;
+  /** Time at which the last section of a session was read. */
+  #lastAddedAt = 0;
 
   constructor(options: LogApplierOptions) {
     const { pool, layout, onFault } = options;
@@ -196,9 +202,22 @@ export class LogApplier {
    * seconds.
    */
   applyToRegistry(tenantId: string): Fault[] {
-    const pending = [...this.#backlogs].filter(
-      ([, backlog]) => backlog.tenantId === tenantId && backlog.registered < backlog.sections.length,
+    return this.#register(
+      tenantId,
+      [...this.#backlogs].filter(([, backlog]) => backlog.tenantId === tenantId),
     );
+  }
+
+  /** Updates the registries from the pending events that journals, credits and the states of sessions depend on. */
+  applyUrgent(): Fault[] {
+    const urgent = [...this.#backlogs].filter(([sessionId]) => this.#urgent.has(sessionId));
+    this.#urgent.clear();
+    return [...Map.groupBy(urgent, ([, { tenantId }]) => tenantId)].flatMap(([tenantId, backlogs]) => this.#register(tenantId, backlogs));
+  }
+
+  #register(tenantId: string, backlogs: readonly [string, Backlog][]): Fault[] {
+    const pending = backlogs.filter(([, { registered, sections }]) => registered < sections.length);
+    if (pending.length === 0) return [];
     const behind = new Set<string>();
     try {
       const sessions = pending.flatMap(([sessionId, { sections, registered }]) => {
@@ -213,17 +232,16 @@ export class LogApplier {
     } catch (error) {
       return [{ sessionId: "", tenantId, error: toStorageError(error) }];
     }
-    for (const [, backlog] of pending) backlog.registered = backlog.sections.length;
+    for (const [sessionId, backlog] of pending) if (!behind.has(sessionId)) backlog.registered = backlog.sections.length;
     return this.#applyWhile(([sessionId]) => behind.has(sessionId));
   }
 
   /** Applies the events whose delay has passed, session by session, until `performance.now()` reaches the deadline. */
-  applyUntil(deadline: number): Fault[] {
-    const now = performance.now();
-    const isCrowded = this.#isCrowded;
-    const delay = isCrowded ? CROWDED_DELAY_MS : DELAY_MS;
+  applyUntil(deadline: number, now = performance.now()): Fault[] {
+    const usualDelay = now - this.#lastAddedAt >= QUIET_MS ? 0 : DELAY_MS;
+    const delay = this.#isCrowded ? CROWDED_DELAY_MS : usualDelay;
     const faults = this.#applyWhile(
-      ([, { since, bytes }]) => now - since >= delay || (isCrowded && bytes >= CROWDED_BYTES),
+      ([, { since, bytes }]) => now - since >= delay || bytes >= PORTION_BYTES,
       () => performance.now() < deadline,
     );
     // Rooms get as much time as sessions, so that neither can keep the other waiting.
@@ -324,7 +342,7 @@ export class LogApplier {
         const projected = this.#write(sessionId, backlog);
         if (projected === undefined) this.#release(sessionId);
         else {
-          const sections = backlog.sections.map(({ section }) => section);
+          const sections = backlog.sections.slice(backlog.registered).map(({ section }) => section);
           written.set(backlog.tenantId, [...(written.get(backlog.tenantId) ?? []), { ...projected, sections }]);
         }
       } catch (error) {
@@ -404,12 +422,14 @@ export class LogApplier {
       this.#wal.release([placed]);
       return;
     }
+    this.#lastAddedAt = performance.now();
+    if (!this.#layout.hasCopies && concernsRegistry(section)) this.#urgent.add(section.logId);
     const backlog = this.#backlogs.get(section.logId) ?? {
       tenantId: section.tenantId,
       sections: [],
       registered: 0,
       bytes: 0,
-      since: performance.now(),
+      since: this.#lastAddedAt,
     };
     backlog.sections.push(placed);
     backlog.bytes += section.payload.length;

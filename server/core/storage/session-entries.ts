@@ -42,11 +42,26 @@ export function recordedEvents(sections: readonly Section[]): DurableEvent[] {
     for (let offset = 0; offset < payload.length; ) {
       const { start, end } = frameAt(payload, offset);
       offset = end;
-      const head = payload.toString("latin1", start, Math.min(end, start + TYPE_BYTES));
-      if (isRecorded(eventTypeOf(head))) events.push(JSON.parse(payload.toString("utf8", start, end)) as DurableEvent);
+      if (isRecorded(typeAt(payload, start, end))) events.push(JSON.parse(payload.toString("utf8", start, end)) as DurableEvent);
     }
   }
   return events;
+}
+
+/** Whether a section changes more in the registry than the last sequence number and the time of the last update. */
+export function concernsRegistry({ kind, payload }: Section): boolean {
+  if (kind !== SECTION.events) return true;
+  for (let offset = 0; offset < payload.length; ) {
+    const { start, end } = frameAt(payload, offset);
+    offset = end;
+    const type = typeAt(payload, start, end);
+    if (type === "session_state" || isRecorded(type)) return true;
+  }
+  return false;
+}
+
+function typeAt(frames: Buffer, start: number, end: number): string {
+  return eventTypeOf(frames.toString("latin1", start, Math.min(end, start + TYPE_BYTES)));
 }
 
 /** Whether sections of a log accept a turn without starting it. */

@@ -9,14 +9,13 @@ import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
 import { type Layout, segmentNumber } from "./layout.ts";
 import type { HydratedSession } from "./log-applier.ts";
+import { NoticePacing } from "./pacing.ts";
 import type { Change, EventRun, ReaderCalls, SqlValue, Statement, WalScope, WriterCalls } from "./requests.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
 import { type EntryListener, type StorageOptions, type StorageParts, startStorage } from "./start-storage.ts";
 import type { FaultListener, ThreadClient } from "./thread-client.ts";
 import type { WalPosition, WriteAheadLog } from "./write-ahead-log.ts";
 
-/** Size up to which a batch from PostgreSQL is written on the event loop. The page cache takes it faster than another thread wakes. */
-const BLOCKING_BYTES = 64 * 1024;
 /** Number of committed bytes after which the writer thread is notified at once. */
 const NOTICE_BYTES = 1024 * 1024;
 /** Number of committed bytes that the writer thread has not been notified of. Beyond it, commits wait. */
@@ -33,8 +32,7 @@ export class Storage {
     applyWal: ({ logId }) => this.applyWal({ sessionId: logId }),
     events: ({ logId, ...range }) => this.events({ sessionId: logId, ...range }),
   };
-  /** Maximum delay before the writer thread is notified of a commit. */
-  protected readonly noticeDelayMs: number = 20;
+  readonly #pacing = new NoticePacing();
   readonly #writer: ThreadClient<WriterCalls>;
   readonly #reader: ThreadClient<ReaderCalls>;
   readonly #wal: WriteAheadLog;
@@ -90,7 +88,7 @@ export class Storage {
   /** Like `commit`, for a batch that is encoded. Calls may overlap. */
   protected async commitEncoded(batch: Buffer): Promise<void> {
     if (this.#unannounced > UNANNOUNCED_BYTES) await this.#notify();
-    await this.#inTurn(() => this.#wal.appendEncoded(batch, batch.length <= BLOCKING_BYTES));
+    await this.#inTurn(() => this.#wal.appendEncoded(batch));
     this.#unannounced += batch.length;
     this.#notifySoon();
   }
@@ -322,7 +320,7 @@ export class Storage {
   }
 
   #notifyLater(): void {
-    this.#noticeTimer ??= setTimeout(() => void this.#notify(), this.noticeDelayMs);
+    this.#noticeTimer ??= setTimeout(() => void this.#notify(), this.#pacing.nextDelay(performance.now()));
   }
 
   /** Notifies the writer thread of all commits. Resolves when its backlog is small enough for more. */

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { decodeBatches, type Section } from "../../../packages/event-log/wal-format.ts";
 import { segmentName, segmentNumber } from "./layout.ts";
+import { mergeSections } from "./merge-sections.ts";
 import type { WalPosition } from "./write-ahead-log.ts";
 
 /** A section and the number of its segment. */
@@ -111,7 +112,7 @@ export class WalReader {
         const piece = Buffer.allocUnsafeSlow(Math.min(size, to - offset));
         const length = readSync(file, piece, 0, piece.length, offset);
         const decoded = decodeBatches(piece.subarray(0, length));
-        for (const section of decoded.sections) yield this.#reference(section, segment);
+        for (const section of mergeSections(decoded.sections)) yield this.#reference(section, segment);
         offset += decoded.bytes;
         this.#position = { segment, offset };
         if (decoded.damaged) throw new StorageError("corrupt", `The write-ahead log is corrupt at byte ${offset} of segment ${segment}.`);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { encodeBatch, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import { segmentName } from "./layout.ts";
+import { DirectWrites } from "./pacing.ts";
 
 /** Size at which a segment is closed. It is removed once it has been applied to the session databases. */
 const SEGMENT_BYTES = 64 * 1024 * 1024;
@@ -18,10 +19,11 @@ export interface WalPosition {
  * The write-ahead log. One write to one file commits the events of all sessions in a tick; committing to a thousand databases would take
  * too long. Committed data survives a crash of the process. A background thread applies it to the session databases.
  *
- * Writes use the thread pool, so that a slow disk does not block the event loop.
+ * Large writes, and all writes to a slow disk, use the thread pool, so that they do not block the event loop.
  */
 export class WriteAheadLog {
   readonly #folder: string;
+  readonly #direct = new DirectWrites();
   #file: FileHandle;
   #segment: number;
   #offset = 0;
@@ -55,12 +57,12 @@ export class WriteAheadLog {
     return payloads;
   }
 
-  /** Like `append`, for a batch that is encoded. @param mayBlock whether to write it without the thread pool */
-  async appendEncoded(bytes: Buffer, mayBlock = false): Promise<void> {
+  /** Like `append`, for a batch that is encoded. */
+  async appendEncoded(bytes: Buffer): Promise<void> {
     try {
       if (this.#hasIncompleteBatch) await this.#truncate();
       if (this.#offset >= SEGMENT_BYTES) await this.#rotate();
-      await this.#write(bytes, mayBlock);
+      await this.#write(bytes);
     } catch (error) {
       throw toStorageError(error);
     }
@@ -76,11 +78,14 @@ export class WriteAheadLog {
     await this.#file.close();
   }
 
-  async #write(bytes: Buffer, mayBlock: boolean): Promise<void> {
+  async #write(bytes: Buffer): Promise<void> {
     try {
       for (let written = 0; written < bytes.length; ) {
         const rest = [bytes, written, bytes.length - written, this.#offset + written] as const;
-        written += mayBlock ? writeSync(this.#file.fd, ...rest) : (await this.#file.write(...rest)).bytesWritten;
+        const start = performance.now();
+        const isDirect = this.#direct.permits(bytes.length, start);
+        written += isDirect ? writeSync(this.#file.fd, ...rest) : (await this.#file.write(...rest)).bytesWritten;
+        if (isDirect) this.#direct.record(start, performance.now());
       }
     } catch (error) {
       this.#hasIncompleteBatch = true;

@@ -14,7 +14,7 @@ import { openRoomLog } from "./room-database.ts";
 import { post, serveCalls } from "./thread.ts";
 
 /** Interval for applying events whose delay has passed, in ms. */
-const APPLY_INTERVAL_MS = 50;
+const APPLY_INTERVAL_MS = 250;
 /** Time after which applying events is interrupted to handle other calls, in ms. */
 const APPLY_SLICE_MS = 4;
 /** Size of the backlog from which it is applied before further commits. */
@@ -50,6 +50,8 @@ serveCalls<WriterCalls>(
     ...databaseCalls(pool),
     committed({ position }: WriterCalls["committed"]["request"]) {
       applier.ingest(position);
+      report(applier.applyUrgent());
+      announceNow();
       return applier.backlogBytes <= BACKLOG_BYTES;
     },
     reduceBacklog() {
@@ -136,12 +138,14 @@ function report(faults: readonly Fault[]): void {
 
 /** Announces new entries in journals soon. Many changes are announced together, because a message costs as much as a change. */
 function announceEntries(): void {
-  if (pool.recorded.size === 0) return;
-  announceTimer ??= setTimeout(() => {
-    announceTimer = undefined;
-    post({ recorded: [...pool.recorded] });
-    pool.recorded.clear();
-  }, ANNOUNCE_MS);
+  if (pool.recorded.size > 0) announceTimer ??= setTimeout(announceNow, ANNOUNCE_MS);
+}
+
+function announceNow(): void {
+  clearTimeout(announceTimer);
+  announceTimer = undefined;
+  if (pool.recorded.size > 0) post({ recorded: [...pool.recorded] });
+  pool.recorded.clear();
 }
 
 /** Schedules the background work: applying events soon, and checkpoints when the writer is idle, or at once if a log is large. */
