@@ -76,7 +76,7 @@ function optionsOrExit(args: readonly string[]): NodeOptions {
     return readOptions(args, process.env);
   } catch (error) {
     if (!(error instanceof OptionsError)) throw error;
-    process.stderr.write(`${error.message}\nSee: npx diminuendo concordance --help\n`);
+    process.stderr.write(`${error.message}\nSee: diminuendo concordance --help\n`);
     process.exit(EXIT_USAGE);
   }
 }

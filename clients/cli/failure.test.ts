@@ -29,7 +29,7 @@ test("a gateway that does not answer is named without its password, unless the r
       gateway,
     );
   expect(lost("ECONNREFUSED")).toEqual({
-    message: "The gateway at https://gateway.example/below cannot be reached. Start a gateway with: npx diminuendo start",
+    message: "The gateway at https://gateway.example/below cannot be reached. Start a gateway with: diminuendo start",
     exitCode: EXIT.unreachable,
   });
   expect(lost("ENOTFOUND").message).toContain("cannot be reached. The host was not found (ENOTFOUND). Check the URL");

@@ -62,7 +62,7 @@ export function unreachable(url: string, error: unknown): UnreachableError {
   const advice =
     url === localGatewayUrl(process.env)
       ? "To start it again, run diminuendo in a repository. To use another gateway, run: diminuendo stop"
-      : "Start a gateway with: npx diminuendo start";
+      : "Start a gateway with: diminuendo start";
   const unsent = unsentOf(proxyFailure()) ?? unsentOf(error);
   const reason = unsent === null || unsent.kind === "connection" ? advice : unsent.explanation;
   return new UnreachableError(`The gateway at ${protocol}//${host}${pathname.replace(/\/$/, "")} cannot be reached. ${reason}`);

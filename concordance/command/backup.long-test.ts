@@ -26,9 +26,7 @@ test("a backup creates another cluster with unchanged entries and a new revision
   const { file, args, revision } = await backup(folder);
   const restored = await runCommand(args);
   expect(restored).toMatchObject({ code: 0, stderr: "" });
-  expect(restored.stdout).toContain(
-    `Start it with: npx diminuendo concordance --data-dir ${join(folder, "new")} --listen 127.0.0.1:4109\n`,
-  );
+  expect(restored.stdout).toContain(`Start it with: diminuendo concordance --data-dir ${join(folder, "new")} --listen 127.0.0.1:4109\n`);
   // Neither command overwrites files.
   expect(await runCommand(["backup", file])).toMatchObject({ code: 1, stderr: expect.stringContaining("already exists") });
   expect(await runCommand(args)).toMatchObject({ code: 1, stderr: expect.stringContaining("already contains the node r1") });

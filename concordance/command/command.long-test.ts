@@ -154,15 +154,15 @@ test("reports an invalid request in one line, with the violated rule", async () 
 });
 
 test.each([
-  [["frobnicate"], "Unknown command: frobnicate. See: npx diminuendo concordance --help\n"],
-  [["get", "a"], "KEY is required.\nSee: npx diminuendo concordance get --help\n"],
+  [["frobnicate"], "Unknown command: frobnicate. See: diminuendo concordance --help\n"],
+  [["get", "a"], "KEY is required.\nSee: diminuendo concordance get --help\n"],
   [
     ["set", "a", "k", "no json"],
-    `The value is not valid JSON. Quote a string, as in '"text"', or use --text.\nSee: npx diminuendo concordance set --help\n`,
+    `The value is not valid JSON. Quote a string, as in '"text"', or use --text.\nSee: diminuendo concordance set --help\n`,
   ],
   [
     ["get", "a", "k", "--url", "nowhere"],
-    'Invalid node address: "nowhere". Use host:port, for example 127.0.0.1:4100.\nSee: npx diminuendo concordance get --help\n',
+    'Invalid node address: "nowhere". Use host:port, for example 127.0.0.1:4100.\nSee: diminuendo concordance get --help\n',
   ],
 ])("rejects %o", async (args, stderr) => {
   expect(await runCommand(args)).toEqual({ code: 64, stdout: "", stderr });

@@ -3,7 +3,7 @@ import type { Command, Option } from "./command.ts";
 import { CONNECTION_OPTIONS, optionsOf } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 
-const PROGRAM = "npx diminuendo concordance";
+const PROGRAM = "diminuendo concordance";
 
 const EXIT_CODES = [
   ["0", "done"],

@@ -13,6 +13,6 @@ export const restore: Run = async (line, terminal) => {
   verifyBackup(file);
   const { revision, records } = await createNode(node, randomUUID(), () => restoreState(file, folder, { nodeId, address }));
   await terminal.print(`Created node ${nodeId} of a new cluster in ${folder}: revision ${revision}, ${records} records.`);
-  await terminal.print(`Start it with: npx diminuendo concordance --data-dir ${folder} --listen ${address}`);
+  await terminal.print(`Start it with: diminuendo concordance --data-dir ${folder} --listen ${address}`);
   return EXIT.DONE;
 };

@@ -13,7 +13,7 @@ export async function run(name: string, args: readonly string[]): Promise<number
   }
   const command = COMMANDS.find((candidate) => candidate.name === name);
   if (command === undefined) {
-    terminal.printError(`Unknown command: ${name}. See: npx diminuendo concordance --help`);
+    terminal.printError(`Unknown command: ${name}. See: diminuendo concordance --help`);
     return EXIT.USAGE;
   }
   try {
@@ -28,7 +28,7 @@ export async function run(name: string, args: readonly string[]): Promise<number
     const { failureOf } = await import("./failure.ts");
     const { message, exitCode } = failureOf(error);
     terminal.printError(message);
-    if (error instanceof UsageError) terminal.printError(`See: npx diminuendo concordance ${name} --help`);
+    if (error instanceof UsageError) terminal.printError(`See: diminuendo concordance ${name} --help`);
     return exitCode;
   }
 }

@@ -171,6 +171,6 @@ test("without a gateway or a valid token, commands say what to do", async () => 
     errors: "The token has expired. (AUTH_FAILED)\nSet DIMINUENDO_TOKEN to a valid token.\n",
   });
   for (const result of down) {
-    expect(result).toMatchObject({ code: 3, output: "", errors: expect.stringContaining("Start a gateway with: npx diminuendo start") });
+    expect(result).toMatchObject({ code: 3, output: "", errors: expect.stringContaining("Start a gateway with: diminuendo start") });
   }
 });

@@ -56,7 +56,7 @@ client.close();`,
     about: "For Zed, Neovim and other clients of the Agent Client Protocol. The editor starts this command as its agent.",
     links: [["Methods of /acp", "gateway/acp.md"]],
     language: "sh",
-    example: `npx diminuendo acp --url ${URL}`,
+    example: `diminuendo acp --url ${URL}`,
   },
 ];
 

@@ -65,8 +65,14 @@ test("every script, test file and source that the manual names exists", async ()
   expect(missing).toEqual([]);
 });
 
-test("the architecture page lists every folder of the gateway", async () => {
-  const folders = (await readdir(join(ROOT, "server"), { withFileTypes: true })).filter((entry) => entry.isDirectory());
+test("every workspace that a page packs exists", () => {
+  const packed = [...pages.values()].flatMap((text) => [...text.matchAll(/npm pack (?:-w|--workspace) ([\w/-]+)/g)]);
+  expect(new Set(packed.map(([, workspace]) => workspace))).toEqual(new Set(manifest.workspaces));
+});
+
+test("the architecture page lists every folder and feature of the gateway", async () => {
+  const entries = await Promise.all(["server", "server/features"].map((path) => readdir(join(ROOT, path), { withFileTypes: true })));
+  const folders = entries.flat().filter((entry) => entry.isDirectory());
   for (const { name } of folders) expect(pages.get("docs/internals/architecture.md")).toContain(`\`${name}/\``);
 });
 

@@ -64,7 +64,7 @@ test("the search index leads to every section, and the examples of the start pag
     expect.arrayContaining(["run_turn", "turn_complete", "POST /api/v1/sessions", "config/get"]),
   );
   const startPage = await (await gateway.request("GET", "/docs")).text();
-  expect(startPage).toContain(`npx diminuendo acp --url ${gateway.url}`);
+  expect(startPage).toContain(`diminuendo acp --url ${gateway.url}`);
 });
 
 test("every link of every page leads somewhere, down to the heading", async () => {

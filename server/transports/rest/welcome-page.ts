@@ -54,7 +54,7 @@ export function welcomePage({ root, url }: WelcomePageOptions): string {
 ${places.join("\n")}
 </ul>
 <h2>Chat with an agent in your terminal</h2>
-<pre tabindex="0"><code>npx diminuendo chat${url === null ? "" : ` --url ${escapedHtml(url)}`}</code></pre>
+<pre tabindex="0"><code>diminuendo chat${url === null ? "" : ` --url ${escapedHtml(url)}`}</code></pre>
 <p>In a checkout it is <code>npm run chat --</code>. If the gateway requires a token, set <code>DIMINUENDO_TOKEN</code>.</p>`;
   return htmlPage({ title: "Diminuendo", style: STYLE, head: `<link rel="icon" href="${escapedHtml(root)}favicon.ico">`, main });
 }
