@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { lastUnambiguousSeq } from "./epoch.ts";
 import type { Committed } from "./event-log.ts";
 import type { Log } from "./log.ts";
 import { StorageError } from "./storage-error.ts";
@@ -52,7 +53,7 @@ const RETRY_MS = 500;
 export function planReplay(cursor: { afterSeq?: number; epoch?: string }, log: { epoch: string; lastSeq: number }): ReplayPlan {
   const { afterSeq, epoch } = cursor;
   if (afterSeq === undefined) return { resume: "live", afterSeq: log.lastSeq };
-  const isOfThisLog = (epoch === undefined || epoch === log.epoch) && afterSeq <= log.lastSeq;
+  const isOfThisLog = (epoch === undefined ? afterSeq <= lastUnambiguousSeq(log.epoch) : epoch === log.epoch) && afterSeq <= log.lastSeq;
   return isOfThisLog ? { resume: "continued", afterSeq } : { resume: "reset", afterSeq: 0 };
 }
 

@@ -83,6 +83,7 @@ async function openStorage({ config, log }: CoreOptions): Promise<Storage> {
   const { storage, unreadableBytes } = await Storage.open({
     root: config.dataDir,
     openDatabases: LIMITS.openDatabases,
+    sync: config.dataSync,
     onFault: faultLogger(log),
   });
   // Either a commit that was never acknowledged, or damage.

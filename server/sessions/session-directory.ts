@@ -157,12 +157,13 @@ export class SessionDirectory {
   }
 
   /**
-   * Creates a session. Only its row in the registry is written to disk.
+   * Creates a session. It gets a row in the registry, but no files yet.
    *
    * @param also returns further statements of the same transaction
    */
   create(tenantId: string, session: NewSession, also: (record: SessionRecord) => Statement[] = () => []): Promise<SessionRuntime> {
     return this.#register(tenantId, session, also, (record) => {
+      this.#options.storage.expectEvents(record.id);
       const runtime = this.#builder.build(tenantId, record, new SessionLog(this.#options.log, tenantId, record.id, 0), NO_TURNS, true);
       this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
       return runtime;

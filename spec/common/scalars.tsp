@@ -58,7 +58,10 @@ scalar Seq extends safeint;
 @minValue(0)
 scalar Count extends safeint;
 
-/** Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch. */
+/**
+ * Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
+ * the machine that may have lost events.
+ */
 @minLength(1)
 @maxLength(64)
 scalar Epoch extends string;

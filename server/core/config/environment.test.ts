@@ -56,6 +56,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     port: 8080,
     host: "127.0.0.1",
     dataDir: "./data",
+    dataSync: "interval",
     devMode: true,
     authUrl: null,
     jwksUrl: null,

@@ -1,3 +1,4 @@
+import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { proxyProblems } from "../../../packages/network/operator-proxy.ts";
 import { type AssistantConfig, readAssistant } from "./assistant.ts";
 import { type ClusterConfig, readCluster } from "./cluster.ts";
@@ -29,6 +30,7 @@ export interface Config
     TelemetryConfig,
     NotificationConfig {
   dataDir: string;
+  dataSync: DataSync;
   /** Null for a gateway that is alone. */
   cluster: ClusterConfig | null;
   devMode: boolean;
@@ -77,6 +79,7 @@ export function readConfig(variables: Env): Config {
   if (devMode && production) problems.push("DEV_MODE: must not be true in production. Remove it, or set NODE_ENV to something else.");
   const config: Omit<Config, "cluster"> = {
     dataDir: valueOrDefault(env, "DATA_DIR"),
+    dataSync: oneOf(env, "DATA_SYNC", ["interval", "commit"], "interval", problems) === "commit" ? "commit" : "interval",
     devMode,
     agentsFile: env["AGENTS_FILE"] || null,
     roomsFile: env["ROOMS_FILE"] || null,
@@ -102,6 +105,9 @@ export function readConfig(variables: Env): Config {
   };
   problems.push(...proxyProblems(env));
   const cluster = readCluster(env, config, problems);
+  if (cluster !== null && env["DATA_SYNC"]) {
+    problems.push("DATA_SYNC: must not be set together with DATABASE_URL. In a cluster, synchronous_commit of PostgreSQL decides.");
+  }
   if (problems.length > 0) throw new ConfigError(problems);
   return { ...config, cluster };
 }

@@ -19,6 +19,11 @@ const PROCESS = {
     about: "no authentication: everyone is the owner of the tenant `dev`. Requires a loopback address",
   },
   DATA_DIR: { default: "./data", about: "[folder of all stored data](../operate/backup.md#data-folder)" },
+  DATA_SYNC: {
+    ifUnset: "`interval`",
+    about:
+      "when commits [reach the disk](../operate/backup.md#power-cuts): `interval` within a second, `commit` before they are acknowledged. Not for clusters",
+  },
   REPOSITORY_ROOTS: {
     ifUnset: "any folder in dev mode, else none",
     about:

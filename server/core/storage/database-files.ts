@@ -1,7 +1,8 @@
-import { closeSync, mkdirSync, openSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
 import Database from "better-sqlite3";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { syncUpToBlocking } from "../util/sync-files.ts";
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
 import { OpenDatabase } from "./open-database.ts";
 import { ROOMS_MIGRATIONS } from "./rooms-schema.ts";
@@ -148,11 +149,19 @@ function keepTemporaryInMemory(database: Database.Database): void {
   database.pragma("temp_store = MEMORY");
 }
 
+/** Creates a missing database in such a way that a power cut leaves no incomplete file. */
+export function createSynced(path: string, kind: DatabaseKind, root: string): void {
+  if (existsSync(path)) return;
+  createFrom(path, emptyDatabase(MIGRATIONS[kind]), true);
+  // The write-ahead log can create that of a session again.
+  if (kind !== "session") syncUpToBlocking(dirname(path), root);
+}
+
 /** Creates a file atomically. */
-function createFrom(path: string, content: Buffer): void {
+function createFrom(path: string, content: Buffer, flush = false): void {
   mkdirSync(dirname(path), { recursive: true });
   const unfinished = `${path}.new`;
-  writeFileSync(unfinished, content);
+  writeFileSync(unfinished, content, { flush });
   renameSync(unfinished, path);
 }
 

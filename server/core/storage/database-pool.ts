@@ -1,6 +1,7 @@
 import { existsSync, rmSync } from "node:fs";
 import { CopyWatch } from "./copy-watch.ts";
-import { openForReading, openForWriting } from "./database-files.ts";
+import { createSynced, openForReading, openForWriting } from "./database-files.ts";
+import type { DatabaseSyncer } from "./database-syncer.ts";
 import type { Layout } from "./layout.ts";
 import type { OpenDatabase } from "./open-database.ts";
 
@@ -19,6 +20,8 @@ export interface PoolOptions {
   /** Maximum number of open databases. */
   capacity: number;
   readonly: boolean;
+  /** Without it, changes reach the disk with the next checkpoint. */
+  syncer?: DatabaseSyncer | undefined;
 }
 
 /** Open databases. When there are too many, the least recently used one is closed. */
@@ -60,7 +63,10 @@ export class DatabasePool {
       this.#open.set(path, known);
       return known;
     }
+    const { layout, syncer } = this.#options;
+    if (syncer !== undefined) createSynced(path, name.kind, layout.root);
     const opened = this.#options.readonly ? openForReading(path, name.kind) : openForWriting(path, name.kind);
+    syncer?.watch(opened, name.kind === "session");
     this.#open.set(path, opened);
     const watch = this.#watch;
     if (watch !== null) {

@@ -28,6 +28,11 @@ export class Layout {
     return join(this.root, "journal");
   }
 
+  /** List of the logs that get a new epoch if the machine crashes. */
+  get openLogs(): string {
+    return join(this.root, "open-logs");
+  }
+
   /** Empty file that exists while a restore replaces the data. */
   get unfinishedRestore(): string {
     return join(this.root, "restore-unfinished");

@@ -1,10 +1,13 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { epochAfterLoss } from "../../../packages/event-log/epoch.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/wal-format.ts";
+import { syncUpToBlocking } from "../util/sync-files.ts";
 import { damagedCopy, isDamage } from "./copy-watch.ts";
 import { openExclusively, openInMemory } from "./database-files.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
+import type { DatabaseSyncer } from "./database-syncer.ts";
 import { Deletions } from "./deletions.ts";
 import type { Fault } from "./fault.ts";
 import { BY_GATEWAY, type Origin } from "./journal-entry.ts";
@@ -46,6 +49,8 @@ export interface HydratedSession extends OpenTurns {
 export interface LogApplierOptions {
   pool: DatabasePool;
   layout: Layout;
+  /** Delays the removal of segments until the databases are synced. */
+  syncer?: DatabaseSyncer | undefined;
   /** Called on errors in the background. */
   onFault: (fault: Fault) => void;
   /** See `DeletionsOptions`. */
@@ -90,13 +95,14 @@ export class LogApplier {
     const { pool, layout, onFault } = options;
     this.#pool = pool;
     this.#layout = layout;
-    this.#wal = new WalReader(layout.journal, ({ failure, message }) => {
+    const onRemoveError = ({ failure, message }: StorageError) => {
       onFault({
         sessionId: "",
         tenantId: "",
         error: new StorageError(failure, `Removing a segment of the write-ahead log failed: ${message}`),
       });
-    });
+    };
+    this.#wal = new WalReader(layout.journal, onRemoveError, options.syncer);
     this.#deletions = new Deletions(options);
     this.rooms = new RoomApplier(pool, layout, this.#wal);
   }
@@ -250,20 +256,20 @@ export class LogApplier {
 
   /**
    * Opens the database of a session and applies its pending events. Starts a new epoch of the log if the file was replaced or is older
-   * than the registry.
+   * than the registry, or if a crash of the machine may have lost events.
    *
    * @returns null if the session was deleted
    * @throws StorageError if the database is corrupt
    */
-  hydrate(tenantId: string, sessionId: string): HydratedSession | null {
+  hydrate(tenantId: string, sessionId: string, mayHaveLostEvents = false): HydratedSession | null {
     if (this.#deletions.has(sessionId) || this.#registered(tenantId, sessionId) === undefined) return null;
     try {
       this.#unpark(tenantId, sessionId);
-      if (this.applySession(sessionId)) return this.#hydrate(tenantId, sessionId);
+      if (this.applySession(sessionId)) return this.#hydrate(tenantId, sessionId, mayHaveLostEvents);
     } catch (error) {
       if (toStorageError(error).failure !== "full") throw error;
     }
-    return this.read(sessionId, (database) => this.#hydrateOnFullDisk(tenantId, sessionId, database));
+    return this.read(sessionId, (database) => this.#hydrateOnFullDisk(tenantId, sessionId, database, mayHaveLostEvents));
   }
 
   get #isCrowded(): boolean {
@@ -281,25 +287,25 @@ export class LogApplier {
     ];
   }
 
-  #hydrate(tenantId: string, sessionId: string): HydratedSession {
+  #hydrate(tenantId: string, sessionId: string, mayHaveLostEvents: boolean): HydratedSession {
     const database = this.#pool.get({ kind: "session", sessionId });
     const row = this.#sessionRow(tenantId, sessionId);
     const replaced = row.fileIdentity !== identityOf(database.path);
     const rolledBack = (this.#registered(tenantId, sessionId)?.lastSeq ?? 0) > row.lastSeq;
-    if (replaced || rolledBack) {
-      row.epoch = renewEpoch(database);
+    if (mayHaveLostEvents || replaced || rolledBack) {
+      row.epoch = renewEpoch(database, mayHaveLostEvents ? epochAfterLoss(row.epoch, row.lastSeq) : undefined);
       projectSessions(this.#pool, tenantId, [this.#projected(sessionId, row)]);
     }
     return { row, ...readOpenTurns(database) };
   }
 
   /** @throws StorageError `full` if a new epoch of the log is required, which cannot be stored */
-  #hydrateOnFullDisk(tenantId: string, sessionId: string, database: OpenDatabase): HydratedSession {
+  #hydrateOnFullDisk(tenantId: string, sessionId: string, database: OpenDatabase, mayHaveLostEvents: boolean): HydratedSession {
     const registered = this.#registered(tenantId, sessionId);
     const epoch = registered?.epoch ?? "";
     const row = readSession(database) ?? createSession(database, sessionId, tenantId, epoch);
     const replaced = row.fileIdentity !== "" && row.fileIdentity !== identityOf(database.path);
-    if (replaced || (registered?.lastSeq ?? 0) > row.lastSeq) {
+    if (mayHaveLostEvents || replaced || (registered?.lastSeq ?? 0) > row.lastSeq) {
       throw new StorageError("full", "The disk is full. A new epoch of the session log cannot be stored.");
     }
     return { row: { ...row, epoch: row.epoch || epoch }, ...readOpenTurns(database) };
@@ -453,7 +459,9 @@ export class LogApplier {
   /** Saves the events of a session to a file beside its corrupt database, so that the write-ahead log can be removed. */
   #park(sessionId: string, backlog: Backlog): void {
     const sections = backlog.sections.map(({ section }) => section);
-    appendFileSync(join(this.#layout.sessionData(sessionId), PARKED), encodeSections(sections));
+    const folder = this.#layout.sessionData(sessionId);
+    appendFileSync(join(folder, PARKED), encodeSections(sections));
+    syncUpToBlocking(join(folder, PARKED), folder);
     this.#release(sessionId);
   }
 
@@ -464,6 +472,7 @@ export class LogApplier {
     const { sections } = decodeBatches(readFileSync(path));
     const row = applySections(this.#pool.get({ kind: "session", sessionId }), () => this.#sessionRow(tenantId, sessionId), sections);
     projectSessions(this.#pool, tenantId, [{ ...this.#projected(sessionId, row), sections }]);
+    syncUpToBlocking(`${this.#layout.sessionDatabase(sessionId)}-wal`, this.#layout.sessionData(sessionId));
     rmSync(path);
   }
 }

@@ -19,6 +19,8 @@ export class OpenDatabase {
   bytesToCheckpoint = 0;
   /** Runs each checkpoint, so that a pool can distinguish these changes of the file from those of other programs. */
   aroundCheckpoint: <T>(run: () => T) => T = (run) => run();
+  /** Called after each transaction. */
+  onCommit: () => void = () => undefined;
   #isRehearsing = false;
 
   constructor(path: string, database: Database.Database, largestLog = Number.POSITIVE_INFINITY) {
@@ -52,6 +54,7 @@ export class OpenDatabase {
     try {
       const result = run();
       this.statement("COMMIT").run();
+      this.onCommit();
       return result;
     } catch (error) {
       if (this.isInTransaction) this.statement("ROLLBACK").run();

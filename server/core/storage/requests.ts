@@ -1,3 +1,4 @@
+import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import type { ChangeNotification } from "./change-notifications.ts";
 import type { DatabaseName } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
@@ -34,7 +35,7 @@ export type WalScope = { sessionId: string } | { tenantId: string };
 /** Calls to the writer thread, with their request and result types. */
 export interface WriterCalls {
   /** Applies what earlier processes have left in the write-ahead log. */
-  recover: { request: Record<string, never>; result: { nextSegment: number; unreadableBytes: number } };
+  recover: { request: { sync: DataSync }; result: { nextSegment: number; unreadableBytes: number } };
   /** Makes changes. Returns the outcome of each. */
   transact: { request: { changes: Change[] }; result: ChangeOutcome[] };
   /** Makes a change. Returns the rows that each of its statements returns. */
@@ -52,11 +53,17 @@ export interface WriterCalls {
   query: { request: { sessionId: string; sql: string; params: readonly SqlValue[] }; result: Record<string, SqlValue>[] };
   /** Like `events` of the reader, but includes events that have not been applied. */
   events: { request: ReaderCalls["events"]["request"]; result: EventRun };
-  hydrate: { request: { position: WalPosition; tenantId: string; sessionId: string }; result: HydratedSession | null };
+  hydrate: {
+    request: { position: WalPosition; tenantId: string; sessionId: string; mayHaveLostEvents: boolean };
+    result: HydratedSession | null;
+  };
   /** Applies the committed events of a tenant's rooms. */
   applyRoomEvents: { request: { position: WalPosition; tenantId: string }; result: null };
   /** Applies them, and opens the log of a room. */
-  openRoomLog: { request: { position: WalPosition; tenantId: string; log: RoomLogRequest }; result: RoomLogState };
+  openRoomLog: {
+    request: { position: WalPosition; tenantId: string; log: RoomLogRequest; mayHaveLostEvents: boolean };
+    result: RoomLogState;
+  };
   /** Applies them, and closes their database. */
   closeRooms: { request: { position: WalPosition; tenantId: string }; result: null };
   /** Applies all committed events, and closes some databases. */

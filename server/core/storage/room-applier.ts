@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { type StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { decodeBatches, encodeSections } from "../../../packages/event-log/wal-format.ts";
+import { syncUpToBlocking } from "../util/sync-files.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import type { Fault } from "./fault.ts";
 import type { Layout } from "./layout.ts";
@@ -84,6 +85,7 @@ export class RoomApplier {
   #failed(tenantId: string, backlog: readonly WalSection[], error: StorageError): StorageError {
     if (error.failure === "full" || backlog.length === 0) return error;
     appendFileSync(this.#layout.parkedRoomEvents(tenantId), encodeSections(backlog.map(({ section }) => section)));
+    syncUpToBlocking(this.#layout.parkedRoomEvents(tenantId), this.#layout.tenant(tenantId));
     this.#release(tenantId, backlog.length);
     return error;
   }
@@ -95,6 +97,7 @@ export class RoomApplier {
     database.transaction(() => {
       for (const section of sections) applyRoomSection(database, section);
     });
+    syncUpToBlocking(`${database.path}-wal`, this.#layout.tenant(tenantId));
     rmSync(path);
   }
 

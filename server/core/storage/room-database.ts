@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { epochAfterLoss } from "../../../packages/event-log/epoch.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
 import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { headOf, parseEvent } from "../../../packages/rooms/src/core/events.ts";
@@ -54,14 +55,15 @@ interface LogRow {
   last_seq: number;
 }
 
-/** Opens the log of a room, and creates it if it is missing. Starts a new epoch if the file was replaced. */
-export function openRoomLog(database: OpenDatabase, { logId, roomId, since }: RoomLogRequest): RoomLogState {
+/** Opens the log of a room, and creates it if it is missing. Starts a new epoch if the file was replaced, or events may be lost. */
+export function openRoomLog(database: OpenDatabase, { logId, roomId, since }: RoomLogRequest, mayHaveLostEvents = false): RoomLogState {
   const identity = identityOf(database.path);
   let row = logOf(database, logId);
-  if (row?.file_identity !== identity) {
+  if (mayHaveLostEvents || row?.file_identity !== identity) {
+    const epoch = mayHaveLostEvents ? epochAfterLoss(row?.epoch ?? "", row?.last_seq ?? 0) : randomUUID();
     const sql = `INSERT INTO logs (id, room_id, epoch, file_identity) VALUES (?, ?, ?, ?)
       ON CONFLICT (id) DO UPDATE SET epoch = excluded.epoch, file_identity = excluded.file_identity RETURNING *`;
-    row = database.transaction(() => database.statement(sql).get(logId, roomId, randomUUID(), identity) as LogRow);
+    row = database.transaction(() => database.statement(sql).get(logId, roomId, epoch, identity) as LogRow);
     database.countRows(1);
   }
   const removed = database.statement("SELECT name, seq FROM removed WHERE log = ?").raw().all(row.number) as [string, number][];

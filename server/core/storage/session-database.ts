@@ -50,9 +50,8 @@ export function createSession(
 }
 
 /** Starts a new epoch of the log, which invalidates existing cursors. */
-export function renewEpoch(database: OpenDatabase): string {
-  const epoch = randomUUID();
-  database.statement("UPDATE session SET epoch = ?, file_identity = ?").run(epoch, identityOf(database.path));
+export function renewEpoch(database: OpenDatabase, epoch: string = randomUUID()): string {
+  database.transaction(() => database.statement("UPDATE session SET epoch = ?, file_identity = ?").run(epoch, identityOf(database.path)));
   return epoch;
 }
 

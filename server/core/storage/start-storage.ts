@@ -1,6 +1,9 @@
 import { existsSync } from "node:fs";
+import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { syncFault } from "./fault.ts";
 import { type Folders, Layout } from "./layout.ts";
+import { OpenLogs } from "./open-logs.ts";
 import type { ReaderCalls, WriterCalls } from "./requests.ts";
 import { type FaultListener, ThreadClient } from "./thread-client.ts";
 import { WriteAheadLog } from "./write-ahead-log.ts";
@@ -12,6 +15,8 @@ export interface StorageOptions {
   root: Folders;
   /** Maximum number of open SQLite databases. */
   openDatabases: number;
+  /** Default: `interval`. The copies of a cluster are never synced. */
+  sync?: DataSync;
   onFault: FaultListener;
 }
 
@@ -24,6 +29,8 @@ export interface StorageParts {
   readonly writer: ThreadClient<WriterCalls>;
   readonly reader: ThreadClient<ReaderCalls>;
   readonly wal: WriteAheadLog;
+  /** Null in a cluster. */
+  readonly openLogs: OpenLogs | null;
   readonly onFault: FaultListener;
   readonly entryListeners: Set<EntryListener>;
 }
@@ -32,6 +39,7 @@ export interface StorageParts {
 export async function startStorage({
   root,
   openDatabases,
+  sync = "interval",
   onFault,
 }: StorageOptions): Promise<{ parts: StorageParts; unreadableBytes: number }> {
   const layout = new Layout(root);
@@ -54,9 +62,11 @@ export async function startStorage({
     onFault,
   );
   try {
-    const { nextSegment, unreadableBytes } = await writer.call("recover", {});
-    const wal = await WriteAheadLog.open(layout.journal, nextSegment);
-    return { parts: { layout, writer, reader, wal, onFault, entryListeners }, unreadableBytes };
+    const { nextSegment, unreadableBytes } = await writer.call("recover", { sync });
+    const onError = (error: unknown) => onFault(syncFault(error));
+    const openLogs = layout.hasCopies ? null : await OpenLogs.read(layout.openLogs, sync);
+    const wal = await WriteAheadLog.open(layout.journal, nextSegment, layout.hasCopies ? null : { mode: sync, onError });
+    return { parts: { layout, writer, reader, wal, openLogs, onFault, entryListeners }, unreadableBytes };
   } catch (error) {
     await Promise.all([writer.terminate(), reader.terminate()]);
     throw error;

@@ -36,6 +36,7 @@ export class Storage {
   readonly #writer: ThreadClient<WriterCalls>;
   readonly #reader: ThreadClient<ReaderCalls>;
   readonly #wal: WriteAheadLog;
+  readonly #openLogs: StorageParts["openLogs"];
   readonly #changes = new ChangeQueue(
     (changes) => this.#writer.call("transact", { changes }),
     (change) => this.#changed(change),
@@ -56,12 +57,13 @@ export class Storage {
   /** Settles when the latest write to the write-ahead log has ended. */
   #writing: Promise<unknown> = Promise.resolve();
 
-  protected constructor({ layout, writer, reader, wal, onFault, entryListeners }: StorageParts) {
+  protected constructor({ layout, writer, reader, wal, openLogs, onFault, entryListeners }: StorageParts) {
     this.#entryListeners = entryListeners;
     this.layout = layout;
     this.#writer = writer;
     this.#reader = reader;
     this.#wal = wal;
+    this.#openLogs = openLogs;
     this.#onFault = onFault;
   }
 
@@ -79,10 +81,21 @@ export class Storage {
    */
   async commit(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
     if (this.#unannounced > UNANNOUNCED_BYTES) await this.#notify();
+    const listing = this.#openLogs?.beforeCommit(drafts);
+    if (listing !== undefined) await listing;
     const payloads = await this.#inTurn(() => this.#wal.append(drafts));
     for (const payload of payloads) this.#unannounced += payload.length;
     this.#notifySoon();
     return payloads;
+  }
+
+  /** Prepares the first commit of a new session, so that it does not delay those of others. */
+  expectEvents(sessionId: string): void {
+    this.#openLogs?.expect(sessionId);
+  }
+
+  #openLog<T>(logId: string, open: (mayHaveLostEvents: boolean) => Promise<T>): Promise<T> {
+    return this.#openLogs?.open(logId, open) ?? open(false);
   }
 
   /** Like `commit`, for a batch that is encoded. Calls may overlap. */
@@ -116,7 +129,9 @@ export class Storage {
 
   /** Opens the database of a session, and reads the data needed to load the session; null if the session was deleted. */
   hydrate(tenantId: string, sessionId: string): Promise<HydratedSession | null> {
-    return this.write("hydrate", { position: this.position, tenantId, sessionId });
+    return this.#openLog(sessionId, (mayHaveLostEvents) =>
+      this.write("hydrate", { position: this.position, tenantId, sessionId, mayHaveLostEvents }),
+    );
   }
 
   /**
@@ -204,7 +219,9 @@ export class Storage {
 
   /** Opens the log of a room, and creates it if it is missing. */
   openRoomLog(tenantId: string, log: RoomLogRequest): Promise<RoomLogState> {
-    return this.write("openRoomLog", { position: this.position, tenantId, log });
+    return this.#openLog(log.logId, (mayHaveLostEvents) =>
+      this.write("openRoomLog", { position: this.position, tenantId, log, mayHaveLostEvents }),
+    );
   }
 
   /** Applies the committed events of a tenant's rooms, so that `roomEvents` includes them. */
@@ -290,6 +307,7 @@ export class Storage {
     await this.#reader.call("close", {});
     await this.#wal.close();
     await this.write("close", { position: this.position });
+    await this.#openLogs?.clear();
     await Promise.all([this.#writer.terminate(), this.#reader.terminate()]);
   }
 

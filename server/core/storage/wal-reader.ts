@@ -2,6 +2,7 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync, rmSync, write
 import { join } from "node:path";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { decodeBatches, type Section } from "../../../packages/event-log/wal-format.ts";
+import type { DatabaseSyncer } from "./database-syncer.ts";
 import { segmentName, segmentNumber } from "./layout.ts";
 import { mergeSections } from "./merge-sections.ts";
 import type { WalPosition } from "./write-ahead-log.ts";
@@ -25,11 +26,13 @@ const READ_BYTES = 4 * 1024 * 1024;
 export class WalReader {
   readonly #folder: string;
   readonly #onRemoveError: (error: StorageError) => void;
+  readonly #syncer: DatabaseSyncer | undefined;
   #position: WalPosition = { segment: 0, offset: 0 };
   readonly #references = new Map<number, number>();
 
   /** @param onRemoveError called when a segment cannot be removed */
-  constructor(folder: string, onRemoveError: (error: StorageError) => void) {
+  constructor(folder: string, onRemoveError: (error: StorageError) => void, syncer?: DatabaseSyncer) {
+    this.#syncer = syncer;
     this.#folder = folder;
     this.#onRemoveError = onRemoveError;
   }
@@ -134,6 +137,11 @@ export class WalReader {
   #removeIfDone(segment: number): void {
     if (segment >= this.#position.segment || (this.#references.get(segment) ?? 0) > 0) return;
     this.#references.delete(segment);
+    if (this.#syncer === undefined) this.#remove(segment);
+    else this.#syncer.removeWhenSynced(() => this.#remove(segment));
+  }
+
+  #remove(segment: number): void {
     try {
       rmSync(join(this.#folder, segmentName(segment)), { force: true });
     } catch (error) {

@@ -1,8 +1,11 @@
 import { writeSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import { type DataSync, SyncTimer } from "../../../packages/event-log/data-sync.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { encodeBatch, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
+import { encodeBatch, SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
+import { CoalescedTask } from "../util/coalesced-task.ts";
+import { syncPath, syncUpTo } from "../util/sync-files.ts";
 import { segmentName } from "./layout.ts";
 import { DirectWrites } from "./pacing.ts";
 
@@ -15,6 +18,13 @@ export interface WalPosition {
   offset: number;
 }
 
+/** Settings for syncing a write-ahead log. */
+export interface WalSync {
+  mode: DataSync;
+  /** Called when a sync in the background fails. */
+  onError: (error: unknown) => void;
+}
+
 /**
  * The write-ahead log. One write to one file commits the events of all sessions in a tick; committing to a thousand databases would take
  * too long. Committed data survives a crash of the process. A background thread applies it to the session databases.
@@ -24,21 +34,28 @@ export interface WalPosition {
 export class WriteAheadLog {
   readonly #folder: string;
   readonly #direct = new DirectWrites();
+  readonly #sync: WalSync | null;
+  readonly #syncing = new CoalescedTask(() => this.#file.datasync());
+  readonly #timer = new SyncTimer(() => void this.#syncNow().catch(this.#sync?.onError));
   #file: FileHandle;
   #segment: number;
   #offset = 0;
   /** A write has failed, and the incomplete batch could not be truncated yet. */
   #hasIncompleteBatch = false;
 
-  private constructor(folder: string, file: FileHandle, segment: number) {
+  private constructor(folder: string, file: FileHandle, segment: number, sync: WalSync | null) {
+    this.#sync = sync;
     this.#folder = folder;
     this.#file = file;
     this.#segment = segment;
   }
 
-  /** Creates a new segment. The folder must exist. */
-  static async open(folder: string, segment: number): Promise<WriteAheadLog> {
-    return new WriteAheadLog(folder, await create(folder, segment), segment);
+  /** Creates a new segment. The folder must exist. @param sync null in a cluster, where the log is a copy */
+  static async open(folder: string, segment: number, sync: WalSync | null): Promise<WriteAheadLog> {
+    const file = await create(folder, segment);
+    // The data folder may be new, too.
+    if (sync !== null) await syncUpTo(folder, join(dirname(folder), ".."));
+    return new WriteAheadLog(folder, file, segment, sync);
   }
 
   get position(): WalPosition {
@@ -53,16 +70,17 @@ export class WriteAheadLog {
    */
   async append(drafts: readonly SectionDraft[]): Promise<Buffer[]> {
     const { bytes, payloads } = encodeBatch(drafts);
-    await this.appendEncoded(bytes);
+    // A power cut must not undo a deletion whose files are already gone.
+    await this.appendEncoded(bytes, this.#sync?.mode === "commit" || drafts.some(({ kind }) => kind === SECTION.deleted));
     return payloads;
   }
 
   /** Like `append`, for a batch that is encoded. */
-  async appendEncoded(bytes: Buffer): Promise<void> {
+  async appendEncoded(bytes: Buffer, mustSync = false): Promise<void> {
     try {
       if (this.#hasIncompleteBatch) await this.#truncate();
       if (this.#offset >= SEGMENT_BYTES) await this.#rotate();
-      await this.#write(bytes);
+      await this.#write(bytes, mustSync);
     } catch (error) {
       throw toStorageError(error);
     }
@@ -75,10 +93,15 @@ export class WriteAheadLog {
   }
 
   async close(): Promise<void> {
-    await this.#file.close();
+    await this.#syncNow().finally(() => this.#file.close());
   }
 
-  async #write(bytes: Buffer): Promise<void> {
+  async #syncNow(): Promise<void> {
+    this.#timer.cancel();
+    if (this.#sync !== null) await this.#syncing.run();
+  }
+
+  async #write(bytes: Buffer, mustSync: boolean): Promise<void> {
     try {
       for (let written = 0; written < bytes.length; ) {
         const rest = [bytes, written, bytes.length - written, this.#offset + written] as const;
@@ -87,6 +110,8 @@ export class WriteAheadLog {
         written += isDirect ? writeSync(this.#file.fd, ...rest) : (await this.#file.write(...rest)).bytesWritten;
         if (isDirect) this.#direct.record(start, performance.now());
       }
+      if (mustSync) await this.#syncNow();
+      else if (this.#sync !== null) this.#timer.start();
     } catch (error) {
       this.#hasIncompleteBatch = true;
       // Ignore a failure of the truncation: the next call tries again.
@@ -102,12 +127,15 @@ export class WriteAheadLog {
   }
 
   async #rotate(): Promise<void> {
+    // A power cut must not keep the next segment without the end of this one.
+    await this.#syncNow();
     const next = await create(this.#folder, this.#segment + 1);
     const previous = this.#file;
     this.#file = next;
     this.#segment++;
     this.#offset = 0;
     await previous.close();
+    if (this.#sync !== null) await syncPath(this.#folder);
   }
 }
 

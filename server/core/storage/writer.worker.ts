@@ -4,7 +4,8 @@ import { workerData } from "node:worker_threads";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { databaseCalls } from "./database-calls.ts";
 import { DatabasePool, type OpenDatabase } from "./database-pool.ts";
-import type { Fault } from "./fault.ts";
+import { DatabaseSyncer } from "./database-syncer.ts";
+import { type Fault, syncFault } from "./fault.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { Layout } from "./layout.ts";
 import { LogApplier } from "./log-applier.ts";
@@ -32,8 +33,9 @@ const { root, databases } = workerData as ThreadOptions;
 const layout = new Layout(root);
 lockFolder(layout.root);
 mkdirSync(layout.journal, { recursive: true });
-const pool = new DatabasePool({ layout, capacity: databases, readonly: false });
-const applier = new LogApplier({ pool, layout, onFault: (fault) => report([fault]) });
+const syncer = layout.hasCopies ? undefined : new DatabaseSyncer(layout, (error) => report([syncFault(error)]));
+const pool = new DatabasePool({ layout, capacity: databases, readonly: false, syncer });
+const applier = new LogApplier({ pool, layout, syncer, onFault: (fault) => report([fault]) });
 /** Databases whose write-ahead log is being written to the disk. */
 const emptying = new Set<OpenDatabase>();
 let applyTimer: NodeJS.Timeout | undefined;
@@ -42,9 +44,11 @@ let announceTimer: NodeJS.Timeout | undefined;
 
 serveCalls<WriterCalls>(
   {
-    recover() {
+    async recover({ sync }: WriterCalls["recover"]["request"]) {
+      await syncer?.start(sync);
       const { nextSegment, unreadableBytes, faults } = applier.recover(true);
       report(faults);
+      await syncer?.settled();
       return { nextSegment, unreadableBytes };
     },
     ...databaseCalls(pool),
@@ -76,19 +80,23 @@ serveCalls<WriterCalls>(
     events(request: WriterCalls["events"]["request"]) {
       return applier.read(request.sessionId, (opened) => readEvents(opened, request));
     },
-    hydrate({ position, tenantId, sessionId }: WriterCalls["hydrate"]["request"]) {
+    hydrate({ position, tenantId, sessionId, mayHaveLostEvents }: WriterCalls["hydrate"]["request"]) {
       applier.ingest(position);
-      return applier.hydrate(tenantId, sessionId);
+      const hydrated = applier.hydrate(tenantId, sessionId, mayHaveLostEvents);
+      return mayHaveLostEvents ? syncer?.syncAll().then(() => hydrated) : hydrated;
     },
     applyRoomEvents({ position, tenantId }: WriterCalls["applyRoomEvents"]["request"]) {
       applier.ingest(position);
       applier.rooms.apply(tenantId);
       return null;
     },
-    openRoomLog({ position, tenantId, log }: WriterCalls["openRoomLog"]["request"]) {
+    async openRoomLog({ position, tenantId, log, mayHaveLostEvents }: WriterCalls["openRoomLog"]["request"]) {
       applier.ingest(position);
       applier.rooms.apply(tenantId);
-      return openRoomLog(pool.get({ kind: "rooms", tenantId }), log);
+      const state = openRoomLog(pool.get({ kind: "rooms", tenantId }), log, mayHaveLostEvents);
+      // The row of a log must be on the disk before its events.
+      if (mayHaveLostEvents || state.lastSeq === 0) await syncer?.syncPrimary();
+      return state;
     },
     closeRooms({ position, tenantId }: WriterCalls["closeRooms"]["request"]) {
       applier.ingest(position);
@@ -101,10 +109,11 @@ serveCalls<WriterCalls>(
       pool.release({ kind: "rooms", tenantId });
       return null;
     },
-    release({ position, databases }: WriterCalls["release"]["request"]) {
+    async release({ position, databases }: WriterCalls["release"]["request"]) {
       applier.ingest(position);
       report(applier.applyAll());
       for (const database of databases) pool.release(database);
+      await syncer?.settled();
       return null;
     },
     beginCopy({ sessionId, epoch }: WriterCalls["beginCopy"]["request"]) {
@@ -116,7 +125,7 @@ serveCalls<WriterCalls>(
       applier.removeCopy(sessionId);
       return null;
     },
-    close({ position }: WriterCalls["close"]["request"]) {
+    async close({ position }: WriterCalls["close"]["request"]) {
       clearTimeout(applyTimer);
       clearTimeout(idleTimer);
       clearTimeout(announceTimer);
@@ -124,6 +133,7 @@ serveCalls<WriterCalls>(
       report(applier.applyAll());
       applier.finish();
       pool.close();
+      await syncer?.settled();
       return null;
     },
   },

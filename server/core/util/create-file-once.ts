@@ -1,6 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { link, readFile, rename, rm } from "node:fs/promises";
+import { dirname } from "node:path";
 import { replaceFile } from "./replace-file.ts";
+import { syncPath } from "./sync-files.ts";
 
 /**
  * Creates a file unless it exists, also if several processes try at the same time. Only its owner can read it. Returns the text that the
@@ -17,5 +19,6 @@ export async function createFileOnce(path: string, text: string): Promise<string
   } finally {
     await rm(own, { force: true });
   }
+  await syncPath(dirname(path));
   return readFile(path, "utf8");
 }

@@ -5,6 +5,7 @@ import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
+import { syncUpTo } from "../../core/util/sync-files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
 /** The stored sign-in of an agent. */
@@ -51,8 +52,10 @@ export class SignInStore {
       const path = join(`${folder}.new`, name);
       await mkdir(dirname(path), { recursive: true, mode: 0o700 });
       await writeFile(path, content, { mode: 0o600, flush: true });
+      await syncUpTo(dirname(path), `${folder}.new`);
     }
     await rename(`${folder}.new`, folder);
+    await syncUpTo(dirname(folder), this.#layout.files);
     for (const signIn of earlier) await removeTree(signIn.folder);
   }
 

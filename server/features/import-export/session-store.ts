@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { syncUpTo } from "../../core/util/sync-files.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 
 /** Destination of the files and logs of imported sessions. */
@@ -26,7 +27,11 @@ export class LocalSessionStore implements SessionStore {
     const { layout } = this.#storage;
     await mkdir(layout.sessions, { recursive: true });
     // One at a time: commits of turns use the same pool of threads.
-    for (const { id } of records) await rename(staging.session(id), layout.session(id));
+    for (const { id } of records) {
+      await syncUpTo(staging.sessionDatabase(id), staging.session(id));
+      await rename(staging.session(id), layout.session(id));
+    }
+    await syncUpTo(layout.sessions, layout.root);
     await register();
   }
 

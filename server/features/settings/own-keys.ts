@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { replaceFile } from "../../core/util/replace-file.ts";
+import { syncPath } from "../../core/util/sync-files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
 /** API keys of the embedded Concordance. */
@@ -24,6 +25,7 @@ export async function ownKeys(path: string): Promise<OwnKeys> {
   const keys = { apiKey: key(), agentKey: key(), peerKey: key() };
   await mkdir(dirname(path), { recursive: true });
   await replaceFile(path, JSON.stringify(keys));
+  await syncPath(dirname(path));
   return keys;
 }
 

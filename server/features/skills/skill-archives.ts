@@ -3,6 +3,7 @@ import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
+import { syncUpTo } from "../../core/util/sync-files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SkillFiles } from "./skill-files.ts";
 import { packSkill } from "./skill-tasks.ts";
@@ -41,6 +42,7 @@ export class SkillArchives {
       const { hash } = await packSkill(tenantId, header.name, files, packed);
       return await this.changing(tenantId, earlier === null ? [hash] : [hash, earlier], async () => {
         await rename(packed, layout.skill(tenantId, hash));
+        await syncUpTo(layout.skills(tenantId), layout.files);
         return run(hash);
       });
     } finally {

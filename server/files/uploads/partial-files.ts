@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { nullIfAbsent } from "../../core/util/missing-files.ts";
+import { syncUpTo } from "../../core/util/sync-files.ts";
 import { ContentSummary } from "./content-summary.ts";
 
 /** Maximum number of uploads whose summary is kept between requests. Others are read again when they are complete. */
@@ -56,8 +57,10 @@ export class PartialFiles {
         await summary.write(file, piece, start);
       }
     } finally {
-      await file.close();
+      // The client continues at the length of the file.
+      await file.datasync().finally(() => file.close());
     }
+    await syncUpTo(dirname(path), dirname(dirname(path)));
   }
 
   /** Returns the summary of a complete file. */

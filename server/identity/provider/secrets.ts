@@ -1,6 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { parsedJson } from "../../core/util/parsed-json.ts";
+import { syncUpToBlocking } from "../../core/util/sync-files.ts";
 
 /** A secret of the identity process. The first one encrypts, all of them decrypt. */
 export interface Secret {
@@ -37,6 +39,7 @@ function create(path: string): Secret[] {
   // Write and rename, so that a killed process leaves no partial file.
   writeFileSync(`${path}.new`, `${JSON.stringify(secrets, null, 2)}\n`, { mode: 0o600, flush: true });
   renameSync(`${path}.new`, path);
+  syncUpToBlocking(dirname(path), dirname(dirname(path)));
   return secrets;
 }
 

@@ -19,7 +19,7 @@ export const STAYING =
 const OMITTED = [
   STAYING,
   // Of the running process, or created again by the next one.
-  /^(process|stopped-process|restart-rejected|hosts|incoming|trash|authorities\.pem|git-proxy|concordance-keys\.json)$/,
+  /^(process|stopped-process|restart-rejected|open-logs|hosts|incoming|trash|authorities\.pem|git-proxy|concordance-keys\.json)$/,
   /^tenants\/[^/]+\/search\.db[^/]*$/,
   /^sessions\/[^/]+\/delivery$/,
   // Copies of the accounts from before an upgrade, and unfinished files.

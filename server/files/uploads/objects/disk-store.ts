@@ -6,6 +6,7 @@ import { addAbortSignal } from "node:stream";
 import { isHash } from "../../../core/storage/content-hash.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { namesIn, nullIfAbsent } from "../../../core/util/missing-files.ts";
+import { syncPath, syncUpTo } from "../../../core/util/sync-files.ts";
 import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the pieces in which objects are read, in bytes. */
@@ -25,7 +26,9 @@ export class DiskStore implements ObjectStore {
     await mkdir(dirname(target), { recursive: true });
     try {
       await linkOrCopy(path, temporary);
+      await syncPath(temporary);
       await rename(temporary, target);
+      await syncUpTo(dirname(target), dirname(this.#layout.objects(tenantId)));
     } finally {
       await rm(temporary, { force: true });
     }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { createFileOnce } from "../../../core/util/create-file-once.ts";
 import { readIfExists } from "../../../core/util/missing-files.ts";
 import { replaceFile } from "../../../core/util/replace-file.ts";
+import { syncUpTo } from "../../../core/util/sync-files.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 
 const SECRET_BYTES = 32;
@@ -40,6 +41,7 @@ export class KeyFiles {
   /** Records the tenant of an API key. Call it before the key is stored, so that no stored key is unknown. */
   async add(id: string, tenantId: string): Promise<void> {
     await replaceFile(this.#path(id), tenantId);
+    await syncUpTo(this.#folder, join(this.#folder, ".."));
   }
 
   /** Removes a deleted API key. */

@@ -1,0 +1,48 @@
+import { closeSync, fsyncSync, openSync } from "node:fs";
+import { open } from "node:fs/promises";
+import { dirname, resolve, sep } from "node:path";
+
+/** Errors for a path that is gone, for a folder that may only be traversed, and of file systems that cannot sync folders. */
+const NOTHING_TO_SYNC = new Set(["ENOENT", "ENOTDIR", "EACCES", "EPERM", "EINVAL", "ENOTSUP", "EROFS"]);
+
+/**
+ * Waits until the content of a file, or the entries of a folder, are on the disk. Never pass a database that this process has open:
+ * closing any descriptor of it releases SQLite's locks.
+ */
+export async function syncPath(path: string): Promise<void> {
+  try {
+    const file = await open(path, "r");
+    await file.sync().finally(() => file.close());
+  } catch (error) {
+    throwIfFailure(error);
+  }
+}
+
+/** Syncs a path and its folders up to `top`, inclusive. A power cut can otherwise remove a new file despite its synced content. */
+export async function syncUpTo(path: string, top: string): Promise<void> {
+  for (const each of pathsUpTo(path, top)) await syncPath(each);
+}
+
+/** Like `syncUpTo`, and blocks the thread. */
+export function syncUpToBlocking(path: string, top: string): void {
+  for (const each of pathsUpTo(path, top)) {
+    let file: number | undefined;
+    try {
+      file = openSync(each, "r");
+      fsyncSync(file);
+    } catch (error) {
+      throwIfFailure(error);
+    } finally {
+      if (file !== undefined) closeSync(file);
+    }
+  }
+}
+
+function pathsUpTo(path: string, top: string): string[] {
+  const own = resolve(path);
+  return own.startsWith(resolve(top) + sep) ? [own, ...pathsUpTo(dirname(own), top)] : [own];
+}
+
+function throwIfFailure(error: unknown): void {
+  if (!NOTHING_TO_SYNC.has((error as NodeJS.ErrnoException).code ?? "")) throw error;
+}
