@@ -24,6 +24,11 @@ export class Layout {
     return typeof this.folders !== "string";
   }
 
+  /** Whether `files` is beside the databases, and therefore not on a network file system. */
+  get hasLocalFiles(): boolean {
+    return !this.hasCopies;
+  }
+
   get journal(): string {
     return join(this.root, "journal");
   }

@@ -1,3 +1,4 @@
+import { statSync, utimesSync } from "node:fs";
 import { stat, utimes } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileChanged } from "../../../generated/gateway/types.ts";
@@ -49,11 +50,16 @@ export class EarlierState {
 /**
  * Returns a time that is not later than the timestamp of any file that is created from now on. Asks the file system by touching a folder,
  * because its clock may be that of another machine.
+ *
+ * @param isLocal whether the folder is on a local disk, which answers faster than another thread wakes
  */
-export async function fileSystemTime(folder: string): Promise<number> {
+export async function fileSystemTime(folder: string, isLocal = false): Promise<number> {
   const now = new Date();
-  const touched = await utimes(folder, now, now)
-    .then(() => stat(folder))
-    .catch(() => null);
-  return Math.min(now.getTime() - TICK_MS, touched?.ctimeMs ?? 0);
+  try {
+    await (isLocal ? utimesSync : utimes)(folder, now, now);
+    const { ctimeMs } = isLocal ? statSync(folder) : await stat(folder);
+    return Math.min(now.getTime() - TICK_MS, ctimeMs);
+  } catch {
+    return 0;
+  }
 }

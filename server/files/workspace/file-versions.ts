@@ -72,6 +72,8 @@ const NEWEST_VERSIONS = `
 const CONCURRENCY = 16;
 /** Time for storing the first versions of a user's project, in ms. Other files get theirs when a turn changes them. */
 const PROJECT_BASELINE_MS = 1000;
+/** Time for which the listing of a local workspace may block the event loop, in ms. */
+const LISTING_BLOCKS_MS = 1;
 
 /**
  * Stores the version of each workspace file at the end of a turn, by the hash of its content. The content for every `file_changed`
@@ -113,7 +115,8 @@ export class FileVersions {
 
   /** Records the start of a turn. Files from before it are not its own. */
   noteTurnStart(): void {
-    this.#turnStartedAt = fileSystemTime(this.#storage.layout.session(this.#sessionId));
+    const { layout } = this.#storage;
+    this.#turnStartedAt = fileSystemTime(layout.session(this.#sessionId), layout.hasLocalFiles);
   }
 
   /** Records which files exist, and their content unless a turn has run. Call it before an agent starts. */
@@ -344,7 +347,8 @@ export class FileVersions {
   }
 
   async #list(start = ""): Promise<PresentFiles> {
-    return listPresentFiles(this.#workspace, await this.#ignoredFolders(), start);
+    const isLocal = this.#storage.layout.hasLocalFiles && !this.#isInPlace;
+    return listPresentFiles(this.#workspace, await this.#ignoredFolders(), start, isLocal ? LISTING_BLOCKS_MS : 0);
   }
 
   async #earlierState(): Promise<EarlierState | undefined> {

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Layout } from "../../core/storage/layout.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
@@ -16,6 +17,8 @@ export interface PlacedSkill {
 }
 
 export async function readPlacedSkills(layout: Layout, sessionId: string): Promise<readonly PlacedSkill[]> {
+  // Most sessions have none. On a local disk, this check costs far less than a read that fails.
+  if (layout.hasLocalFiles && !existsSync(layout.placedSkills(sessionId))) return [];
   const text = await readFile(layout.placedSkills(sessionId), "utf8").catch(nullIfMissing);
   return text === null ? [] : (JSON.parse(text) as PlacedSkill[]);
 }

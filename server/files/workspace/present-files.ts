@@ -1,13 +1,12 @@
-import { lstat as lstatWithCallback, type Stats } from "node:fs";
-import { readdir } from "node:fs/promises";
+import type { Stats } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../generated/gateway/types.ts";
-import { OpenFolder } from "../../core/util/open-folder.ts";
+import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { isVersioned, modeOf } from "./file-mode.ts";
+import { FolderReader } from "./folder-reader.ts";
 import type { IgnoredFolders } from "./ignored-folders.ts";
-import { isWithin, nullIfMissing, withFolder } from "./workspace-path.ts";
+import { isWithin, nullIfMissing } from "./workspace-path.ts";
 
 /** Coarsest resolution of timestamps in common file systems. */
 const TIME_STEP_MS = 2000;
@@ -17,9 +16,6 @@ const CONCURRENCY = 16;
 const MAX_FOLDERS = 2 * LIMITS.workspaceFiles;
 /** Maximum length of an absolute path on Linux, in bytes. Through an open folder, longer ones can be reached. */
 const PATH_BYTES = 4095;
-
-/** Takes less CPU time than the `lstat` of `node:fs/promises`. */
-const lstat = promisify(lstatWithCallback);
 
 /** Metadata of a regular file or link. */
 export interface PresentFile {
@@ -56,21 +52,24 @@ export interface PresentFiles {
  * Lists the files and links of a workspace, except those in ignored folders. Shallow files come first.
  *
  * @param start folder to list, relative to the workspace
+ * @param blockingMs see `FolderReader`
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a link
  */
-export async function listPresentFiles(workspace: string, ignored: IgnoredFolders, start = ""): Promise<PresentFiles> {
+export async function listPresentFiles(workspace: string, ignored: IgnoredFolders, start = "", blockingMs = 0): Promise<PresentFiles> {
   const listing: PresentFiles = { present: new Map(), unlisted: new Map(), isWhole: true };
   if (start !== "" && (await ignored.containsFile(`${start}/file`))) {
     listing.unlisted.set(start, "excluded");
     return listing;
   }
-  const listed = await withFolder(workspace, "", {}, async (root) => {
+  const reader = new FolderReader(blockingMs);
+  const listed = await reader.withRoot(workspace, async (root) => {
     const folders = [start];
+    const scan = { listing, ignored, reader, folders };
     const add = async (path: string) => {
-      if (path === "") return addFolder(listing, root, path, ignored, folders);
-      const folder = await OpenFolder.openUnlessLink(join(root.path, path));
+      if (path === "") return addFolder(scan, root, path);
+      const folder = await reader.open(join(root.path, path));
       await folder.use(async () => {
-        if (isWithin(root.path, folder.path)) await addFolder(listing, folder, path, ignored, folders);
+        if (isWithin(root.path, folder.path)) await addFolder(scan, folder, path);
         else listing.unlisted.set(path, "special");
       });
     };
@@ -83,10 +82,18 @@ export async function listPresentFiles(workspace: string, ignored: IgnoredFolder
   return listing;
 }
 
+/** A listing in progress. */
+interface Scan {
+  readonly listing: PresentFiles;
+  readonly ignored: IgnoredFolders;
+  readonly reader: FolderReader;
+  readonly folders: string[];
+}
+
 /** Adds the entries of a folder to a listing, and its folders to `folders`. */
-async function addFolder(listing: PresentFiles, folder: OpenFolder, at: string, ignored: IgnoredFolders, folders: string[]): Promise<void> {
+async function addFolder({ listing, ignored, reader, folders }: Scan, folder: OpenFolder, at: string): Promise<void> {
   const { present, unlisted } = listing;
-  const children = await readdir(folder.location, { withFileTypes: true });
+  const children = await reader.children(folder);
   ignored.noteListing(at, children);
   const pathOf = (name: string) => (at === "" ? name : `${at}/${name}`);
   const nameBytes = PATH_BYTES - Buffer.byteLength(folder.path) - 1;
@@ -111,7 +118,7 @@ async function addFolder(listing: PresentFiles, folder: OpenFolder, at: string, 
   for (let from = 0; from < Math.min(files.length, room); from += CONCURRENCY) {
     const names = files.slice(from, Math.min(from + CONCURRENCY, room));
     const facts = await Promise.all(
-      names.map((name) => lstat(folder.entry(name)).catch((error) => noteFailure(listing, pathOf(name), error))),
+      names.map((name) => reader.lstat(folder.entry(name)).catch((error) => noteFailure(listing, pathOf(name), error))),
     );
     for (const [index, name] of names.entries()) {
       const found = facts[index];
