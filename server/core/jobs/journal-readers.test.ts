@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { testLog } from "../observability/testing/test-log.ts";
 import { BY_GATEWAY, eventEntry, type StoredEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
@@ -89,4 +89,35 @@ test("statements that fail do not move the reader", async () => {
   ]);
   await record("one");
   await expect.poll(effects).toEqual(["one"]);
+});
+
+test("routine entries cost all readers one query, and no commit until one has an effect or the readers stop", async () => {
+  let hasRead = Promise.withResolvers<void>();
+  const read: ReaderDefinition["read"] = (_tenantId, entries) => {
+    hasRead.resolve();
+    return entries.filter(({ subject }) => subject === "wanted").map(effectOf);
+  };
+  const { storage, readers, effects, warnings } = await openReaders([
+    { name: "idle", read: () => [] },
+    { name: "test", read },
+  ]);
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const transact = storage.transact.bind(storage);
+  const startTurn = async (subject: string) => {
+    hasRead = Promise.withResolvers();
+    await transact(ACME, [eventEntry(BY_GATEWAY, { type: "turn.started", subject, data: { turnId: subject } })]);
+    await hasRead.promise;
+  };
+  await startTurn("first");
+  const [queries, commits] = [vi.spyOn(storage, "query"), vi.spyOn(storage, "transact")];
+  for (const name of names(0, 3)) await startTurn(name);
+  expect(queries).toHaveBeenCalledTimes(3);
+  expect(commits).not.toHaveBeenCalled();
+  await startTurn("wanted");
+  await readers.stopTenant("acme");
+  expect(await effects()).toEqual(["wanted"]);
+  const positions = await storage.query(ACME, "SELECT sequence FROM journal_readers WHERE name IN ('idle', 'test')", []);
+  expect(positions).toEqual([{ sequence: 5 }, { sequence: 5 }]);
+  expect(warnings).toEqual([]);
 });

@@ -8,6 +8,7 @@ import type { Storage } from "../storage/storage.ts";
 import { ALONE, type Gateways } from "../util/gateways.ts";
 import { SerialQueue } from "../util/serial-queue.ts";
 import { ReadingSchedule } from "./reading-schedule.ts";
+import { isRoutine } from "./routine-entries.ts";
 
 declare module "../storage/change-notifications.ts" {
   interface ChangeNotifications {
@@ -22,7 +23,8 @@ export interface ReaderDefinition {
   readonly name: string;
   /**
    * Returns statements for the registry of the tenant that follow from entries, for example those of `addJob`. They are committed together
-   * with the position of the reader, so that each entry has its effect once. If it fails, it is called again with the same entries.
+   * with the position of the reader, so that each entry has its effect once. If it fails, it is called again with the same entries. After
+   * a crash, it may also get routine entries again for which it has returned nothing.
    *
    * @param entries consecutive entries in their order, at most 200
    */
@@ -56,16 +58,35 @@ interface Reading {
   hasNews: boolean;
   readonly backoff: Backoff;
   timer: NodeJS.Timeout | undefined;
+  /** The last entry that it has read. Undefined if only the registry knows it, as always in a cluster. */
+  position?: number | undefined;
+}
+
+/** Entries without an effect that a reader has passed: those above its stored position `after`, up to and including `until`. */
+interface UnstoredMove {
+  readonly tenantId: string;
+  readonly name: string;
+  readonly after: number;
+  readonly until: number;
+}
+
+/** The entries that follow the position `after`. */
+interface UnreadEntries {
+  readonly after: number;
+  readonly entries: readonly StoredEntry[];
 }
 
 /** Maximum number of entries that a reader gets at a time. */
 const BATCH = 200;
 /** Delays before a reader that failed is called again. */
 const BACKOFF = { firstMs: 1000, maxMs: 60_000 };
+/** Maximum delay before an `UnstoredMove` is stored, in ms. A commit for each would cost more than the turn that it follows. */
+const STORE_MS = 1000;
 
 const POSITION = "(SELECT coalesce(max(sequence), 0) FROM journal_readers WHERE name = ?)";
 /** `read_until` is the position of the reader. In a join with it, SQLite would read the journal from its start. */
 const UNREAD = `SELECT *, ${POSITION} AS read_until FROM journal WHERE sequence > ${POSITION} ORDER BY sequence LIMIT ${BATCH}`;
+const FOLLOWING = `SELECT * FROM journal WHERE sequence > ? ORDER BY sequence LIMIT ${BATCH}`;
 /** Finds a row if a reader has not reached the last entry. */
 const BEHIND = `SELECT 1 WHERE (SELECT max(sequence) FROM journal) > ${POSITION}`;
 const MOVE = `
@@ -97,6 +118,10 @@ export class JournalReaders {
   readonly #schedule: ReadingSchedule | null = null;
   readonly #announcements = new SerialQueue();
   readonly #forget: (() => void)[];
+  readonly #unstored = new Map<Reading, UnstoredMove>();
+  #storeTimer: NodeJS.Timeout | undefined;
+  /** Queries of the readers that `#wakeAll` is waking, by position. Later readers must not use them: they could lack new entries. */
+  #sharedQueries: Map<number, Promise<StoredEntry[]>> | undefined;
   #isClosing = false;
 
   constructor(options: JournalReadersOptions) {
@@ -136,6 +161,7 @@ export class JournalReaders {
   /** Waits for the readers of a tenant that is no longer active. They continue after `openTenant`. */
   async stopTenant(tenantId: string): Promise<void> {
     await Promise.all([...this.#running].flatMap(([running, owner]) => (owner === tenantId ? [running] : [])));
+    await this.#storeMoves(tenantId);
   }
 
   /** Waits for the readers that are running, and calls none anymore. */
@@ -144,11 +170,15 @@ export class JournalReaders {
     for (const forget of this.#forget) forget();
     for (const { timer } of this.#readings.values()) clearTimeout(timer);
     await Promise.all(this.#running.keys());
+    clearTimeout(this.#storeTimer);
+    await this.#storeMoves();
   }
 
   /** Wakes the readers together, so that their queries share round trips. */
   #wakeAll(tenantId: string): void {
+    this.#sharedQueries = new Map();
     for (const definition of this.#definitions) this.#wake(tenantId, definition);
+    this.#sharedQueries = undefined;
   }
 
   /** Announces the entries that a reader on any gateway has read. */
@@ -185,7 +215,7 @@ export class JournalReaders {
     try {
       while (reading.hasNews && !this.#isClosing && (this.#options.isActive?.(tenantId) ?? true)) {
         reading.hasNews = false;
-        const count = await this.#readNext(tenantId, definition);
+        const count = await this.#readNext(tenantId, definition, reading);
         if (count === BATCH) reading.hasNews = true;
         reading.backoff.reset();
       }
@@ -202,24 +232,69 @@ export class JournalReaders {
   }
 
   /** Passes the next entries to a reader. Returns their number; `BATCH` if there may be more. */
-  async #readNext(tenantId: string, { name, read, announcer }: ReaderDefinition): Promise<number> {
+  async #readNext(tenantId: string, { name, read, announcer }: ReaderDefinition, reading: Reading): Promise<number> {
     const { storage } = this.#options;
     const registry = { kind: "registry", tenantId } as const;
-    const entries = await storage.query<StoredEntry & { read_until: number }>(registry, UNREAD, [name, name]);
+    const { after, entries } = await this.#unread(tenantId, name, reading);
     const last = entries.at(-1);
     if (last === undefined) return 0;
     const isAnnounced = announcer !== undefined && entries.some(({ type }) => type.startsWith(announcer.prefix));
     if (isAnnounced && !this.#gateways.isCluster) await announcer.announce(tenantId, entries);
     const statements = await read(tenantId, entries);
+    const stored = this.#unstored.get(reading)?.after ?? after;
+    if (!this.#gateways.isCluster) {
+      reading.position = last.sequence;
+      if (statements.length === 0 && entries.every(({ type }) => isRoutine(type))) {
+        this.#storeLater(reading, { tenantId, name, after: stored, until: last.sequence });
+        return entries.length;
+      }
+    }
+    this.#unstored.delete(reading);
     try {
-      await storage.transact(registry, [moveReader(name, last.read_until, last.sequence, isAnnounced), ...statements]);
+      await storage.transact(registry, [moveReader(name, stored, last.sequence, isAnnounced), ...statements]);
     } catch (error) {
+      reading.position = undefined;
       if (!isConditionFailure(error)) throw error;
       const [next] = await storage.query<{ read_until: number }>(registry, UNREAD, [name, name]);
-      if (next?.read_until === last.read_until) throw error;
+      if (next?.read_until === stored) throw error;
       // Another gateway has read them while the journal moved. It may have read fewer.
       return BATCH;
     }
     return entries.length;
+  }
+
+  async #unread(tenantId: string, name: string, { position }: Reading): Promise<UnreadEntries> {
+    const { storage } = this.#options;
+    const registry = { kind: "registry", tenantId } as const;
+    if (position === undefined) {
+      const entries = await storage.query<StoredEntry & { read_until: number }>(registry, UNREAD, [name, name]);
+      return { after: entries[0]?.read_until ?? 0, entries };
+    }
+    const query = this.#sharedQueries?.get(position) ?? storage.query<StoredEntry>(registry, FOLLOWING, [position]);
+    this.#sharedQueries?.set(position, query);
+    return { after: position, entries: await query };
+  }
+
+  #storeLater(reading: Reading, move: UnstoredMove): void {
+    this.#unstored.set(reading, move);
+    this.#storeTimer ??= setTimeout(() => {
+      this.#storeTimer = undefined;
+      void this.#storeMoves();
+    }, STORE_MS).unref();
+  }
+
+  /** Stores the positions of the readers of one tenant, or of all. After a failure, a reader continues at its stored position. */
+  async #storeMoves(onlyTenantId?: string): Promise<void> {
+    const { storage, log } = this.#options;
+    const storing = [...this.#unstored].map(async ([reading, { tenantId, name, after, until }]) => {
+      if (onlyTenantId !== undefined && tenantId !== onlyTenantId) return;
+      this.#unstored.delete(reading);
+      await storage.transact({ kind: "registry", tenantId }, [moveReader(name, after, until, false)]).catch((error: unknown) => {
+        reading.position = undefined;
+        this.#unstored.delete(reading);
+        log.warn({ tenantId, reader: name, error }, "storing the position in the journal failed");
+      });
+    });
+    await Promise.all(storing);
   }
 }

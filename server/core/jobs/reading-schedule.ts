@@ -1,13 +1,12 @@
-import type { JournalData } from "../../../generated/gateway/types.ts";
 import type { NotificationSource } from "../storage/change-notifications.ts";
 import type { Gateways } from "../util/gateways.ts";
 import { isResponsible } from "../util/responsible.ts";
+import { isRoutine } from "./routine-entries.ts";
 
 /** Delay before new entries are read, so that those of one request are read together, in ms. */
 const SOON_MS = 20;
 /** Minimum time between two readings of the entries that every turn adds, in ms. A reading costs about as much as a turn. */
 const ROUTINE_MS = 250;
-const ROUTINE = new Set<string>(["turn.started", "turn.completed", "credits.spent"] satisfies (keyof JournalData)[]);
 /** Interval of looks for entries that their gateway has not read, although it was not reported as gone, in ms. */
 const REVIEW_MS = 30_000;
 
@@ -56,7 +55,7 @@ export class ReadingSchedule {
   added(type: string, { tenantId, isOwn }: NotificationSource): void {
     // The journal of the platform has no readers.
     if (tenantId === "") return;
-    if (isOwn) this.#readLater(tenantId, ROUTINE.has(type) ? this.#routine : this.#urgent);
+    if (isOwn) this.#readLater(tenantId, isRoutine(type) ? this.#routine : this.#urgent);
     else this.#left.add(tenantId);
   }
 

@@ -2,6 +2,7 @@ import { serializeAutomationRun } from "../../../generated/gateway/serializers.t
 import type { AutomationRun, RecordedRun } from "../../../generated/gateway/types.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
+import { subscriberLookup } from "../../core/jobs/routine-entries.ts";
 import type { Member } from "../../core/request/membership.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -30,11 +31,12 @@ export interface EntryReaderOptions {
 
 /** Returns the reader of the journal that starts automations at events, and notifies clients of their runs. */
 export function entryReader(options: EntryReaderOptions): ReaderDefinition {
+  const automationsOf = subscriberLookup((tenantId) => options.automations.withEvents(tenantId));
   return {
     name: "automations",
     announcer: { prefix: "automation_run.", announce: (tenantId, entries) => announceRuns(options, tenantId, entries) },
     async read(tenantId, entries) {
-      const automations = await options.automations.withEvents(tenantId);
+      const automations = await automationsOf(tenantId, entries);
       const statements: Statement[] = [];
       // All who read automations see the input of a run.
       const open = automations.length === 0 ? [] : await withoutPrivate(options.storage, tenantId, entries);

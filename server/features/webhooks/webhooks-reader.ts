@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
+import { subscriberLookup } from "../../core/jobs/routine-entries.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -9,10 +10,11 @@ import type { StoredWebhook, WebhookStore } from "./webhook-store.ts";
 
 /** Adds a delivery for each new entry and each webhook that receives it. Of private sessions, webhooks only learn that an administrator has opened one. */
 export function webhooksReader(storage: Pick<Storage, "query">, webhooks: WebhookStore, now: () => number): ReaderDefinition {
+  const enabledOf = subscriberLookup((tenantId) => webhooks.enabled(tenantId));
   return {
     name: "webhooks",
     async read(tenantId, entries) {
-      const enabled = await webhooks.enabled(tenantId);
+      const enabled = await enabledOf(tenantId, entries);
       if (enabled.length === 0) return [];
       const open = new Set(await withoutPrivate(storage, tenantId, entries));
       return entries
