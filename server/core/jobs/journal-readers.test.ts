@@ -106,7 +106,7 @@ test("routine entries cost all readers one query, and no commit until one has an
   const transact = storage.transact.bind(storage);
   const startTurn = async (subject: string) => {
     hasRead = Promise.withResolvers();
-    await transact(ACME, [eventEntry(BY_GATEWAY, { type: "turn.started", subject, data: { turnId: subject } })]);
+    await transact(ACME, [eventEntry(BY_GATEWAY, { type: "turn.started", subject, data: { turnId: subject, textLength: 1 } })]);
     await hasRead.promise;
   };
   await startTurn("first");

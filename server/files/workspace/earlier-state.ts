@@ -2,6 +2,7 @@ import { statSync, utimesSync } from "node:fs";
 import { stat, utimes } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileChanged } from "../../../generated/gateway/types.ts";
+import { directOrPooled } from "./direct-call.ts";
 import type { KnownFile } from "./known-file.ts";
 import { type PresentFile, type PresentFiles, unlistedReason } from "./present-files.ts";
 
@@ -51,15 +52,14 @@ export class EarlierState {
  * Returns a time that is not later than the timestamp of any file that is created from now on. Asks the file system by touching a folder,
  * because its clock may be that of another machine.
  *
- * @param isLocal whether the folder is on a local disk, which answers faster than another thread wakes
+ * @param isLocal whether the folder is on a local disk
  */
 export async function fileSystemTime(folder: string, isLocal = false): Promise<number> {
   const now = new Date();
-  try {
-    await (isLocal ? utimesSync : utimes)(folder, now, now);
-    const { ctimeMs } = isLocal ? statSync(folder) : await stat(folder);
-    return Math.min(now.getTime() - TICK_MS, ctimeMs);
-  } catch {
-    return 0;
-  }
+  const direct = () => {
+    utimesSync(folder, now, now);
+    return statSync(folder);
+  };
+  const touched = await directOrPooled(isLocal, direct, () => utimes(folder, now, now).then(() => stat(folder))).catch(() => null);
+  return Math.min(now.getTime() - TICK_MS, touched?.ctimeMs ?? 0);
 }

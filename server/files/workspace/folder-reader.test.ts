@@ -2,7 +2,7 @@ import { createHook } from "node:async_hooks";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { IgnoredFolders } from "./ignored-folders.ts";
 import { listPresentFiles } from "./present-files.ts";
 
@@ -23,6 +23,9 @@ test("a listing uses the thread pool only after its blocking time, and follows n
   mkdirSync(join(workspace, "src"));
   writeFileSync(join(workspace, "src/main.ts"), "");
   symlinkSync("src", join(workspace, "link"));
+  // A busy machine must not count as a slow disk.
+  const clock = vi.spyOn(performance, "now").mockReturnValue(1e12);
+  onTestFinished(() => clock.mockRestore());
   const pooled = await list(workspace, 0);
   expect(pooled.paths).toEqual(["link", "src/main.ts"]);
   expect(pooled.poolCalls).toBeGreaterThanOrEqual(6);

@@ -2,6 +2,7 @@ import { type Dirent, lstatSync, lstat as lstatWithCallback, readdirSync, type S
 import { readdir } from "node:fs/promises";
 import { promisify } from "node:util";
 import { OpenFolder } from "../../core/util/open-folder.ts";
+import { directOrPooled } from "./direct-call.ts";
 import { withFolder } from "./workspace-path.ts";
 
 /** Maximum size of a folder that is read on the event loop, in bytes. A larger one may have millions of entries. */
@@ -10,10 +11,7 @@ const SMALL_FOLDER_BYTES = 4096;
 /** Takes less CPU time than the `lstat` of `node:fs/promises`. */
 const lstat = promisify(lstatWithCallback);
 
-/**
- * The system calls of one listing. The first ones run on the event loop, because waking a thread costs several times as much as a call that
- * the kernel answers from its cache. A large workspace or a slow disk uses up that time, and the rest runs in the thread pool.
- */
+/** The system calls of one listing. The first ones run on the event loop, and the rest of a large workspace in the thread pool. */
 export class FolderReader {
   readonly #blocksUntil: number;
 
@@ -29,17 +27,20 @@ export class FolderReader {
     return root === null ? withFolder(workspace, "", {}, use) : root.use(use);
   }
 
-  async open(path: string): Promise<OpenFolder> {
-    return this.#mayBlock ? OpenFolder.openUnlessLinkSync(path) : OpenFolder.openUnlessLink(path);
+  open(path: string): Promise<OpenFolder> {
+    const direct = () => OpenFolder.openUnlessLinkSync(path);
+    return directOrPooled(this.#mayBlock, direct, () => OpenFolder.openUnlessLink(path));
   }
 
   async children({ location }: OpenFolder): Promise<Dirent[]> {
-    const isQuick = this.#mayBlock && statSync(location).size <= SMALL_FOLDER_BYTES;
-    return isQuick ? readdirSync(location, { withFileTypes: true }) : readdir(location, { withFileTypes: true });
+    const direct = () => (statSync(location).size <= SMALL_FOLDER_BYTES ? readdirSync(location, { withFileTypes: true }) : null);
+    const pooled = () => readdir(location, { withFileTypes: true });
+    return (await directOrPooled(this.#mayBlock, direct, pooled)) ?? pooled();
   }
 
-  async lstat(location: string): Promise<Stats> {
-    return this.#mayBlock ? lstatSync(location) : lstat(location);
+  lstat(location: string): Promise<Stats> {
+    const direct = () => lstatSync(location);
+    return directOrPooled(this.#mayBlock, direct, () => lstat(location));
   }
 
   get #mayBlock(): boolean {
