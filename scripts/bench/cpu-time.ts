@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 
 /** Unit of the times in `/proc`, in µs. */
-const TICK_US = 10_000;
+export const TICK_US = 10_000;
 
-/** Returns the CPU time of the processes that this one has started and that have ended, including theirs, in µs. Only on Linux. */
-export async function cpuTimeOfChildren(): Promise<number> {
-  const fields = await statusOf(process.pid);
+/** Returns the CPU time of the processes that a process has started and that have ended, including theirs, in µs. Only on Linux. */
+export async function cpuTimeOfChildren(pid = process.pid): Promise<number> {
+  const fields = await statusOf(pid);
   return (Number(fields[13]) + Number(fields[14])) * TICK_US;
 }
 

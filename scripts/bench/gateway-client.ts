@@ -11,6 +11,8 @@ interface Waiting {
 
 /** A client of `/ws` for measurements. What it waits for fails if the gateway reports an error or closes the connection. */
 export class GatewayClient {
+  /** Observes every event. */
+  onEvent: ((event: Event) => void) | undefined;
   readonly #socket: WebSocket;
   #waiting: Waiting[] = [];
   #nextRef = 1;
@@ -71,6 +73,7 @@ export class GatewayClient {
   }
 
   #receive(event: Event): void {
+    this.onEvent?.(event);
     if (event.type === "error" || event.type === "turn_error") {
       this.#fail(new Error(`${event["messageType"] ?? event.type}: ${event["code"]}: ${event["message"]}`));
       return;

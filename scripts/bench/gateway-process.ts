@@ -1,9 +1,11 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { killAfterFailure } from "./processes.ts";
 
-const MAIN = fileURLToPath(new URL("../../server/serve.js", import.meta.url));
+/** Root of this repository. */
+export const CHECKOUT = fileURLToPath(new URL("../../", import.meta.url));
 
 /** A gateway process, started as users do. */
 export interface GatewayProcess {
@@ -14,8 +16,13 @@ export interface GatewayProcess {
 }
 
 /** Starts a gateway and waits until it is ready. @param port 0 for any free port @param environment further variables */
-export async function startGateway(dataDir: string, port = 0, environment: Record<string, string> = {}): Promise<GatewayProcess> {
-  const child = spawn(process.execPath, [MAIN], {
+export async function startGateway(
+  dataDir: string,
+  port = 0,
+  environment: Record<string, string> = {},
+  checkout = CHECKOUT,
+): Promise<GatewayProcess> {
+  const child = spawn(process.execPath, [join(checkout, "server/serve.js")], {
     env: { PATH: process.env["PATH"], PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: "error", ...environment },
     stdio: ["ignore", "pipe", "inherit"],
   });

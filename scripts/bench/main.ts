@@ -1,41 +1,32 @@
+import { existsSync } from "node:fs";
 import { readdir, writeFile } from "node:fs/promises";
 import { cpus, totalmem } from "node:os";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { parseArgs } from "node:util";
 import { bundled } from "../../concordance/startup/bundle.js";
 import { bundleConcordance } from "../build/bundle.ts";
+import { CHECKOUT } from "./gateway-process.ts";
+import { type Options, parseOptions } from "./options.ts";
 import type { RowResult } from "./result.ts";
 import { runRow } from "./run-row.ts";
 import { lines, table } from "./table.ts";
+import { BASELINE_COMMIT, installCommit } from "./whole/baseline.ts";
 
 /*
- * npm run bench                     every row
- * npm run bench -- fan-out health   some rows
- * npm run bench -- --json FILE      the figures as JSON, too
- * npm run bench -- --minutes 20     another time limit for each row
+ * Runs rows of the benchmark, and prints their figures. docs/reference/benchmarks.md has the options and the method.
  */
 
 const ROWS = fileURLToPath(new URL("rows/", import.meta.url));
 
-const options = { json: { type: "string" }, minutes: { type: "string", default: "10" } } as const;
-const { positionals, values } = parseArgs({ allowPositionals: true, options });
-const minutes = Number(values.minutes);
-if (!(minutes > 0 && minutes <= 1440)) {
-  console.error(`--minutes must be above 0 and at most 1440, not "${values.minutes}".`);
-  process.exit(64);
-}
-const present = (await readdir(ROWS)).filter((name) => name.endsWith(".ts")).map((name) => name.slice(0, -3));
-const unknown = positionals.filter((name) => !present.includes(name));
-if (unknown.length > 0) {
-  console.error(`Unknown row ${unknown.join(", ")}. Available rows: ${present.join(", ")}.`);
-  process.exit(64);
-}
+const { rows, baseline, json, minutes, tiny } = await readOptions().catch((error: Error) => exitWithUsage(error.message));
+const previous = await findPrevious();
+const environment = { BENCH_BASELINE: previous.checkout ?? "", BENCH_TINY: String(tiny) };
 // Measure what `npm ci` installs, even if the sources have changed since.
 if (bundled("process") === null) await bundleConcordance(fileURLToPath(new URL("../../concordance/dist/", import.meta.url)));
 const results: RowResult[] = [];
-for (const name of positionals.length > 0 ? positionals : present) {
+for (const name of rows) {
   console.error(`${name} …`);
-  const result = await runRow(`${ROWS}${name}.ts`, AbortSignal.timeout(Math.ceil(minutes * 60_000))).catch((error: Error) => {
+  const result = await runRow(`${ROWS}${name}.ts`, AbortSignal.timeout(Math.ceil(minutes * 60_000)), environment).catch((error: Error) => {
     process.exitCode = 1;
     return { row: name, figures: [{ name: "failed", value: null, unit: "", note: error.message }] };
   });
@@ -48,5 +39,30 @@ const machine = {
   memoryGiB: Math.round(totalmem() / 2 ** 30),
   node: process.version,
 };
-console.log(table(machine, results));
-if (values.json !== undefined) await writeFile(values.json, `${JSON.stringify({ machine, results }, null, 2)}\n`);
+const notes = [previous.note, ...(tiny ? ["With --tiny, the figures only show that the rows run."] : [])];
+console.log([table(machine, results), ...notes].join("\n\n"));
+if (json !== undefined) await writeFile(json, `${JSON.stringify({ machine, notes, results }, null, 2)}\n`);
+
+async function readOptions(): Promise<Options> {
+  const available = (await readdir(ROWS)).filter((name) => name.endsWith(".ts")).map((name) => name.slice(0, -3));
+  return parseOptions(process.argv.slice(2), available);
+}
+
+async function findPrevious(): Promise<{ checkout?: string; note: string }> {
+  const absent = "The previous release was not measured.";
+  if (baseline === "none") return { note: absent };
+  if (baseline === undefined) {
+    return installCommit(CHECKOUT, BASELINE_COMMIT).then(
+      (checkout) => ({ checkout, note: `"previous" is commit ${BASELINE_COMMIT.slice(0, 8)}.` }),
+      (error: Error) => ({ note: `${absent} ${error.message}` }),
+    );
+  }
+  const missing = ["server/serve.js", "node_modules"].find((path) => !existsSync(join(baseline, path)));
+  if (missing !== undefined) exitWithUsage(`--baseline must name an installed checkout, but "${baseline}" has no ${missing}.`);
+  return { checkout: resolve(baseline), note: `"previous" is the checkout ${baseline}.` };
+}
+
+function exitWithUsage(message: string): never {
+  console.error(message);
+  process.exit(64);
+}

@@ -5,7 +5,9 @@ export interface Figure {
   /** Null if it could not be measured; `note` gives the reason. */
   value: number | null;
   unit: string;
-  /** Target in the same unit; undefined for figures that are only for comparison. */
+  /** The same measurement of another system in this run. Its value is null if that system is absent. */
+  beside?: { name: string; value: number | null };
+  /** Target in the same unit, or with `beside` for the ratio; undefined for figures that are only for comparison. */
   target?: { at: "least" | "most"; value: number };
   /** Short remark on the measurement. */
   note?: string;
@@ -17,8 +19,15 @@ export interface RowResult {
   figures: Figure[];
 }
 
+/** Returns the ratio of a figure to the one beside it; null if there is none. */
+export function ratioOf({ value, beside }: Figure): number | null {
+  return value === null || !beside?.value ? null : value / beside.value;
+}
+
 /** Returns true if a figure meets its target; undefined if it has no target or was not measured. */
-export function isMet({ value, target }: Figure): boolean | undefined {
+export function isMet(figure: Figure): boolean | undefined {
+  const { target, beside } = figure;
+  const value = beside === undefined ? figure.value : ratioOf(figure);
   if (target === undefined || value === null) return undefined;
   return target.at === "least" ? value >= target.value : value <= target.value;
 }

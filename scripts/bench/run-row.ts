@@ -15,13 +15,14 @@ const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
  *
  * @param path program of the row
  * @param timeLimit ends the row when it is aborted
+ * @param environment further variables
  * @throws Error if the row reports no result, or not in time
  */
-export async function runRow(path: string, timeLimit: AbortSignal): Promise<RowResult> {
+export async function runRow(path: string, timeLimit: AbortSignal, environment: Record<string, string> = {}): Promise<RowResult> {
   const folder = mkdtempSync(join(tmpdir(), "bench-"));
   // PostgreSQL runs as another user if this one is root.
   chmodSync(folder, 0o711);
-  const env = { ...process.env, TMPDIR: folder };
+  const env = { ...process.env, ...environment, TMPDIR: folder };
   const child = spawn(process.execPath, [path], { env, stdio: ["ignore", "pipe", "inherit"], detached: true });
   const cleanUp = () => {
     if (child.pid !== undefined) signalGroup(child.pid, "SIGKILL");

@@ -1,4 +1,4 @@
-import { type Figure, isMet, type RowResult } from "./result.ts";
+import { type Figure, isMet, type RowResult, ratioOf } from "./result.ts";
 
 /** Machine used for the measurement. */
 export interface Machine {
@@ -13,8 +13,8 @@ export function table({ cpu, cores, memoryGiB, node }: Machine, results: readonl
   return [
     `${cores} cores of ${cpu}, ${memoryGiB} GiB, Node ${node}; load and server on the same machine, over loopback.`,
     "",
-    "| row | what | measured | to reach | |",
-    "| --- | --- | ---: | ---: | --- |",
+    "| row | what | measured | beside | ratio | to reach | |",
+    "| --- | --- | ---: | ---: | ---: | ---: | --- |",
     ...results.flatMap(lines),
   ].join("\n");
 }
@@ -25,14 +25,16 @@ export function lines({ row, figures }: RowResult): string[] {
 }
 
 function line(row: string, figure: Figure): string {
-  const { name, value, unit, target, note = "" } = figure;
+  const { name, value, unit, beside, target, note = "" } = figure;
   const met = isMet(figure);
-  const wanted = target === undefined ? "" : `${target.at === "least" ? "≥" : "≤"} ${written(target.value)} ${unit}`;
+  const wanted = target === undefined ? "" : `${target.at === "least" ? "≥" : "≤"} ${written(target.value)} ${beside ? "×" : unit}`;
   const verdict = met === undefined ? note : `${met ? "reached" : "**short**"}${note === "" ? "" : `; ${note}`}`;
-  return `| ${row} | ${name} | ${value === null ? "–" : `${written(value)} ${unit}`} | ${wanted} | ${verdict} |`;
+  const amount = (count: number | null) => (count === null ? "–" : `${written(count)} ${unit}`);
+  const other = beside === undefined ? "" : `${beside.name}: ${amount(beside.value)}`;
+  const ratio = ratioOf(figure);
+  return `| ${[row, name, amount(value), other, ratio === null ? "" : `${written(ratio)} ×`, wanted, verdict].join(" | ")} |`;
 }
 
 function written(value: number): string {
-  if (Math.abs(value) >= 1000) return Math.round(value).toLocaleString("en-US");
-  return String(Math.round(value * 100) / 100);
+  return Number(value.toPrecision(3)).toLocaleString("en-US", { maximumFractionDigits: 2 });
 }

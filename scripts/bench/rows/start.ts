@@ -1,67 +1,46 @@
-import { spawn } from "node:child_process";
-import { mkdir } from "node:fs/promises";
-import { connect } from "node:net";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { freePort } from "../../test/free-port.ts";
-import { inTemporaryFolder } from "../processes.ts";
-import { percentile, report } from "../result.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { report } from "../result.ts";
+import { alternate, compare, type Sample } from "../whole/compare.ts";
+import { firstTurn } from "../whole/echo-load.ts";
+import { CHECKOUTS, type MeasuredGateway, withGateway } from "../whole/gateway.ts";
+import { size } from "../whole/settings.ts";
+import { costBetween, settle, usageOf } from "../whole/usage.ts";
 
 /*
- * Measures the time from the start of the process to the first response of /health, with and without cached compiled code.
+ * Measures a gateway from the start of its process to its first completed turn, and while it is idle afterwards.
  */
 
-const MAIN = fileURLToPath(new URL("../../../server/serve.js", import.meta.url));
-const STARTS = 15;
-
-await inTemporaryFolder(async (folder) => {
-  const cache = join(folder, "cache");
-  const cold = await start(folder, join(folder, "cold"), "cold");
-  await start(folder, cache, "first");
-  const warm: number[] = [];
-  for (let count = 0; count < STARTS; count++) warm.push(await start(folder, cache, `warm-${count}`));
-  report({
-    row: "start to first /health",
-    figures: [
-      {
-        name: "a start, the median",
-        value: percentile(warm, 0.5),
-        unit: "ms",
-        target: { at: "most", value: 200 },
-        note: `${STARTS} starts`,
-      },
-      { name: "a start, the slowest", value: percentile(warm, 1), unit: "ms" },
-      { name: "the very first start, nothing compiled", value: cold, unit: "ms" },
-    ],
-  });
+// Fill the compile cache.
+await alternate(size(1, 0), CHECKOUTS, (checkout) => withGateway(checkout, start));
+const starts = await alternate(size(5, 1), CHECKOUTS, (checkout) => withGateway(checkout, start));
+const idles = await alternate(1, CHECKOUTS, (checkout) => withGateway(checkout, idle));
+report({
+  row: "start",
+  figures: [
+    ...compare(starts, [
+      { key: "cpu", name: "to the first completed turn, CPU time", unit: "ms", maxRatio: 0.6 },
+      { key: "elapsed", name: "the same, elapsed time", unit: "ms" },
+    ]),
+    ...compare(idles, [
+      { key: "startCpu", name: "until idle, CPU time", unit: "ms" },
+      { key: "memory", name: "idle: memory", unit: "MiB", maxRatio: 0.75 },
+      { key: "cpu", name: "idle: CPU time", unit: "ms/s", maxRatio: 0.15 },
+      { key: "wakeUps", name: "idle: wake-ups", unit: "/s" },
+    ]),
+  ],
 });
 process.exit(0);
 
-async function start(folder: string, compileCache: string, name: string): Promise<number> {
-  const port = await freePort();
-  const dataDir = join(folder, name);
-  await mkdir(dataDir, { recursive: true });
-  const began = performance.now();
-  const child = spawn(process.execPath, [MAIN], {
-    env: { PATH: process.env["PATH"], PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: "error", NODE_COMPILE_CACHE: compileCache },
-    stdio: "ignore",
-  });
-  while (!(await answers(port))) await new Promise((resolve) => setTimeout(resolve, 1));
-  const took = performance.now() - began;
-  const ended = new Promise((resolve) => child.once("exit", resolve));
-  // Shut down gracefully, so that the compile cache is written.
-  child.kill("SIGTERM");
-  await ended;
-  return took;
+async function start({ pid, port, startedAt }: MeasuredGateway): Promise<Sample<"elapsed" | "cpu">> {
+  await firstTurn(port);
+  return { elapsed: performance.now() - startedAt, cpu: (await usageOf(pid)).cpuMs };
 }
 
-function answers(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect(port, "127.0.0.1", () => socket.write("GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"));
-    socket.once("data", (data) => {
-      resolve(data.includes("200 OK"));
-      socket.destroy();
-    });
-    socket.once("error", () => resolve(false));
-  });
+async function idle({ pid, port }: MeasuredGateway): Promise<Sample<"startCpu" | "memory" | "cpu" | "wakeUps">> {
+  await firstTurn(port);
+  const before = await settle(pid);
+  await sleep(size(5000, 50));
+  const after = await usageOf(pid);
+  const { cpuMs, wakeUps, seconds } = costBetween(before, after);
+  return { startCpu: before.cpuMs, memory: after.residentMiB, cpu: cpuMs / seconds, wakeUps: wakeUps / seconds };
 }

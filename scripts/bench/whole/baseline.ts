@@ -1,0 +1,37 @@
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { homedir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+
+/** Commit of the previous release. The targets of the rows are ratios to it, so change them together. */
+export const BASELINE_COMMIT = "7b7051ed81e17cbc75cacf206942b030fa0ffd16";
+/** Outside of the checkout, because Node.js does not run TypeScript below `node_modules`. */
+const CACHE = join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "diminuendo", "bench");
+
+const run = promisify(execFile);
+
+/**
+ * Installs a commit, unless an earlier call has, and returns its folder.
+ *
+ * @throws Error if the repository lacks the commit, or the installation fails
+ */
+export async function installCommit(repository: string, commit: string, cache = CACHE): Promise<string> {
+  const folder = join(cache, commit);
+  const marker = join(folder, ".installed");
+  if (existsSync(marker)) return folder;
+  await run("git", ["cat-file", "-e", commit], { cwd: repository }).catch(() => {
+    throw new Error(`The Git history lacks ${commit.slice(0, 8)}. Run "git fetch --unshallow", or name a checkout with --baseline.`);
+  });
+  console.error(`Installing ${commit.slice(0, 8)} in ${folder} …`);
+  await rm(folder, { recursive: true, force: true });
+  await mkdir(folder, { recursive: true });
+  const archive = join(folder, "sources.tar");
+  await run("git", ["archive", "--output", archive, commit], { cwd: repository });
+  await run("tar", ["-xf", archive], { cwd: folder });
+  await rm(archive);
+  await run("npm", ["ci", "--include=dev", "--no-audit", "--no-fund"], { cwd: folder });
+  await writeFile(marker, "");
+  return folder;
+}
