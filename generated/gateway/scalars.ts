@@ -72,7 +72,10 @@ export const SCALARS = {
   EncryptionKeyId: { minLength: 1, maxLength: 64 },
   /** Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions. */
   EntryTypePrefix: { pattern: "^[a-z][a-z0-9_.]{0,99}$" },
-  /** Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch. */
+  /**
+   * Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
+   * the machine that may have lost events.
+   */
   Epoch: { minLength: 1, maxLength: 64 },
   /** Human-readable error message. Never contains a stack trace, a server path or a secret. */
   ErrorMessage: { maxLength: 500 },

@@ -1998,7 +1998,10 @@ export type EntryTypePrefix = string;
 /** Prefixes of the types of entries that a webhook receives. */
 export type EntryTypePrefixes = EntryTypePrefix[];
 
-/** Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch. */
+/**
+ * Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
+ * the machine that may have lost events.
+ */
 export type Epoch = string;
 
 /** A message was rejected without effect, or an error occurred on the connection. */

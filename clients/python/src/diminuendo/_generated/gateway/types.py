@@ -4269,7 +4269,9 @@ EntryTypePrefixes: TypeAlias = list[EntryTypePrefix]
 """Prefixes of the types of entries that a webhook receives."""
 
 Epoch: TypeAlias = str
-"""Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch."""
+"""Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch, and so does a crash of
+the machine that may have lost events.
+"""
 
 RoomAddress: TypeAlias = str
 """ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all
