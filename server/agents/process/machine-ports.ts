@@ -2,6 +2,13 @@ import { once } from "node:events";
 import { readdir, readFile, readlink } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import type { PortSource } from "./own-ports.ts";
+import { sharedRead } from "./shared-read.ts";
+
+/** Returns the lines of listening sockets. The kernel takes milliseconds to list its sockets. */
+const readListeners = sharedRead(async () => {
+  const tables = await Promise.all(["tcp", "tcp6"].map((name) => readFile(`/proc/net/${name}`, "utf8").catch(() => "")));
+  return tables.flatMap((table) => table.split("\n").filter((line) => line.includes(" 0A "))).join("\n");
+});
 
 /**
  * Returns the network of the gateway's machine. It has no ports on systems without `/proc`.
@@ -10,10 +17,7 @@ import type { PortSource } from "./own-ports.ts";
  */
 export function machinePorts(hasProcesses: () => boolean, processes: () => Promise<number[]>): PortSource {
   return {
-    async socketTable() {
-      if (!hasProcesses()) return "";
-      return (await Promise.all(["tcp", "tcp6"].map((name) => readFile(`/proc/net/${name}`, "utf8").catch(() => "")))).join("\n");
-    },
+    socketTable: async () => (hasProcesses() ? readListeners() : ""),
     async ownSockets(inodes) {
       const open = new Set((await Promise.all((await processes()).map(openFilesOf))).flat());
       return inodes.filter((inode) => open.has(`socket:[${inode}]`));

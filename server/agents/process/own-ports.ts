@@ -30,7 +30,7 @@ export type SessionPorts = Pick<OwnPorts, "list" | "connect">;
 /** The ports on which the programs of a session listen. Other programs may share their network; those are never reached. */
 export class OwnPorts {
   readonly #source: PortSource;
-  #known = { inodes: "", ports: [] as readonly number[] };
+  #known = { table: "", inodes: "", ports: [] as readonly number[] };
   #searching: Promise<readonly number[]> | undefined;
 
   constructor(source: PortSource) {
@@ -53,12 +53,15 @@ export class OwnPorts {
   }
 
   async #search(): Promise<readonly number[]> {
-    const listeners = listenersOf(await this.#source.socketTable());
+    const table = await this.#source.socketTable();
+    if (table === this.#known.table) return this.#known.ports;
+    const listeners = listenersOf(table);
     const inodes = listeners.map(({ inode }) => inode).sort();
     // Reading the descriptors of all processes is the expensive part.
-    if (inodes.join() === this.#known.inodes) return this.#known.ports;
-    this.#known = { inodes: inodes.join(), ports: ownPortsOf(listeners, new Set(await this.#source.ownSockets(inodes))) };
-    return this.#known.ports;
+    const isSame = inodes.join() === this.#known.inodes;
+    const ports = isSame ? this.#known.ports : ownPortsOf(listeners, new Set(await this.#source.ownSockets(inodes)));
+    this.#known = { table, inodes: inodes.join(), ports };
+    return ports;
   }
 }
 

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Environment } from "./process-environment.ts";
 import { groupOf, processIds } from "./process-table.ts";
+import { sharedRead } from "./shared-read.ts";
 
 /** Environment variable that holds the ID of the agent that started a process. */
 const MARKER = "DIMINUENDO_AGENT";
@@ -48,18 +49,21 @@ export async function killFound(
  * @param variable name of a further variable that their environment must have
  */
 export async function findMarked(agentId: string, variable = MARKER): Promise<number[]> {
-  const wanted = `${MARKER}=${agentId}`;
+  const marked = (await readMarked()).get(`${MARKER}=${agentId}`) ?? [];
+  return marked.filter(({ entries }) => entries.some((entry) => entry.startsWith(`${variable}=`))).map(({ id }) => id);
+}
+
+/** Returns the processes of all agents, by the entry that marks their environment. */
+const readMarked = sharedRead(async () => {
   const found = await Promise.all(
     (await processIds()).map(async (id) => {
-      // Only the environments of the user's own processes are readable. The environment of a process that has exited is
-      // empty.
-      const environment = await readFile(`/proc/${id}/environ`, "utf8").catch(() => "");
-      const entries = environment.split("\0");
-      return entries.includes(wanted) && entries.some((entry) => entry.startsWith(`${variable}=`)) ? id : null;
+      // Only the environments of the user's own processes are readable. That of a process that has exited is empty.
+      const entries = (await readFile(`/proc/${id}/environ`, "utf8").catch(() => "")).split("\0");
+      return entries.filter((entry) => entry.startsWith(`${MARKER}=`)).map((mark) => ({ id, mark, entries }));
     }),
   );
-  return found.filter((id) => id !== null);
-}
+  return Map.groupBy(found.flat(), ({ mark }) => mark);
+});
 
 /** Sends a signal to processes. Resolves when they have exited, or after a short time. */
 export async function signalProcesses(ids: readonly number[], signal: NodeJS.Signals): Promise<void> {
