@@ -146,11 +146,12 @@ export class AcpInstance implements AgentInstance, RequestContext {
       readsErrorsAsText: () => this.#setup.readsErrorsAsText,
       onResult: (request, result) => this.#setup.answered(request, result),
       isSlow: (method) => isSlowRequest(method, this.host !== null || this.#turn?.hosted.isUsed === true),
-      ready: async () => {
+      ready: () => {
+        const output = this.#turn?.output;
         // Any output resets the timeout for silent agents.
-        this.#turn?.output.text("");
-        await this.#turn?.output.ready();
-        await this.#pending.whenEmpty();
+        output?.text("");
+        if (output?.isReady && !this.#pending.isWaiting) return undefined;
+        return Promise.resolve(output?.ready()).then(() => this.#pending.whenEmpty());
       },
       log: this.#log,
       clean,

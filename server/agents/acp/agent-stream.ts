@@ -8,6 +8,7 @@ import { SMALL_JSON } from "../../core/util/sliced-json.ts";
 import { decodeInSlices } from "../../core/util/sliced-text.ts";
 import { pause, pauseIfLarge } from "../../core/util/time-slice.ts";
 import { Backpressure } from "../process/backpressure.ts";
+import { readChunks } from "../process/read-chunks.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { OutputThrottle } from "../terminals/output-throttle.ts";
 import type { AgentLog } from "./agent-log.ts";
@@ -51,8 +52,8 @@ export interface AgentStreamOptions {
    * answered.
    */
   readonly isSlow: (method: string) => boolean;
-  /** Called after each chunk; resolves when more may be read. */
-  readonly ready: () => Promise<void>;
+  /** Called after each chunk. Returns a promise if the next one has to wait. */
+  readonly ready: () => Promise<void> | undefined;
   readonly log: AgentLog;
   /** Called with each line that is not JSON. A failing program may print the reason to its standard output. */
   readonly onText?: (line: string) => void;
@@ -75,6 +76,7 @@ export class AgentStream {
   readonly finished: Promise<AgentError | null>;
   readonly backpressure = new Backpressure();
   readonly #options: AgentStreamOptions;
+  readonly #throttle = new OutputThrottle();
   readonly #incoming = Promise.withResolvers<ReadableStreamDefaultController<AnyMessage>>();
   /** Open requests of the agent, with a callback for when they are answered. */
   readonly #open = new Map<RpcId, () => void>();
@@ -91,20 +93,13 @@ export class AgentStream {
   }
 
   async #read(): Promise<AgentError | null> {
-    const { stdout, ready } = this.#options;
     const incoming = await this.#incoming.promise;
     const lines = new LineSplitter(LIMITS.agentLineBytes);
-    const throttle = new OutputThrottle();
     try {
-      for await (const chunk of stdout) {
-        for (const line of lines.push(chunk as Buffer)) {
-          const answered = this.#take(line, incoming);
-          if (answered !== undefined) await answered;
-        }
-        const { length } = chunk as Buffer;
-        const allowed = throttle.read(length).then(() => this.#unread());
-        await this.backpressure.pause(length, allowed.then(ready));
-      }
+      await readChunks(this.#options.stdout, (chunk) => {
+        const taken = this.#takeAll(lines.push(chunk), incoming);
+        return taken === undefined ? this.#pace(chunk.length) : taken.then(() => this.#pace(chunk.length));
+      });
       await this.#take(lines.rest(), incoming);
       return null;
     } catch (error) {
@@ -118,6 +113,23 @@ export class AgentStream {
     } finally {
       closeQuietly(incoming);
     }
+  }
+
+  /** Handles lines in order. Returns a promise if one of them has to wait. */
+  #takeAll(lines: Iterator<Buffer>, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {
+    for (let line = lines.next(); !line.done; line = lines.next()) {
+      const taken = this.#take(line.value, incoming);
+      if (taken !== undefined) return taken.then(() => this.#takeAll(lines, incoming));
+    }
+    return undefined;
+  }
+
+  /** Returns a promise if reading has to pause after a chunk of `bytes`. */
+  #pace(bytes: number): Promise<void> | undefined {
+    const { ready } = this.#options;
+    const allowed = this.#throttle.read(bytes)?.then(() => this.#unread()) ?? this.#unread();
+    const waiting = allowed === undefined ? ready() : allowed.then(ready);
+    return waiting === undefined ? undefined : this.backpressure.pause(bytes, waiting);
   }
 
   /** Handles a line. Returns a promise if the next line has to wait. */
@@ -206,11 +218,11 @@ export class AgentStream {
     }
   }
 
-  /** Resolves when the agent has read most of what was sent to it. */
-  async #unread(): Promise<void> {
+  /** Resolves when the agent has read most of what was sent to it. Returns undefined if it already has. */
+  #unread(): Promise<void> | undefined {
     const { stdin } = this.#options;
-    if (stdin.writableLength <= MAX_UNREAD_BYTES) return;
-    await new Promise<void>((resolve) => {
+    if (stdin.writableLength <= MAX_UNREAD_BYTES) return undefined;
+    return new Promise<void>((resolve) => {
       const done = () => {
         stdin.off("drain", done).off("close", done);
         resolve();

@@ -115,6 +115,8 @@ export interface TurnOutput {
    * @param next what the next request to the model may use; the turn reserves credits for it
    */
   ready(next?: ModelUsage): Promise<void>;
+  /** True if a call of `ready` without an argument can be skipped. */
+  readonly isReady?: boolean;
 }
 
 /** Things that an agent receives from its tenant when it starts, beside its entry in the catalogue. */

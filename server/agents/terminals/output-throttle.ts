@@ -10,13 +10,13 @@ export class OutputThrottle {
   #ahead = 0;
   #at = performance.now();
 
-  /** Records that `bytes` were read. Resolves when more may be read. */
-  async read(bytes: number): Promise<void> {
+  /** Records that `bytes` were read. Returns a promise if the next read has to wait. */
+  read(bytes: number): Promise<void> | undefined {
     const now = performance.now();
     const refilled = ((now - this.#at) / 1000) * LIMITS.agentOutputRate;
     this.#ahead = Math.max(0, this.#ahead - refilled) + bytes;
     this.#at = now;
     const excess = this.#ahead - BURST_BYTES;
-    if (excess > 0) await delay((excess / LIMITS.agentOutputRate) * 1000);
+    return excess > 0 ? delay((excess / LIMITS.agentOutputRate) * 1000) : undefined;
   }
 }

@@ -60,6 +60,8 @@ export interface AgentDriverOptions {
   state: () => Pick<SessionState, "settings" | "commands" | "queue">;
   /** See `DrivenTurnOptions`. */
   whenFunded: (turnId: string, next?: ModelUsage) => Promise<void>;
+  /** Returns true if `whenFunded` has nothing to wait for. */
+  isFunded?: () => boolean;
   /** See `TurnCharges.cover`. */
   cover: (turnId: string, need: CreditNeed) => Promise<number>;
   files: Pick<FileVersions, "captureAll" | "captureOne">;
@@ -172,6 +174,7 @@ export class AgentDriver {
       onFlood: () => void this.#fail(turn, { code: "AGENT_FAILED", message: "The agent exceeded the output limit of a turn." }),
       onActivity: () => silence.reset(),
       whenFunded: (next) => this.#options.whenFunded(turnId, next),
+      isFunded: () => this.#options.isFunded?.() === true,
       replacesUsage: (event) => this.#meter.replaces(event),
     });
     const { silenceMs } = this.#options.agent;

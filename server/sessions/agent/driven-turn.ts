@@ -35,6 +35,8 @@ export interface DrivenTurnOptions {
   onActivity: () => void;
   /** Resolves when the credits that the turn needs are reserved, or it is being cancelled because there are none. */
   whenFunded: (next?: ModelUsage) => Promise<void>;
+  /** Returns true if `whenFunded` has nothing to wait for. */
+  isFunded: () => boolean;
   /** See `ProxyMeter.replaces`. */
   replacesUsage: (event: UsageEvent) => boolean;
 }
@@ -63,10 +65,7 @@ export class DrivenTurn implements TurnOutput {
     const writer = new TurnWriter({
       turnId: options.turnId,
       append: (event) => options.report({ kind: "update", event }),
-      setTimer: (callback, ms) => {
-        const timer = setTimeout(callback, ms);
-        return () => clearTimeout(timer);
-      },
+      setTimer,
       now: () => performance.now(),
     });
     this.#writer = options.secrets.isEmpty ? writer : new RedactedWriter(writer, options.secrets);
@@ -119,6 +118,10 @@ export class DrivenTurn implements TurnOutput {
     await this.#options.captureFile(path);
   }
 
+  get isReady(): boolean {
+    return !this.#isRetrying && this.#options.isFunded() && !this.#isBacklogged && this.#excessUnits <= 0;
+  }
+
   async ready(next?: ModelUsage): Promise<void> {
     this.#isRetrying = false;
     await this.waitFor(this.#whenAllowed(next));
@@ -138,10 +141,21 @@ export class DrivenTurn implements TurnOutput {
   async #whenAllowed(next?: ModelUsage): Promise<void> {
     const { log, whenFunded } = this.#options;
     await whenFunded(next);
-    if (log.lastSeq - log.committedSeq > UNCOMMITTED_EVENTS) await log.whenCommitted(log.lastSeq);
-    const elapsed = (performance.now() - this.#startTime) / 1000;
-    const ahead = log.size - this.#startSize - BURST_UNITS - elapsed * LIMITS.agentOutputRate;
-    if (ahead > 0) await delay((ahead / LIMITS.agentOutputRate) * 1000);
+    // An agent host gets the acknowledgement of the last few pieces of text late.
+    if (this.#isBacklogged) await log.whenCommitted(log.lastSeq - UNCOMMITTED_EVENTS / 2);
+    const excess = this.#excessUnits;
+    if (excess > 0) await delay((excess / LIMITS.agentOutputRate) * 1000);
+  }
+
+  get #isBacklogged(): boolean {
+    const { log } = this.#options;
+    return log.lastSeq - log.committedSeq > UNCOMMITTED_EVENTS;
+  }
+
+  /** Output beyond the burst and the rate, if positive. */
+  get #excessUnits(): number {
+    const beyondBurst = this.#options.log.size - this.#startSize - BURST_UNITS;
+    return beyondBurst <= 0 ? 0 : beyondBurst - ((performance.now() - this.#startTime) / 1000) * LIMITS.agentOutputRate;
   }
 
   /** Sends the answer of a user to the agent. */
@@ -191,4 +205,17 @@ export class DrivenTurn implements TurnOutput {
     }
     return !this.#flooded;
   }
+}
+
+/** See `TurnWriterOptions`. */
+function setTimer(callback: () => void, ms: number): () => void {
+  if (ms > 0) {
+    const timer = setTimeout(callback, ms);
+    return () => clearTimeout(timer);
+  }
+  let isCancelled = false;
+  process.nextTick(() => isCancelled || callback());
+  return () => {
+    isCancelled = true;
+  };
 }

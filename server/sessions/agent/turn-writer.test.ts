@@ -43,6 +43,19 @@ class Stage {
 const shown = (text: string): ToolContent[] => [{ type: "text", text }];
 const update = (fields: object) => ({ type: "tool_call_update" as const, toolCallId: "t", ...fields });
 
+test("the first text after a pause is written at once, and quickly following text is merged", () => {
+  const { events, writer, pass } = bound(new Stage());
+  for (const text of ["a", "b", "c"]) {
+    writer.text(text);
+    pass(0);
+  }
+  expect(events).toMatchObject([{ text: "a" }]);
+  pass(2 * LIMITS.coalesceTime);
+  writer.text("d");
+  pass(0);
+  expect(events).toMatchObject([{ text: "a" }, { text: "bc" }, { text: "d" }]);
+});
+
 test("the first change to a tool call is written at once, and quickly following ones are merged", () => {
   const { events, writer, pass } = bound(new Stage());
   writer.emit(update({ content: shown("a") }));

@@ -21,7 +21,7 @@ type SubagentText = Extract<TurnEventBody, { type: "subagent.text" }>;
 export interface TurnWriterOptions {
   turnId: string;
   append: (event: TurnEventBody) => void;
-  /** Calls `callback` after `ms`. Returns a function that cancels the call. */
+  /** Calls `callback` after `ms`; with 0, after the output that has already arrived. Returns a function that cancels the call. */
   setTimer: (callback: () => void, ms: number) => () => void;
   /** Returns the time of a monotonic clock in ms. */
   now: () => number;
@@ -29,7 +29,8 @@ export interface TurnWriterOptions {
 
 /**
  * Converts the output of an agent to events. Text, thoughts and terminal output are buffered until `coalesceTime` has passed or
- * `coalesceBytes` have accumulated, and are always written before other events of the agent.
+ * `coalesceBytes` have accumulated, and are always written before other events of the agent. For text and thoughts, the time
+ * counts from the previous write, so the first piece after a pause does not wait.
  */
 export class TurnWriter {
   readonly #options: TurnWriterOptions;
@@ -45,6 +46,7 @@ export class TurnWriter {
   /** Text of the current thought so far; null if the agent is not thinking. */
   #thinking: string | null = null;
   #hasSpoken = false;
+  #flushedAt = Number.NEGATIVE_INFINITY;
   #messageId: string | undefined;
   #thoughtId: string | undefined;
   #cancelTimer: (() => void) | undefined;
@@ -132,7 +134,13 @@ export class TurnWriter {
       this.#flush();
       return;
     }
-    this.#cancelTimer ??= this.#options.setTimer(() => this.#flush(), LIMITS.coalesceTime);
+    if (this.#cancelTimer !== undefined) return;
+    const now = this.#options.now();
+    const ms = this.#outputs.has(name) ? LIMITS.coalesceTime : Math.max(0, Math.floor(this.#flushedAt + LIMITS.coalesceTime - now));
+    this.#cancelTimer = this.#options.setTimer(() => {
+      this.#flushedAt = now + ms;
+      this.#flush();
+    }, ms);
   }
 
   #flush(): void {

@@ -4,7 +4,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import type { HostCall, HostOutcome, HostPermit } from "../../../generated/gateway/types.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
-import { type FromHost, HOST_PROTOCOL, portsSocket, type ToHost, takenSocket } from "./host-protocol.ts";
+import { type FromHost, HOST_PROTOCOL, isStreamedText, portsSocket, type ToHost, takenSocket } from "./host-protocol.ts";
 import { HostedSession, type HostServices } from "./hosted-session.ts";
 import { JsonChannel } from "./json-channel.ts";
 import { createTunnelServer } from "./port-tunnel.ts";
@@ -38,6 +38,8 @@ export interface AgentHostOptions {
 export const CHECK_MS = 250;
 /** Time in which the first gateway has to connect, in ms. */
 const FIRST_MS = 10_000;
+/** Minimum time between two writes of streamed text, in ms. Each write costs the gateway a wake-up and a commit, which busy agents share. */
+const TEXT_INTERVAL_MS = 3;
 
 /** Runs agents for one gateway after another. They outlive a gateway that is killed or replaced. */
 export class AgentHost {
@@ -152,7 +154,7 @@ export class AgentHost {
     }
     if (message.type === "process_call") {
       const gateway = this.#gateway;
-      void this.#processes.answer(message).then((result) => gateway?.send(result));
+      void this.#processes.answer(message).then((result) => gateway?.sendSoon(result));
       return;
     }
     const { sessionId } = message;
@@ -171,7 +173,7 @@ export class AgentHost {
         layout: new Layout(this.#options.dataDir),
         services: this.#options.services,
         sharing: this.#processes.sharingOf(sessionId),
-        send: (sent) => this.#gateway?.send(sent),
+        send: (sent) => this.#gateway?.sendSoon(sent, isStreamedText(sent) ? TEXT_INTERVAL_MS : 0),
       });
     this.#sessions.set(sessionId, started);
     started.start(message);

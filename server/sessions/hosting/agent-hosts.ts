@@ -112,6 +112,11 @@ export class AgentHosts {
     return new Set(this.#links.values().flatMap(({ sessionIds }) => sessionIds));
   }
 
+  /** Whether this gateway has started the agent of a session without a sandbox. */
+  isUnisolated(sessionId: string): boolean {
+    return this.#links.values().some((link) => link.isUnisolated(sessionId));
+  }
+
   /** Returns the ports on which the programs of a session listen. Never rejects: hosts of earlier versions have none. */
   async portsOf(sessionId: string): Promise<number[]> {
     const asking = this.#hosting(sessionId).map(([, { processes }]) => processes.call(sessionId, "ports").catch(() => []));

@@ -1,5 +1,5 @@
 import { connect } from "node:net";
-import type { HostedAgent, HostHello } from "../../../generated/gateway/types.ts";
+import type { HostedAgent, HostHello, HostTaken } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { END_AGENT, type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
 import { JsonChannel } from "./json-channel.ts";
@@ -10,6 +10,10 @@ export type HostMessage = Exclude<FromHost, { type: "hello" | "health" } | Proce
 
 /** Receives what an agent host says about one session. */
 export interface HostListener {
+  /** Whether the agent is known to run without a sandbox. */
+  readonly isUnisolated?: boolean;
+  /** Called with the same messages as `receive`, but before any session receives its own, so that one write carries the `taken` of all. */
+  announce?(messages: readonly HostMessage[]): void;
   /** Called with all messages that arrived together. */
   receive(messages: readonly HostMessage[]): void;
   /** The agent host is gone, and its agents with it. */
@@ -66,7 +70,7 @@ export class HostLink {
     const listeners = new Map<string, HostListener>();
     const unavailable = new Set<string>();
     const hello = Promise.withResolvers<HostHello | null>();
-    const processes: ProcessLink = new ProcessLink((call) => channel.send(call));
+    const processes: ProcessLink = new ProcessLink((call) => (call.method === "ports" ? channel.sendSoon(call) : channel.send(call)));
     const channel = new JsonChannel<ToHost, FromHost>(socket, (messages) => {
       const about: HostMessage[] = [];
       for (const message of messages) {
@@ -77,7 +81,9 @@ export class HostLink {
         else if (message.type === "screen" || message.type === "processes" || message.type === "process_result") processes.receive(message);
         else about.push(message);
       }
-      for (const [sessionId, received] of Map.groupBy(about, (message) => message.sessionId)) listeners.get(sessionId)?.receive(received);
+      const bySession = Map.groupBy(about, (message) => message.sessionId);
+      for (const [sessionId, received] of bySession) listeners.get(sessionId)?.announce?.(received);
+      for (const [sessionId, received] of bySession) listeners.get(sessionId)?.receive(received);
     });
     void channel.closed.then(() => hello.resolve(null));
     const greeting = (await waitAtMost(hello.promise, patienceMs)) ?? null;
@@ -98,9 +104,18 @@ export class HostLink {
     this.#channel.send(message);
   }
 
-  /** Sends `taken`. Returns whether the operating system has it, so that it also arrives if the gateway is killed. */
-  sendTaken(message: ToHost): boolean {
-    return this.#taken.send(message);
+  /** See `JsonChannel.sendSoon`. */
+  sendSoon(message: ToHost, intervalMs?: number): void {
+    this.#channel.sendSoon(message, intervalMs);
+  }
+
+  queueTaken(message: HostTaken): void {
+    this.#taken.queue(message);
+  }
+
+  /** Sends each queued `taken`. Returns whether the operating system has all, so that they also arrive if the gateway is killed. */
+  flushTaken(): boolean {
+    return this.#taken.flush();
   }
 
   /** Resolves when the operating system has every `taken`, or the agent host has ended. */
@@ -132,6 +147,10 @@ export class HostLink {
   /** Whether the latest agent of a session was started or continued here. */
   isListening(sessionId: string): boolean {
     return this.#listeners.has(sessionId);
+  }
+
+  isUnisolated(sessionId: string): boolean {
+    return this.#listeners.get(sessionId)?.isUnisolated === true;
   }
 
   /** The sessions that have processes here, or whose latest agent was started or continued here. */

@@ -37,3 +37,10 @@ export type Call = Pick<HostCall, "id" | "method" | "args">;
 
 /** The part of `AgentEnvironment` that is data. */
 export type SentEnvironment = Pick<AgentEnvironment, "workspace" | "provisions" | "chosenSettings">;
+
+/** Whether a message only continues a text. No process waits for such a message, so it is sent and acknowledged together with others. */
+export function isStreamedText(message: FromHost): boolean {
+  if (message.type !== "input" || message.input.kind !== "update") return false;
+  const { type } = message.input.event;
+  return type === "text_delta" || type === "thinking.progress" || type === "subagent.text";
+}

@@ -85,6 +85,7 @@ export class HostedSession {
       mcpServers: () => this.#order.mcpServers,
       hostOf: (turnId) => this.#hostOf(turnId),
       state: () => ({ settings: this.#settings, commands: this.#commands, queue: [] }),
+      isFunded: () => !this.#hasUsed,
       whenFunded: (turnId, next) => this.#whenFunded(turnId, next),
       cover: (turnId, need) => this.#call("cover", [turnId, need]) as Promise<number>,
       // The gateway appends the events about files by itself.

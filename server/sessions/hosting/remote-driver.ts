@@ -16,6 +16,7 @@ import { OpenCalls, outcomeOf, sentArguments } from "./calls.ts";
 import { abilitiesOf, callClient } from "./client-calls.ts";
 import type { HostLink, HostListener, HostMessage } from "./host-link.ts";
 import type { Call } from "./host-protocol.ts";
+import { InputReceipts } from "./input-receipts.ts";
 
 /** Time in which an agent host has to send the output of an agent whose session is closed, in ms. */
 const FLUSH_MS = 2_000;
@@ -35,11 +36,13 @@ export interface RemoteDriverOptions extends Omit<AgentDriverOptions, "agent" | 
 
 /** Drives the agent of a session in an agent host, so that it outlives the gateway. */
 export class RemoteDriver implements SessionDriver, HostListener {
+  isUnisolated = false;
   readonly #options: RemoteDriverOptions;
   readonly #calls = new OpenCalls();
   /** Calls of the agent host that are being answered. */
   readonly #answering = new Map<number, AbortController>();
   #link: HostLink | null = null;
+  #receipts: InputReceipts | null = null;
   /** Messages that were not handled yet. */
   readonly #received: HostMessage[] = [];
   /** Whether the connection to the agent host is full. */
@@ -139,6 +142,10 @@ export class RemoteDriver implements SessionDriver, HostListener {
     this.#link?.send({ type: "client", sessionId: this.#sessionId, turnId, client: client === null ? null : abilitiesOf(client) });
   }
 
+  announce(messages: readonly HostMessage[]): void {
+    if (!this.#isDraining) this.#receipts?.announce(messages);
+  }
+
   receive(messages: readonly HostMessage[]): void {
     this.#received.push(...messages);
     if (!this.#isDraining) this.#handle();
@@ -146,18 +153,9 @@ export class RemoteDriver implements SessionDriver, HostListener {
 
   /** Handles what was received, once the agent host knows which of its inputs the next commit contains. */
   #handle(): void {
-    const { log } = this.#options;
     const link = this.#link;
-    const numbers = this.#received.flatMap((message) => (message.type === "input" ? [message.n] : []));
-    const [first] = numbers;
-    const n = numbers.at(-1);
-    const sessionId = this.#sessionId;
-    if (
-      first !== undefined &&
-      n !== undefined &&
-      link !== null &&
-      !link.sendTaken({ type: "taken", sessionId, first, n, seq: log.lastSeq })
-    ) {
+    const receipts = this.#receipts;
+    if (link !== null && receipts?.take(this.#received) === false) {
       this.#isDraining = true;
       void link.drained().then(() => {
         this.#isDraining = false;
@@ -165,8 +163,9 @@ export class RemoteDriver implements SessionDriver, HostListener {
       });
       return;
     }
-    for (const message of this.#received.splice(0)) this.#handleOne(message);
-    if (n !== undefined) void log.whenCommitted(log.lastSeq).then(() => link?.send({ type: "committed", sessionId, n }));
+    const messages = this.#received.splice(0);
+    for (const message of messages) this.#handleOne(message);
+    receipts?.appended(messages);
   }
 
   #handleOne(message: HostMessage): void {
@@ -192,6 +191,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
 
   hostEnded(): void {
     this.#link = null;
+    this.#receipts = null;
     this.#handle();
     this.#calls.fail({ kind: "agent", ...HOST_ENDED, isSafe: true });
     for (const answering of this.#answering.values()) answering.abort();
@@ -205,7 +205,10 @@ export class RemoteDriver implements SessionDriver, HostListener {
   }
 
   #use(link: HostLink): void {
-    if (this.#link !== link) this.#link?.forget(this.#sessionId, this);
+    if (this.#link !== link) {
+      this.#link?.forget(this.#sessionId, this);
+      this.#receipts = new InputReceipts(link, this.#options.log);
+    }
     this.#link = link;
     link.listen(this.#sessionId, this);
   }
@@ -255,6 +258,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
     switch (method) {
       case "prepareWorkspace": {
         const { workspace, provisions, chosenSettings } = await prepareWorkspace(signal);
+        this.isUnisolated = provisions.isolation === undefined;
         const needsIsolation = provisions.isolation !== undefined || provisions.home !== undefined;
         if (needsIsolation && !this.#link?.canIsolate) throw new AgentError(HOST_OUTDATED, { isSafe: true });
         return { workspace, provisions, chosenSettings };

@@ -11,14 +11,14 @@ const PAUSE_FACTOR = 5;
 
 /** Reports the listening ports of the sessions that somebody has joined. */
 export class PortWatcher {
-  readonly #hosts: Pick<AgentHosts, "sessionIds" | "portsOf">;
+  readonly #hosts: Pick<AgentHosts, "sessionIds" | "portsOf" | "isUnisolated">;
   readonly #broadcaster: Broadcaster;
   /** The last ports of the sessions that have any. */
   readonly #known = new Map<string, readonly number[]>();
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
-  constructor(hosts: Pick<AgentHosts, "sessionIds" | "portsOf">, broadcaster: Broadcaster) {
+  constructor(hosts: Pick<AgentHosts, "sessionIds" | "portsOf" | "isUnisolated">, broadcaster: Broadcaster) {
     this.#hosts = hosts;
     this.#broadcaster = broadcaster;
   }
@@ -49,9 +49,11 @@ export class PortWatcher {
   async #round(): Promise<void> {
     const began = performance.now();
     const hosted = this.#hosts.sessionIds;
-    for (const sessionId of new Set([...hosted, ...this.#known.keys()])) {
-      if (!this.#isStopped && (!hosted.has(sessionId) || this.#watchersOf(sessionId).length > 0)) await this.refresh(sessionId);
-    }
+    const due = [...new Set([...hosted, ...this.#known.keys()])].filter((id) => !hosted.has(id) || this.#watchersOf(id).length > 0);
+    // Sessions on the machine's network share one read of its sockets. Each sandbox reads its own, so these take turns.
+    const { machine = [], sandbox = [] } = Object.groupBy(due, (id) => (this.#hosts.isUnisolated(id) ? "machine" : "sandbox"));
+    await Promise.all(machine.map((sessionId) => this.refresh(sessionId)));
+    for (const sessionId of sandbox) if (!this.#isStopped) await this.refresh(sessionId);
     this.start(Math.min(MAX_PAUSE_MS, Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * (performance.now() - began))));
   }
 
