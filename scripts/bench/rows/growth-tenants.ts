@@ -12,7 +12,7 @@ import { costBetween, settle, usageOf } from "../whole/usage.ts";
  */
 
 const TENANTS = size(200, 2);
-const IDLE_MS = size(90_000, 50);
+const IDLE_MS = size(30_000, 50);
 const AUDIENCE = "bench";
 
 const issuer = await TestIssuer.startWithoutEnd({ path: "" });

@@ -55,7 +55,7 @@ class NatsSessions {
     const agent = spawn("bash", [AGENT_SCRIPT], { stdio: ["pipe", "pipe", "inherit"] });
     this.#cleanUps.push(() => agent.kill());
     // A line that is not acknowledged fails the row as an unhandled rejection.
-    createInterface({ input: agent.stdout }).on("line", (line) => void publisher.publish(name, line, { timeout: 60_000 }));
+    createInterface({ input: agent.stdout }).on("line", (line) => void publisher.publish(name, line));
     return (text) => {
       const params = { sessionId: "s", prompt: [{ type: "text", text }] };
       agent.stdin.write(`${JSON.stringify({ jsonrpc: "2.0", id: 1, method: "session/prompt", params })}\n`);
@@ -85,6 +85,6 @@ class NatsSessions {
   async #connect(): Promise<JetStreamClient> {
     const connection = await connect({ servers: `127.0.0.1:${this.#port}`, reconnect: false });
     this.#cleanUps.push(() => connection.close());
-    return jetstream(connection);
+    return jetstream(connection, { timeout: 60_000 });
   }
 }
