@@ -127,7 +127,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     ],
   },
   {
-    reason: "Searches for a text, or by similarity, which no index can do.",
+    reason: "Searches by similarity, or for words that are too frequent for the index of names.",
     statements: ["server/features/search/sqlite/vectors.ts: WITH candidates", "server/sessions/session-store.ts: contains_words"],
   },
   {

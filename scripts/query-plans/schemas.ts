@@ -1,13 +1,12 @@
 import Database from "better-sqlite3";
 import { onTestFinished } from "vitest";
-import { MIGRATIONS } from "../../server/core/storage/database-files.ts";
-import { CONTAINS_WORDS } from "../../server/core/storage/fold-text.ts";
+import { addFunctions, MIGRATIONS } from "../../server/core/storage/database-files.ts";
 
 /** Opens a database until the end of the test. */
 export function openSchema(path: string, migrations: readonly string[] = []): Database.Database {
   const database = new Database(path, { fileMustExist: path !== ":memory:" });
   onTestFinished(() => void database.close());
-  database.function(CONTAINS_WORDS, { varargs: true }, () => 1);
+  addFunctions(database);
   for (const step of migrations) database.exec(step);
   return database;
 }

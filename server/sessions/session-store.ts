@@ -1,6 +1,7 @@
 import type { SessionStatus } from "../../generated/gateway/types.ts";
 import { type Columns, flag, fromRows, group, json, type Row, toSql } from "../core/storage/columns.ts";
 import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
+import { suffixRanges } from "../core/storage/name-terms.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
 import { IS_VISIBLE } from "../core/storage/session-visibility.ts";
 import type { Storage } from "../core/storage/storage.ts";
@@ -100,6 +101,11 @@ export interface SessionQuery {
   readonly limit: number;
 }
 
+/** Numbers of rows that the rounds of a search by name read, of the index and of the latest sessions. */
+const SEARCH_ROUNDS = [128, 512, 2048, 8192];
+/** Maximum number of parts of a query that are looked up in the index. */
+const MAX_RANGES = 6;
+
 /** Lists sessions, most recently updated first. */
 export async function listSessions(
   storage: Reader,
@@ -123,17 +129,42 @@ export async function listSessions(
     conditions.push("id >= ? AND id < ?");
     params.push(idPrefix.toLowerCase(), `${idPrefix.toLowerCase()}~`);
   }
-  const words = foldText(search).trim();
-  if (words !== "") {
-    conditions.push(`${CONTAINS_WORDS}(name, ?)`);
-    params.push(words);
-  }
   if (after !== undefined) {
     conditions.push("(updated_at, id) < (?, ?)");
     params.push(...after);
   }
   const sql = `SELECT * FROM sessions WHERE ${conditions.join(" AND ")} ORDER BY updated_at DESC, id DESC LIMIT ?`;
-  return fromRows(RECORD, await query(storage, tenantId, sql, [...params, limit]));
+  const read = async (text: string, values: SqlValue[]) => fromRows(RECORD, await query(storage, tenantId, text, [...values, limit]));
+  const words = foldText(search).trim();
+  if (words === "") return read(sql, params);
+
+  // The index finds the sessions of a rare word, and the latest sessions fill a page for a frequent one. Trying both with rising limits
+  // costs a multiple of the cheaper way.
+  const matching = `${CONTAINS_WORDS}(name, ?) ORDER BY updated_at DESC, id DESC LIMIT ?`;
+  for (const rows of SEARCH_ROUNDS) {
+    const ids = await candidatesByName(storage, tenantId, words, rows);
+    if (ids?.length === 0) return [];
+    if (ids !== null) {
+      // The inner limit keeps PostgreSQL from choosing an index by the other conditions.
+      const among = `SELECT * FROM (SELECT sessions.* FROM json_each(?) AS wanted CROSS JOIN sessions WHERE sessions.id = wanted.value LIMIT ?)
+        AS sessions WHERE ${conditions.join(" AND ")} AND ${matching}`;
+      return read(among, [JSON.stringify(ids), rows, ...params, words]);
+    }
+    const latest = await read(`SELECT * FROM (${sql}) AS latest WHERE ${matching}`, [...params, rows + limit, words]);
+    if (latest.length === limit) return latest;
+  }
+  return read(`SELECT * FROM sessions WHERE ${conditions.join(" AND ")} AND ${matching}`, [...params, words]);
+}
+
+/** Returns the IDs of all sessions whose names may contain some folded words; null if each word has too many rows in the index. */
+async function candidatesByName(storage: Reader, tenantId: string, words: string, maxRows: number): Promise<string[] | null> {
+  const sql = `SELECT session_id AS id FROM term_suffixes LEFT JOIN session_terms ON session_terms.term = term_suffixes.term
+    WHERE suffix >= ? AND suffix <= ? LIMIT ?`;
+  for (const range of suffixRanges(words).slice(0, MAX_RANGES)) {
+    const rows = await query<{ id: string }>(storage, tenantId, sql, [...range, maxRows]);
+    if (rows.length < maxRows) return [...new Set(rows.map(({ id }) => id))];
+  }
+  return null;
 }
 
 /** Lists private sessions, by ID. @param after ID of the last one of the previous page */

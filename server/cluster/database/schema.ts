@@ -7,6 +7,7 @@ import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
 import { FIRST_STATISTICS } from "./tables/first-statistics.ts";
+import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
@@ -27,6 +28,7 @@ export const MIGRATIONS: readonly string[] = [
   [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
   QUOTA_TABLES,
   COMPARISON_TABLES,
+  NAME_INDEX_TABLES,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -4,6 +4,7 @@ import Database from "better-sqlite3";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { syncUpToBlocking } from "../util/sync-files.ts";
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
+import { nameTerms, termSuffixes } from "./name-terms.ts";
 import { OpenDatabase } from "./open-database.ts";
 import { ROOMS_MIGRATIONS } from "./rooms-schema.ts";
 import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
@@ -109,7 +110,7 @@ export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
     throw error;
   }
   keepTemporaryInMemory(database);
-  addFunctions(database);
+  if (kind !== "session") addFunctions(database);
   return new OpenDatabase(path, database);
 }
 
@@ -131,6 +132,7 @@ export function openForWriting(path: string, kind: DatabaseKind, migrations = MI
     // The address of an erased member must not stay in the free space of the file.
     if (kind === "registry") database.pragma("secure_delete = ON");
     keepTemporaryInMemory(database);
+    if (kind === "registry") addFunctions(database);
     migrate(database, migrations);
   } catch (error) {
     database.close();
@@ -139,9 +141,12 @@ export function openForWriting(path: string, kind: DatabaseKind, migrations = MI
   return new OpenDatabase(path, database, LOG_BYTES[kind]);
 }
 
-function addFunctions(database: Database.Database): void {
+/** Adds the functions that the statements and triggers of a registry call. */
+export function addFunctions(database: Database.Database): void {
   const contains = (text: unknown, words: unknown) => (containsWords(String(text), String(words)) ? 1 : 0);
   database.function(CONTAINS_WORDS, { deterministic: true }, contains);
+  database.function("name_terms", { deterministic: true }, (name) => JSON.stringify(nameTerms(String(name))));
+  database.function("suffixes_of", { deterministic: true }, (term) => JSON.stringify(termSuffixes(String(term))));
 }
 
 /** Allows sorting and rolling back while the disk is full. */
@@ -176,6 +181,7 @@ function emptyDatabase(migrations: readonly string[]): Buffer {
   const known = emptyDatabases.get(migrations);
   if (known !== undefined) return known;
   const database = new Database(":memory:");
+  addFunctions(database);
   migrate(database, migrations);
   const content = database.serialize();
   database.close();

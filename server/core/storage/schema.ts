@@ -18,6 +18,7 @@ import { DIRECTORY_TABLES } from "../../identity/people/directory/directory-migr
 import { UNVERIFIED_EMAIL_COLUMN } from "../../identity/people/members/members-migration.ts";
 import { INSTRUCTIONS_COLUMN } from "../../sessions/instructions-migration.ts";
 import { MCP_SERVER_TABLES } from "../../sessions/mcp/mcp-servers-migration.ts";
+import { NAME_INDEX_TABLES } from "../../sessions/name-index-migration.ts";
 import { RESTRICTIONS_COLUMN } from "../../sessions/restrictions-migration.ts";
 import { VISIBILITY_TABLES } from "../../sessions/sharing/visibility-migration.ts";
 import { JOB_TABLES } from "../jobs/jobs-migration.ts";
@@ -420,6 +421,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   UNVERIFIED_EMAIL_COLUMN,
   QUOTA_TABLES,
   COMPARISON_TABLES,
+  NAME_INDEX_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

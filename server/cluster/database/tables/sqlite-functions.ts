@@ -86,17 +86,20 @@ function foldedCharacters(): string {
   return JSON.stringify(Object.fromEntries(pairs.filter(([one, folded]) => one !== folded)));
 }
 
+/** Applies `foldText` to the variable `whole`. */
+export const FOLD_WHOLE = `IF octet_length(whole) = length(whole) THEN
+      whole := lower(whole COLLATE "C");
+    ELSE
+      SELECT string_agg(coalesce('${foldedCharacters()}'::jsonb ->> one, one), '') INTO whole
+      FROM string_to_table(normalize(whole, NFKD), NULL) AS one;
+    END IF;`;
+
 const CONTAINS_WORDS = String.raw`
   CREATE FUNCTION contains_words(whole text, words text) RETURNS boolean LANGUAGE plpgsql IMMUTABLE STRICT AS $$
   DECLARE
     word text;
   BEGIN
-    IF octet_length(whole) = length(whole) THEN
-      whole := lower(whole COLLATE "C");
-    ELSE
-      SELECT string_agg(coalesce('${foldedCharacters()}'::jsonb ->> one, one), '') INTO whole
-      FROM string_to_table(normalize(whole, NFKD), NULL) AS one;
-    END IF;
+    ${FOLD_WHOLE}
     FOREACH word IN ARRAY regexp_split_to_array(words, E'[\t-\r \u1680\u2028\u2029\ufeff]') LOOP
       IF strpos(whole, word) = 0 THEN RETURN false; END IF;
     END LOOP;
