@@ -63,6 +63,7 @@ export function findDamage(path: string): string | null {
 export function openExclusively(path: string): OpenDatabase {
   const database = new Database(path);
   database.pragma("locking_mode = EXCLUSIVE");
+  addFunctions(database);
   keepTemporaryInMemory(database);
   return new OpenDatabase(path, database);
 }

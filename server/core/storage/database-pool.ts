@@ -1,6 +1,7 @@
 import { existsSync, rmSync } from "node:fs";
+import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { CopyWatch } from "./copy-watch.ts";
-import { createSynced, openForReading, openForWriting } from "./database-files.ts";
+import { createSynced, openExclusively, openForReading, openForWriting } from "./database-files.ts";
 import type { DatabaseSyncer } from "./database-syncer.ts";
 import type { Layout } from "./layout.ts";
 import type { OpenDatabase } from "./open-database.ts";
@@ -22,12 +23,21 @@ export interface PoolOptions {
   readonly: boolean;
   /** Without it, changes reach the disk with the next checkpoint. */
   syncer?: DatabaseSyncer | undefined;
+  /** Time without use after which a database of a tenant or session is closed, in ms. Default: never. */
+  idleMs?: number;
 }
+
+/** Idle times of the threads' pools. The writer closes last, because only it can remove the files of a write-ahead log. */
+export const READER_IDLE_MS = 2000;
+export const WRITER_IDLE_MS = 3000;
 
 /** Open databases. When there are too many, the least recently used one is closed. */
 export class DatabasePool {
   readonly #options: PoolOptions;
   readonly #open = new Map<string, OpenDatabase>();
+  /** Time of the last use by path, the oldest first. Has only the databases that are closed when idle. */
+  readonly #usedAt = new Map<string, number>();
+  #idleTimer: NodeJS.Timeout | undefined;
   /** Tenants whose journals have new entries that were not announced yet. */
   readonly recorded = new Set<string>();
   /** Null unless this pool writes the copies of a cluster. */
@@ -57,6 +67,7 @@ export class DatabasePool {
   get(name: DatabaseName): OpenDatabase {
     const path = pathOf(this.#options.layout, name);
     this.#watch?.verify(path);
+    if (name.kind !== "platform") this.#markUsed(path);
     const known = this.#open.get(path);
     if (known !== undefined) {
       this.#open.delete(path);
@@ -79,8 +90,34 @@ export class DatabasePool {
 
   /** Opens a database like `get`, but never creates it. Returns undefined if it is missing. */
   find(name: DatabaseName): OpenDatabase | undefined {
+    return this.exists(name) ? this.get(name) : undefined;
+  }
+
+  exists(name: DatabaseName): boolean {
     const path = pathOf(this.#options.layout, name);
-    return this.#open.has(path) || this.#watch?.has(path) || existsSync(path) ? this.get(name) : undefined;
+    return this.#open.has(path) || this.#watch?.has(path) || existsSync(path);
+  }
+
+  /**
+   * Reads a database, also if it is closed and the disk has no space for its shared-memory file.
+   *
+   * @param run is repeated in that case
+   */
+  read<T>(name: DatabaseName, run: (database: OpenDatabase) => T): T {
+    try {
+      return run(this.get(name));
+    } catch (error) {
+      if (toStorageError(error).failure !== "full") throw error;
+      this.release(name);
+      // The writer reads a session then, together with the events that it could not apply.
+      if (name.kind === "session") throw error;
+    }
+    const database = openExclusively(pathOf(this.#options.layout, name));
+    try {
+      return run(database);
+    } finally {
+      database.close();
+    }
   }
 
   /** In a cluster: checks that a copy is as this pool has left it, without opening it. @throws StorageError `corrupt` */
@@ -108,6 +145,31 @@ export class DatabasePool {
   close(): void {
     for (const database of this.#open.values()) database.close();
     this.#open.clear();
+    this.#usedAt.clear();
+    clearTimeout(this.#idleTimer);
+    this.#idleTimer = undefined;
+  }
+
+  #markUsed(path: string): void {
+    const { idleMs } = this.#options;
+    if (idleMs === undefined) return;
+    this.#usedAt.delete(path);
+    this.#usedAt.set(path, performance.now());
+    this.#idleTimer ??= setTimeout(() => this.#closeIdle(idleMs), idleMs).unref();
+  }
+
+  /** Closes one database at a time, so that calls wait for at most one checkpoint. Leaves no timer after the last one. */
+  #closeIdle(idleMs: number): void {
+    const [oldest] = this.#usedAt;
+    if (oldest !== undefined && oldest[1] + idleMs <= performance.now()) {
+      const [path] = oldest;
+      this.#usedAt.delete(path);
+      this.#close(path);
+      if (this.#open.has(path)) this.#markUsed(path);
+    }
+    const [next] = this.#usedAt.values();
+    this.#idleTimer =
+      next === undefined ? undefined : setTimeout(() => this.#closeIdle(idleMs), Math.max(1, next + idleMs - performance.now())).unref();
   }
 
   #closeOldest(newest: string): void {
@@ -121,6 +183,7 @@ export class DatabasePool {
     const database = this.#open.get(path);
     if (database === undefined || (this.#watch !== null && !tryTruncateLog(database))) return;
     this.#open.delete(path);
+    this.#usedAt.delete(path);
     database.close();
     this.#watch?.closed(path);
   }

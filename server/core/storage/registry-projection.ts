@@ -98,7 +98,9 @@ function insert(registry: OpenDatabase, statements: readonly Statement[]): void 
 
 /** Reads the row of a session in the registry; undefined if the session was deleted, or its tenant removed. */
 export function registeredSession(pool: DatabasePool, tenantId: string, sessionId: string): ProjectedSession | undefined {
-  const row = pool.find({ kind: "registry", tenantId })?.statement(SELECT).get(sessionId) as
+  const name = { kind: "registry", tenantId } as const;
+  if (!pool.exists(name)) return undefined;
+  const row = pool.read(name, (registry) => registry.statement(SELECT).get(sessionId)) as
     | (StoredTotals & { epoch: string; queued_turns: number })
     | undefined;
   return row === undefined ? undefined : { sessionId, epoch: row.epoch, queuedTurns: row.queued_turns, ...totalsOf(row) };

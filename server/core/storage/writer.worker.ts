@@ -3,7 +3,7 @@ import { open } from "node:fs/promises";
 import { workerData } from "node:worker_threads";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { databaseCalls } from "./database-calls.ts";
-import { DatabasePool, type OpenDatabase } from "./database-pool.ts";
+import { DatabasePool, type OpenDatabase, WRITER_IDLE_MS } from "./database-pool.ts";
 import { DatabaseSyncer } from "./database-syncer.ts";
 import { type Fault, syncFault } from "./fault.ts";
 import { lockFolder } from "./folder-lock.ts";
@@ -34,7 +34,7 @@ const layout = new Layout(root);
 lockFolder(layout.root);
 mkdirSync(layout.journal, { recursive: true });
 const syncer = layout.hasCopies ? undefined : new DatabaseSyncer(layout, (error) => report([syncFault(error)]));
-const pool = new DatabasePool({ layout, capacity: databases, readonly: false, syncer });
+const pool = new DatabasePool({ layout, capacity: databases, readonly: false, syncer, idleMs: WRITER_IDLE_MS });
 const applier = new LogApplier({ pool, layout, syncer, onFault: (fault) => report([fault]) });
 /** Databases whose write-ahead log is being written to the disk. */
 const emptying = new Set<OpenDatabase>();
