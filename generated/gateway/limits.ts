@@ -44,6 +44,8 @@ export const LIMITS = {
   coalesceTime: 10,
   /** Amount of buffered text that is sent as a `text_delta` without waiting for `coalesceTime`. In bytes. */
   coalesceBytes: 4096,
+  /** Minimum time between two events of a progress bar: output that redraws its lines, or a tool call that replaces the same fields. In ms. */
+  redrawTime: 100,
   /** Maximum size of the send buffer of a connection. A connection that exceeds it is closed with `SLOW_CONSUMER`. In bytes. */
   sendBufferBytes: 8388608,
   /** Maximum duration of a graceful shutdown of the gateway. In ms. */

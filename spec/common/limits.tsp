@@ -68,6 +68,9 @@ enum Limit {
   /** Amount of buffered text that is sent as a `text_delta` without waiting for `coalesceTime`. */
   @unit("bytes") coalesceBytes: 4096,
 
+  /** Minimum time between two events of a progress bar: output that redraws its lines, or a tool call that replaces the same fields. */
+  @unit("ms") redrawTime: 100,
+
   /** Maximum size of the send buffer of a connection. A connection that exceeds it is closed with `SLOW_CONSUMER`. */
   @unit("bytes") sendBufferBytes: 8388608,
 

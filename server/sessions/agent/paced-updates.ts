@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { TurnEventBody } from "../state/session-state.ts";
 
 /** A change to a tool call. */
@@ -9,6 +10,15 @@ export type ToolCallChange = Extract<TurnEventBody, { type: "tool_call_update" }
  */
 const BYTES_PER_MS = 64;
 
+/** The changes that were written of a tool call. */
+interface Written {
+  /** Time and size of the last one. */
+  readonly at: number;
+  readonly bytes: number;
+  readonly fields: ReadonlySet<string>;
+  readonly status: ToolCallChange["status"];
+}
+
 /**
  * Rate-limits the changes to tool calls by merging those that arrive too fast. The latest state is always written in the end. All times
  * are in ms of the same clock.
@@ -16,19 +26,12 @@ const BYTES_PER_MS = 64;
 export class PacedUpdates {
   /** Merged changes that have not been written yet, by tool call. */
   readonly #pending = new Map<string, ToolCallChange>();
-  /** Earliest time for the next change, by tool call. */
-  readonly #dueAt = new Map<string, number>();
-  readonly #interval: number;
-
-  /** @param interval minimum time between two changes to the same tool call */
-  constructor(interval: number) {
-    this.#interval = interval;
-  }
+  readonly #written = new Map<string, Written>();
 
   /** Time at which `take` returns the next change; null if there is none. */
   get dueAt(): number | null {
     if (this.#pending.size === 0) return null;
-    return [...this.#pending.keys()].reduce((first, id) => Math.min(first, this.#dueAt.get(id) ?? 0), Number.POSITIVE_INFINITY);
+    return [...this.#pending.values()].reduce((first, change) => Math.min(first, this.#dueAtOf(change)), Number.POSITIVE_INFINITY);
   }
 
   /** Adds a change. Its fields replace those of a pending change. */
@@ -38,26 +41,36 @@ export class PacedUpdates {
 
   /** Removes and returns the changes that are due. Call `written` for each. */
   take(now: number): ToolCallChange[] {
-    const due = [...this.#pending.values()].filter(({ toolCallId }) => (this.#dueAt.get(toolCallId) ?? 0) <= now);
+    const due = [...this.#pending.values()].filter((change) => this.#dueAtOf(change) <= now);
     for (const { toolCallId } of due) this.#pending.delete(toolCallId);
     return due;
   }
 
   /** Records that a change was written. Larger changes delay the next one for longer. */
-  written(toolCallId: string, bytes: number, now: number): void {
-    this.#dueAt.set(toolCallId, now + Math.max(this.#interval, bytes / BYTES_PER_MS));
+  written(change: ToolCallChange, bytes: number, now: number): void {
+    const before = this.#written.get(change.toolCallId);
+    const fields = new Set([...(before?.fields ?? []), ...Object.keys(change)]);
+    this.#written.set(change.toolCallId, { at: now, bytes, fields, status: change.status ?? before?.status });
   }
 
   /** Removes a completed tool call, and returns its pending change. */
   end(toolCallId: string): ToolCallChange | null {
     const pending = this.#pending.get(toolCallId) ?? null;
     this.#pending.delete(toolCallId);
-    this.#dueAt.delete(toolCallId);
+    this.#written.delete(toolCallId);
     return pending;
   }
 
   /** Removes all tool calls, and returns their pending changes. */
   endAll(): ToolCallChange[] {
     return [...this.#pending.keys()].flatMap((toolCallId) => this.end(toolCallId) ?? []);
+  }
+
+  #dueAtOf(change: ToolCallChange): number {
+    const written = this.#written.get(change.toolCallId);
+    if (written === undefined) return 0;
+    const { at, bytes, fields, status } = written;
+    const isRedraw = (change.status ?? status) === status && Object.keys(change).every((field) => fields.has(field));
+    return at + Math.max(isRedraw ? LIMITS.redrawTime : LIMITS.coalesceTime, bytes / BYTES_PER_MS);
   }
 }

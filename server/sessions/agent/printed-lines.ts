@@ -14,6 +14,8 @@ const TWO_CELLS =
   /[\p{Emoji_Presentation}\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\ua960-\ua97c\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6]/gu;
 /** An incomplete control sequence at the end of a text. */
 const UNFINISHED = new RegExp(`${ESCAPE}(?:\\[[0-9;?]{0,32})?$`);
+/** Moves the cursor back: a carriage return that ends no line, a backspace, or a control sequence. */
+const REDRAW = new RegExp(`\\r(?!\\r?\\n)|[\\b]|${ESCAPE}(?:[8M]|\\[[0-9;]{0,16}[ADFGHfu])`);
 /** Number of styles that are remembered. A gradient sets thousands, each of which replaces the one before. */
 const MAX_STYLES = 32;
 /** Length beyond which a text stays as it is, because comparing its parts would hold up other tenants. A pipe yields 64 KiB at once. */
@@ -57,6 +59,11 @@ export function removeOverwritten(text: string, cursor: Cursor): { readonly text
     return shown.text;
   });
   return { text: lines.join("\n"), cursor: at };
+}
+
+/** Whether output moves the cursor back to where it can overwrite earlier output. */
+export function redraws(text: string): boolean {
+  return REDRAW.test(text);
 }
 
 /** Returns the length of a text without an incomplete control sequence or character at its end. */

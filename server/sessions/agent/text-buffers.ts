@@ -1,6 +1,9 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { type Cursor, completeLength, removeOverwritten, START } from "./printed-lines.ts";
 
+/** Length from which output that redraws is written without waiting for `redrawTime`, in UTF-16 units. */
+const OVERFLOW_UNITS = 32 * 1024;
+
 /** Collects text until it is written to the log. */
 export class TextBuffer {
   #text = "";
@@ -31,6 +34,8 @@ export class TextBuffer {
 export class TerminalBuffer {
   #text = "";
   #cursor: Cursor = START;
+  /** Length of the text after overwritten parts were last removed. */
+  #compacted = 0;
 
   add(data: string): void {
     this.#text += data;
@@ -39,9 +44,15 @@ export class TerminalBuffer {
   /** Whether the output, without overwritten parts, has reached `coalesceBytes`. */
   get isFull(): boolean {
     if (!isLong(this.#text)) return false;
-    const end = completeLength(this.#text);
-    this.#text = removeOverwritten(this.#text.slice(0, end), this.#cursor).text + this.#text.slice(end);
+    this.#compact();
     return isLong(this.#text);
+  }
+
+  /** Like `isFull`, with a limit that holds many frames of a progress bar with several lines. */
+  get isOverflowing(): boolean {
+    // Compacting only after the length has doubled takes linear time.
+    if (this.#text.length >= Math.max(LIMITS.coalesceBytes, 2 * this.#compacted)) this.#compact();
+    return this.#compacted >= OVERFLOW_UNITS;
   }
 
   /** Removes and returns the output. An incomplete character or control sequence at its end stays in the buffer. */
@@ -50,7 +61,14 @@ export class TerminalBuffer {
     const { text, cursor } = removeOverwritten(this.#text.slice(0, end), this.#cursor);
     this.#text = this.#text.slice(end);
     this.#cursor = cursor;
+    this.#compacted = 0;
     return text.toWellFormed();
+  }
+
+  #compact(): void {
+    const end = completeLength(this.#text);
+    this.#text = removeOverwritten(this.#text.slice(0, end), this.#cursor).text + this.#text.slice(end);
+    this.#compacted = this.#text.length;
   }
 }
 

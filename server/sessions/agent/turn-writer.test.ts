@@ -160,6 +160,44 @@ test("terminal output is buffered, and overwritten parts are not logged", () => 
   expect(events.at(-1)?.type).toBe("terminal.complete");
 });
 
+test.each<[string, (bar: string) => string[]]>([
+  ["a carriage return", (bar) => [`\r${bar}`]],
+  ["separate writes", (bar) => ["\r", bar]],
+  ["backspaces", (bar) => [`\b\b\b\b${bar}`]],
+  ["a column", (bar) => [`\u001b[2K\u001b[1G${bar}`]],
+  ["several lines", (bar) => ["\u001b[2A", `${"#".repeat(400)}\n`, `${bar}\n`]],
+])("a progress bar with %s writes ten events a second, and its last state", (_, frame) => {
+  const { events, writer, pass } = bound(new Stage());
+  const print = (data: string) => writer.emit({ type: "terminal.stream", terminalId: "1", stream: "stderr", data });
+  for (let step = 1; step <= 200; step++) {
+    for (const data of frame(`${step}%`)) print(data);
+    writer.emit(update({ status: "in_progress", content: shown(`${step}%`) }));
+    writer.text("word ");
+    pass(5);
+  }
+  pass(LIMITS.redrawTime);
+  for (const type of ["terminal.stream", "tool_call_update"]) {
+    const written = events.filter((event) => event.type === type);
+    // One at the start, and one at the end of each interval.
+    expect(written).toHaveLength(11);
+    expect(JSON.stringify(written.at(-1))).toContain("200%");
+  }
+});
+
+test.each<[string, (writer: TurnWriter) => void]>([
+  ["the end of the command", (writer) => writer.emit({ type: "terminal.complete", terminalId: "1", exitCode: 0 })],
+  ["a line of the other stream", (writer) => writer.emit({ type: "terminal.stream", terminalId: "1", stream: "stdout", data: "ok\n" })],
+  ["the end of the turn", (writer) => writer.close()],
+])("the last state of a progress bar precedes %s", (_, end) => {
+  const { events, writer, pass } = bound(new Stage());
+  for (const data of ["\r1%", "\r2%", "\r3%"]) {
+    writer.emit({ type: "terminal.stream", terminalId: "1", stream: "stderr", data });
+    pass(LIMITS.coalesceTime);
+  }
+  end(writer);
+  expect(events.slice(0, 2)).toMatchObject([{ data: "1%" }, { data: "\r3%" }]);
+});
+
 test("an image is a separate event between the texts around it", () => {
   const media = { mimeType: "image/png", data: "AAAA", size: 3 };
   const { events, writer } = bound(new Stage());

@@ -4,8 +4,9 @@ import type { AgentEvent, TextDetail } from "../../agents/runtime/agent-runtime.
 import { splitText } from "../../core/util/split-text.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { TurnEventBody } from "../state/session-state.ts";
+import { type Output, PacedOutput } from "./paced-output.ts";
 import { PacedUpdates, type ToolCallChange } from "./paced-updates.ts";
-import { TerminalBuffer, TextBuffer } from "./text-buffers.ts";
+import { TextBuffer } from "./text-buffers.ts";
 
 /** Maximum length of the text of one event, in UTF-16 units. */
 const PIECE_UNITS = 64 * 1024;
@@ -14,7 +15,6 @@ const BETWEEN_MESSAGES = "\n\n";
 /** Fields that identify the tool call of a change. */
 const HEAD_FIELDS: ReadonlySet<string> = new Set(["type", "turnId", "toolCallId"]);
 
-type Output = Extract<TurnEventBody, { type: "terminal.stream" }>;
 type SubagentText = Extract<TurnEventBody, { type: "subagent.text" }>;
 
 /** Sink and clock of a `TurnWriter`. */
@@ -37,12 +37,14 @@ export class TurnWriter {
   readonly #text = new TextBuffer();
   readonly #thought = new TextBuffer();
   /** By terminal and stream. */
-  readonly #outputs = new Map<string, { readonly buffer: TerminalBuffer; readonly of: Omit<Output, "data"> }>();
+  readonly #outputs = new Map<string, PacedOutput>();
+  /** Cancels the timers of the `#outputs` that wait for `redrawTime`. Text and changes to tool calls pass these outputs. */
+  readonly #held = new Map<string, () => void>();
   /** By sub-agent and kind of text. */
   readonly #subagents = new Map<string, { readonly buffer: TextBuffer; readonly of: Omit<SubagentText, "text"> }>();
   /** Names of the non-empty buffers, in the order in which they were filled: `text`, `thought`, or a name of `#outputs` or `#subagents`. */
   readonly #filled = new Set<string>();
-  readonly #updates = new PacedUpdates(LIMITS.coalesceTime);
+  readonly #updates = new PacedUpdates();
   /** Text of the current thought so far; null if the agent is not thinking. */
   #thinking: string | null = null;
   #hasSpoken = false;
@@ -99,12 +101,14 @@ export class TurnWriter {
       this.#addSubagentText(owned);
       return;
     }
-    this.finish();
     if (owned.type === "tool_call_update") {
+      this.#flush();
+      this.#finishThought();
       this.#updates.add(owned);
       this.#writeUpdates();
       return;
     }
+    this.finish();
     if (owned.type === "terminal.complete") this.#finishOutputs(owned.terminalId);
     if (owned.type === "tool_result" || owned.type === "tool_error") this.#finishUpdates(owned);
     this.#append(limitEvent(owned));
@@ -113,6 +117,7 @@ export class TurnWriter {
   /** Writes buffered output, and ends the current thought. */
   finish(): void {
     this.#flush();
+    for (const name of this.#held.keys()) this.#writeOutput(name);
     this.#finishThought();
   }
 
@@ -198,17 +203,29 @@ export class TurnWriter {
     const name = `${of.stream} ${of.terminalId}`;
     let output = this.#outputs.get(name);
     if (output === undefined) {
-      output = { buffer: new TerminalBuffer(), of };
+      output = new PacedOutput(of);
       this.#outputs.set(name, output);
     }
-    output.buffer.add(data);
-    this.#schedule(name, output.buffer.isFull);
+    output.add(data);
+    const other = `${of.stream === "stdout" ? "stderr" : "stdout"} ${of.terminalId}`;
+    // Both streams share a screen, so a line must follow the bar that preceded it.
+    if (!output.hasRedraw && this.#held.has(other)) this.#writeOutput(other);
+    const { isFull } = output;
+    const wait = output.hasRedraw ? output.dueAt - this.#options.now() : 0;
+    if (isFull || wait <= 0) this.#schedule(name, isFull);
+    else if (!this.#held.has(name)) {
+      this.#filled.delete(name);
+      const cancel = this.#options.setTimer(() => this.#schedule(name, true), Math.ceil(wait));
+      this.#held.set(name, cancel);
+    }
   }
 
   #writeOutput(name: string, isLast = false): void {
     const output = this.#outputs.get(name);
     if (output === undefined) return;
-    for (const data of pieces(output.buffer.take(isLast))) this.#append({ ...output.of, data });
+    this.#held.get(name)?.();
+    this.#held.delete(name);
+    for (const data of pieces(output.take(this.#options.now(), isLast))) this.#append({ ...output.of, data });
   }
 
   #finishOutputs(terminalId: string): void {
@@ -225,7 +242,7 @@ export class TurnWriter {
     const now = this.#options.now();
     for (const change of this.#updates.take(now)) {
       const limited = limitEvent(change);
-      this.#updates.written(change.toolCallId, jsonBytes(limited), now);
+      this.#updates.written(change, jsonBytes(limited), now);
       this.#append(limited);
     }
     this.#cancelUpdateTimer?.();

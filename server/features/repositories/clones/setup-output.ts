@@ -1,12 +1,14 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { TerminalBuffer } from "../../../sessions/agent/text-buffers.ts";
 
 /** Length of the end of the output that is kept in any case, in UTF-16 units. The cause of a failure is usually there. */
 const TAIL_LENGTH = 16_384;
 /** Maximum length of the data of an event. */
 const EVENT_LENGTH = 16_384;
 
-/** Collects the output of a command. Of a long one, it keeps the start and the end. Pure. */
+/** Collects the output of a command, without the parts that it overwrites. Of a long one, it keeps the start and the end. Pure. */
 export class SetupOutput {
+  readonly #recent = new TerminalBuffer();
   #left: number;
   #pending = "";
   #excess = "";
@@ -23,17 +25,23 @@ export class SetupOutput {
   }
 
   add(text: string): void {
+    this.tail = endOf(this.tail + text);
+    this.#recent.add(text);
+    if (this.#recent.isFull) this.#keep(this.#recent.take());
+  }
+
+  #keep(text: string): void {
     const kept = boundary(text, this.#left);
     this.#pending += text.slice(0, kept);
     this.#left = kept < text.length ? 0 : this.#left - kept;
     const excess = this.#excess + text.slice(kept);
     this.#excess = endOf(excess);
     this.#omitted += excess.length - this.#excess.length;
-    this.tail = endOf(this.tail + text);
   }
 
   /** Returns the data of the events that are due. @param isLast whether the command has ended */
   take(isLast: boolean): string[] {
+    this.#keep(this.#recent.take(isLast));
     const notice = this.#omitted === 0 ? "" : `\n[${this.#omitted} characters of output omitted]\n`;
     let text = this.#pending + (isLast ? notice + this.#excess : "");
     this.#pending = "";

@@ -66,6 +66,9 @@ COALESCE_TIME: Final = 10
 COALESCE_BYTES: Final = 4096
 """Amount of buffered text that is sent as a `text_delta` without waiting for `coalesceTime`. In bytes."""
 
+REDRAW_TIME: Final = 100
+"""Minimum time between two events of a progress bar: output that redraws its lines, or a tool call that replaces the same fields. In ms."""
+
 SEND_BUFFER_BYTES: Final = 8388608
 """Maximum size of the send buffer of a connection. A connection that exceeds it is closed with `SLOW_CONSUMER`. In bytes."""
 
