@@ -279,6 +279,10 @@ export const SHARED_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/transports/rest/idempotency.ts: WHERE created_at < ?"],
   },
   {
+    reason: "Each row of the inner loop counts towards the limit.",
+    statements: ["server/sessions/session-store.ts: FROM term_suffixes"],
+  },
+  {
     reason: "Sorts the sessions of one folder. A path is too long for an index that has an order.",
     statements: ["server/sessions/session-store.ts: cwd = ?"],
   },

@@ -1,4 +1,4 @@
-import { readdir } from "node:fs/promises";
+import { readdir, readlink } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { limitFiles, onLinux } from "./fixtures/file-limit.ts";
@@ -135,4 +135,27 @@ onLinux("without room everything is read that was said, of sessions in use and o
   expect((await client.runTurn(used, "Room again")).type).toBe("turn_complete");
   await client.join(resting);
   expect((await client.runTurn(resting, "Here, too")).type).toBe("turn_complete");
+});
+
+onLinux("an idle tenant holds no open files, and stays readable on a full disk", async () => {
+  const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
+  const client = await TestClient.connect(gateway.url);
+  const sessionId = await client.createSession("echo", { name: "Before" });
+  await client.join(sessionId);
+  await client.runTurn(sessionId, "There is room");
+  const { lastSeq } = await client.request({ type: "get_events", sessionId }, "events");
+  const openFiles = async () => {
+    const folder = `/proc/${gateway.pid}/fd`;
+    const paths = await Promise.all((await readdir(folder)).map((name) => readlink(join(folder, name)).catch(() => "")));
+    return paths.filter((path) => /\/(tenants|sessions)\//.test(path));
+  };
+  expect(await openFiles()).not.toEqual([]);
+  await expect.poll(openFiles, { timeout: 20_000 }).toEqual([]);
+
+  limitFiles(gateway.pid, 1);
+  const late = await TestClient.connect(gateway.url);
+  expect(await late.ask({ type: "list_sessions", query: "for" })).toMatchObject({ sessions: [{ id: sessionId }] });
+  expect(await late.ask({ type: "get_events", sessionId })).toMatchObject({ type: "events", lastSeq });
+  limitFiles(gateway.pid, "unlimited");
+  expect((await client.runTurn(sessionId, "Room again")).type).toBe("turn_complete");
 });
