@@ -66,7 +66,7 @@ export function writeConversations(layout: Layout, tenantId: string, sessions: n
       for (const [at, event] of events.entries()) {
         const seq = at + 1;
         log
-          .statement("INSERT INTO events VALUES (?, ?, ?)")
+          .statement("INSERT INTO stored_events (seq, type, json) VALUES (?, ?, ?)")
           .run(seq, event.type, JSON.stringify({ ...event, sessionId, seq, ts: time + seq }));
         if (CONVERSATION_TYPES.has(event.type)) log.statement("INSERT INTO said VALUES (?)").run(seq);
       }

@@ -28,7 +28,7 @@ export async function auditTexts(names: readonly AuditName[], filter: EntryFilte
     texts.push(sql);
     return [{ oldest: 1, newest: 1 } as Row];
   };
-  const reader = new JournalReader({ query }, () => names);
+  const reader = new JournalReader({ query, applyWal: async () => undefined }, () => names);
   for (const order of ["oldest", "newest"] as const)
     await reader.read("acme", { ...filter, scope: { kind: "audit", userId: "ada" }, order, start: undefined, limit: 1 });
   return texts;

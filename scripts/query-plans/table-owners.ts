@@ -70,7 +70,7 @@ function usesOf(statement: SourceStatement, schemas: readonly Database.Database[
   for (const text of statement.texts) {
     const database = schemas.find((schema) => accepts(schema, text));
     if (database === undefined) continue;
-    const isTable = database.prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?");
+    const isTable = database.prepare("SELECT 1 FROM sqlite_schema WHERE type IN ('table', 'view') AND name = ?");
     for (const [, write, table = ""] of text.matchAll(TABLE)) {
       if (isTable.get(table) === undefined || uses.get(table)?.access === "writes") continue;
       uses.set(table, { statement, module, database, table, access: write === undefined ? "reads" : "writes" });

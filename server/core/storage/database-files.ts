@@ -29,6 +29,8 @@ const LOG_BYTES: Readonly<Record<DatabaseKind, number>> = {
 };
 /** Size of the page cache of a connection. Logs are appended to and read in order, and the operating system caches the files, too. */
 const CACHE_KIB: Readonly<Record<DatabaseKind, number>> = { platform: 1024, registry: 2048, rooms: 1024, session: 96 };
+/** Page size of a new registry. It has over a hundred tables and indexes, mostly small, and a turn rewrites a page in many of them. */
+const REGISTRY_PAGE_BYTES = 2048;
 /** Size to which the file of a write-ahead log shrinks with the first commit after a checkpoint. */
 export const EMPTY_LOG_BYTES = 256 * 1024;
 
@@ -68,6 +70,12 @@ export function openExclusively(path: string): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
+/** Applies the missing migrations to a session database of `openExclusively`. Call it within `runAndRollBack`. */
+export function migrateTemporarily(database: OpenDatabase): void {
+  const version = Number(database.statement("PRAGMA user_version").pluck().get());
+  for (const step of MIGRATIONS.session.slice(version)) database.execute(step);
+}
+
 /** Writes a database from memory to an empty file, and enables its write-ahead log. */
 export function writeShared(path: string, source: OpenDatabase): void {
   writeWithFormat(path, source, WITH_WAL);
@@ -103,7 +111,9 @@ export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
   const database = new Database(path, { readonly: true, fileMustExist: true });
   try {
     const version = Number(database.pragma("user_version", { simple: true }));
-    if (version < MIGRATIONS[kind].length) throw new StorageError("outdated", "The database was not migrated yet.");
+    // All versions of a session database are read alike.
+    if (version < (kind === "session" ? 1 : MIGRATIONS[kind].length))
+      throw new StorageError("outdated", "The database was not migrated yet.");
     database.pragma(`cache_size = -${CACHE_KIB[kind]}`);
   } catch (error) {
     // On a full disk the writer reads the database, and requires that it is closed here.
@@ -117,7 +127,7 @@ export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
 
 export function openForWriting(path: string, kind: DatabaseKind, migrations = MIGRATIONS[kind]): OpenDatabase {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) createFrom(path, emptyDatabase(migrations));
+  if (found === undefined) createFrom(path, emptyDatabase(kind, migrations));
   // SQLite treats an empty file as a new database. The tenant would then appear to have no owner.
   else if (found.size === 0) throw new StorageError("corrupt", "The database file is empty. Restore it from a backup.");
   const database = new Database(path);
@@ -178,11 +188,15 @@ const WITH_WAL = 2;
 const WITHOUT_WAL = 1;
 
 /** Returns the content of an empty database with its schema. Copying it takes a quarter of the time of creating the schema. */
-function emptyDatabase(migrations: readonly string[]): Buffer {
+function emptyDatabase(kind: DatabaseKind, migrations: readonly string[]): Buffer {
   const known = emptyDatabases.get(migrations);
   if (known !== undefined) return known;
   const database = new Database(":memory:");
+<<<<<<< HEAD
   addFunctions(database);
+=======
+  if (kind === "registry") database.pragma(`page_size = ${REGISTRY_PAGE_BYTES}`);
+>>>>>>> e948d1b92 (storage: store events and search documents without repeated fields)
   migrate(database, migrations);
   const content = database.serialize();
   database.close();

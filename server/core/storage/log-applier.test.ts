@@ -136,3 +136,18 @@ test("a start with many sessions in the write-ahead log updates their rows, and 
   expect(idle.map((id) => stage.lastSeq(id))).toEqual(idle.map(() => 3));
   expect(stage.rows()).toMatchObject(rows);
 });
+
+test("the end of a turn reaches the journal at once and only once, while other events and the session databases wait", async () => {
+  const stage = await WriterStage.set();
+  const [ended, streaming] = [await stage.session(), await stage.session()];
+  const entries = () => stage.registry.statement("SELECT type FROM journal").all();
+  const start = performance.now();
+  stage.applier.ingest(await stage.write(0, [turnEnd(ended, 1), events(streaming, 1)]));
+  expect([...stage.applier.applyUrgent(), ...stage.applier.applyUntil(Number.POSITIVE_INFINITY, start)]).toEqual([]);
+  expect(entries()).toEqual([{ type: "turn.completed" }]);
+  expect(stage.rows()).toMatchObject([{ status: "ready" }, { last_seq: 0 }]);
+  expect([ended, streaming].filter((id) => existsSync(stage.layout.sessionDatabase(id)))).toEqual([]);
+  expect(stage.applier.applyUntil(Number.POSITIVE_INFINITY, performance.now() + 500)).toEqual([]);
+  expect(stage.rows()).toMatchObject([{ last_seq: 2 }, { last_seq: 1 }]);
+  expect(entries()).toHaveLength(1);
+});

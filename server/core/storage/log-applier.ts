@@ -5,7 +5,7 @@ import { StorageError, toStorageError } from "../../../packages/event-log/storag
 import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/wal-format.ts";
 import { syncUpToBlocking } from "../util/sync-files.ts";
 import { damagedCopy, isDamage } from "./copy-watch.ts";
-import { openExclusively, openInMemory } from "./database-files.ts";
+import { migrateTemporarily, openExclusively, openInMemory } from "./database-files.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import type { DatabaseSyncer } from "./database-syncer.ts";
 import { Deletions } from "./deletions.ts";
@@ -169,6 +169,7 @@ export class LogApplier {
       if (backlog === undefined) return run(database);
       const rowOf = () => readSession(database) ?? createSession(database, sessionId, backlog.tenantId, "");
       return database.runAndRollBack(() => {
+        migrateTemporarily(database);
         applySections(
           database,
           rowOf,

@@ -2,8 +2,9 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import { createUnshared, openInMemory, shareDatabase, writeShared } from "./database-files.ts";
+import { EventInserter } from "./event-inserter.ts";
 import type { OpenDatabase } from "./open-database.ts";
-import { CONVERSATION_TYPES, createSession, EventInserter, projectEvent, saveTotals } from "./session-database.ts";
+import { CONVERSATION_TYPES, createSession, projectEvent, saveTotals } from "./session-database.ts";
 import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, isUpdate, type SessionTotals } from "./session-totals.ts";
 
 const INSERT_TURN = "INSERT OR IGNORE INTO turns (turn_id, client_turn_id, state, body, position) VALUES (?, ?, 'ended', '', ?)";
@@ -32,9 +33,9 @@ export class LogLoader {
     this.#path = path;
     this.#database = spare ?? openInMemory("");
     spare = null;
-    this.#rows = new EventInserter(this.#database);
     this.#database.statement("BEGIN").run();
     createSession(this.#database, sessionId, tenantId, epoch, path);
+    this.#rows = new EventInserter(this.#database);
   }
 
   get totals(): Readonly<SessionTotals> {

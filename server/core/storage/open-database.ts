@@ -3,10 +3,8 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 
 type PreparedStatement = Database.Statement<unknown[]>;
 
-/** Size of a page of a database. */
-const PAGE_BYTES = 4096;
 /** Estimate of what the change of a row adds to the write-ahead log: a page of the table and those of its indexes. */
-const ROW_BYTES = 4 * PAGE_BYTES;
+const ROW_BYTES = 16 * 1024;
 
 /** A database with its prepared statements. */
 export class OpenDatabase {
@@ -108,7 +106,7 @@ export class OpenDatabase {
     // Until the checkpoint, and after one that fails, only further changes count.
     this.bytesToCheckpoint = 0;
     const { log, checkpointed } = this.statement("PRAGMA wal_checkpoint(NOOP)").get() as { log: number; checkpointed: number };
-    const exact = (log - checkpointed) * PAGE_BYTES;
+    const exact = (log - checkpointed) * Number(this.#database.pragma("page_size", { simple: true }));
     if (exact >= bytes) return true;
     this.bytesToCheckpoint = exact;
     return false;

@@ -22,6 +22,7 @@ import { NAME_INDEX_TABLES } from "../../sessions/name-index-migration.ts";
 import { RESTRICTIONS_COLUMN } from "../../sessions/restrictions-migration.ts";
 import { VISIBILITY_TABLES } from "../../sessions/sharing/visibility-migration.ts";
 import { JOB_TABLES } from "../jobs/jobs-migration.ts";
+import { COMPACT_EVENTS } from "./compact-events-migration.ts";
 import { LOOKUP_TABLES } from "./lookups-migration.ts";
 
 /**
@@ -486,4 +487,5 @@ export const SESSION_MIGRATIONS: readonly string[] = [
     deleted INTEGER NOT NULL
   ) STRICT, WITHOUT ROWID;
   `,
+  COMPACT_EVENTS,
 ];

@@ -5,13 +5,10 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "./accepted-turn.ts";
 import type { OpenDatabase } from "./database-pool.ts";
+import { EventInserter } from "./event-inserter.ts";
 import { addSection, isGap } from "./section-totals.ts";
 import { type CountedEvent, EMPTY_TOTALS, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
 
-const COLUMNS = 3;
-const ROWS_AT_ONCE = 32;
-const INSERT_ONE = "INSERT INTO events (seq, type, json) VALUES (?, ?, ?)";
-const INSERT_MANY = `${INSERT_ONE}${", (?, ?, ?)".repeat(ROWS_AT_ONCE - 1)}`;
 /** SQLite uses the index `turns_to_run` only if a query repeats its condition. */
 const QUEUED = "state <> 'ended' AND state = 'queued'";
 /** Types of the events that form the conversation. */
@@ -72,55 +69,30 @@ export function applySections(database: OpenDatabase, rowOf: () => SessionRow, s
   return database.transaction(() => {
     const row = rowOf();
     let totals: SessionTotals = row;
+    const rows = new EventInserter(database);
     for (const section of sections) {
-      if (section.kind === SECTION.events) totals = applyEvents(database, totals, section);
+      if (section.kind === SECTION.events) totals = applyEvents(database, rows, totals, section);
       else if (section.kind === SECTION.turn) insertTurn(database, JSON.parse(section.payload.toString("utf8")) as AcceptedTurn);
       database.bytesToCheckpoint += section.payload.length;
     }
+    rows.finish();
     saveTotals(database, totals);
     return { ...row, ...totals };
   });
 }
 
-function applyEvents(database: OpenDatabase, before: SessionTotals, section: Section): SessionTotals {
+function applyEvents(database: OpenDatabase, rows: EventInserter, before: SessionTotals, section: Section): SessionTotals {
   if (isGap(before.lastSeq, section)) {
     throw new StorageError(
       "corrupt",
       `Events are missing: the log ends at ${before.lastSeq}, and the write-ahead log continues at ${section.firstSeq}.`,
     );
   }
-  const rows = new EventInserter(database);
-  const totals = addSection(before, section, (seq, type, json, counted) => {
+  return addSection(before, section, (seq, type, json, counted) => {
     rows.add(seq, type, json);
     if (CONVERSATION_TYPES.has(type)) database.statement("INSERT INTO said (seq) VALUES (?)").run(seq);
     if (counted !== undefined) projectEvent(database, counted);
   });
-  rows.finish();
-  return totals;
-}
-
-/** Inserts several events per statement, because most of the cost is per call. */
-export class EventInserter {
-  readonly #database: OpenDatabase;
-  #values: (number | string)[] = [];
-
-  constructor(database: OpenDatabase) {
-    this.#database = database;
-  }
-
-  add(seq: number, type: string, json: string): void {
-    this.#values.push(seq, type, json);
-    if (this.#values.length < ROWS_AT_ONCE * COLUMNS) return;
-    this.#database.statement(INSERT_MANY).run(...this.#values);
-    this.#values = [];
-  }
-
-  /** Inserts the remaining events. */
-  finish(): void {
-    const insert = this.#database.statement(INSERT_ONE);
-    for (let at = 0; at < this.#values.length; at += COLUMNS) insert.run(...this.#values.slice(at, at + COLUMNS));
-    this.#values = [];
-  }
 }
 
 /** Updates the tables that are derived from the log. */

@@ -58,11 +58,11 @@ const QUERIES = 5;
 
 /** Reads the journal of a tenant. */
 export class JournalReader {
-  readonly #storage: Pick<Storage, "query">;
+  readonly #storage: Pick<Storage, "applyWal" | "query">;
   readonly #subjects: () => readonly AuditName[];
 
   /** @param subjects returns the tables with the names of resources. The scope `audit` and searches need at least one. */
-  constructor(storage: Pick<Storage, "query">, subjects: () => readonly AuditName[] = () => []) {
+  constructor(storage: Pick<Storage, "applyWal" | "query">, subjects: () => readonly AuditName[] = () => []) {
     this.#storage = storage;
     this.#subjects = subjects;
   }
@@ -88,8 +88,9 @@ export class JournalReader {
     return { oldest: ends?.oldest ?? 0, newest: ends?.newest ?? 0 };
   }
 
-  /** Reads entries in one direction. */
+  /** Reads entries in one direction. A read without `start` includes those of all committed events. */
   async read(tenantId: string, { scope, order, start, limit, ...filter }: ReadOptions): Promise<EntryRun> {
+    if (start === undefined) await this.#storage.applyWal({ tenantId });
     const { oldest, newest } = await this.ends(tenantId);
     const isForward = order === "oldest";
     // A cursor may point before the entries that still exist, or behind those of a journal that was restored from a backup.

@@ -22,7 +22,7 @@ test("an index that is lost, damaged, of another version or ahead of the journal
     "without a table": () => changeRows(path, "DROP TABLE IF EXISTS names"),
     "another version": () => changeRows(path, "PRAGMA user_version = 7"),
     "ahead of the journal": async () => {
-      changeRows(path, "UPDATE progress SET sequence = 1000; UPDATE documents SET text = 'stale heron'");
+      changeRows(path, "UPDATE progress SET sequence = 1000; UPDATE stored_documents SET text = 'stale heron'");
       await converse([]);
     },
   };

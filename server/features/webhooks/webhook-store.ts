@@ -60,10 +60,10 @@ const LAST_SEQUENCE = "(SELECT coalesce(max(sequence), 0) FROM journal)";
 
 /** Reads and writes the webhooks of a tenant. */
 export class WebhookStore {
-  readonly #storage: Pick<Storage, "query" | "transact">;
+  readonly #storage: Pick<Storage, "applyWal" | "query" | "transact">;
   readonly #secrets: SealedSecrets;
 
-  constructor(storage: Pick<Storage, "query" | "transact">, secrets: SealedSecrets) {
+  constructor(storage: Pick<Storage, "applyWal" | "query" | "transact">, secrets: SealedSecrets) {
     this.#storage = storage;
     this.#secrets = secrets;
   }
@@ -103,6 +103,8 @@ export class WebhookStore {
     const { id, createdBy, createdAt } = webhook;
     const { names, placeholders, values } = toSql(SETTINGS, webhook);
     const sealed = await this.#seal(tenantId, id, [secret]);
+    // It must not receive turns that ended before it was created.
+    await this.#storage.applyWal({ tenantId });
     const statement = {
       sql: `INSERT INTO webhooks (${names}, id, secrets, after_sequence, created_by, created_at)
             SELECT ${placeholders}, ?, ?, ${LAST_SEQUENCE}, ?, ? WHERE (SELECT count(*) FROM webhooks) < ?`,
@@ -125,6 +127,7 @@ export class WebhookStore {
   ): Promise<void> {
     const { url, isEnabled } = settings;
     const { assignments, values } = toSql(SETTINGS, settings);
+    if (isEnabled && !webhook.isEnabled) await this.#storage.applyWal({ tenantId });
     const isFresh = url !== webhook.url || (isEnabled && !webhook.isEnabled);
     const statement = {
       sql: `UPDATE webhooks SET ${assignments}, version = version + 1

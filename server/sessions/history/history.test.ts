@@ -32,7 +32,7 @@ class Log {
     for (const event of events) {
       const seq = ++this.#seq;
       const json = JSON.stringify({ ...event, sessionId: "11111111-1111-4111-8111-111111111111", seq, ts: seq });
-      this.#database.prepare("INSERT INTO events (seq, type, json) VALUES (?, ?, ?)").run(seq, event.type, json);
+      this.#database.prepare("INSERT INTO stored_events (seq, type, json) VALUES (?, ?, ?)").run(seq, event.type, json);
       if (SAID.has(event.type)) this.#database.prepare("INSERT INTO said (seq) VALUES (?)").run(seq);
     }
   }

@@ -49,7 +49,7 @@ test("for every prefix of a log, readOpenTurn returns the same as reading all ev
   expect(await readOpenTurn(query)).toBeNull();
   let tracked: ReadTurn | null = null;
   for (const [index, event] of LOG.entries()) {
-    database.prepare("INSERT INTO events (seq, type, json) VALUES (?, ?, ?)").run(index + 1, event.type, JSON.stringify(event));
+    database.prepare("INSERT INTO stored_events (seq, type, json) VALUES (?, ?, ?)").run(index + 1, event.type, JSON.stringify(event));
     if (SAID.has(event.type)) database.prepare("INSERT INTO said (seq) VALUES (?)").run(index + 1);
     tracked = trackTurn(tracked, event);
     const { text: _, ...expected } = tracked ?? { text: "" };

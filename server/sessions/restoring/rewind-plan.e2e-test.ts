@@ -201,7 +201,8 @@ test("in a log without a record of earlier states, ignored and old files stay, a
   const database = new Database(new Layout(work.gateway.dataDir).sessionDatabase(work.sessionId));
   expect(
     database
-      .prepare("UPDATE events SET json = json_remove(json, '$.earlier') WHERE json ->> '$.turnId' = ? AND type = 'file_changed'")
+      .prepare(`UPDATE stored_events AS stored SET ts = NULL, rest = NULL, json = json_remove(events.json, '$.earlier') FROM events
+        WHERE events.seq = stored.seq AND events.json ->> '$.turnId' = ? AND events.type = 'file_changed'`)
       .run(turn.turnId).changes,
   ).toBe(4);
   database.close();

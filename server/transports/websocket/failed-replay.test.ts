@@ -14,7 +14,7 @@ async function withBrokenLog() {
     await client.request({ type: "get_events", sessionId }, "events");
     await client.request({ type: "leave_session", sessionId }, "ack");
   }
-  changeRows(sessionPath(gateway.dataDir, broken), "DELETE FROM events WHERE seq > 2");
+  changeRows(sessionPath(gateway.dataDir, broken), "DELETE FROM stored_events WHERE seq > 2");
   return { gateway, client, broken, whole };
 }
 

@@ -36,7 +36,9 @@ async function writeLongTurn() {
   createSession(log, sessionId, "acme", epoch);
   log.statement("UPDATE session SET last_seq = ?").run(EVENTS.length);
   for (const [at, event] of EVENTS.entries()) {
-    log.statement("INSERT INTO events VALUES (?, ?, ?)").run(at + 1, event.type, JSON.stringify({ ...event, seq: at + 1, ts: 0 }));
+    log
+      .statement("INSERT INTO stored_events (seq, type, json) VALUES (?, ?, ?)")
+      .run(at + 1, event.type, JSON.stringify({ ...event, seq: at + 1, ts: 0 }));
     if (CONVERSATION_TYPES.has(event.type)) log.statement("INSERT INTO said VALUES (?)").run(at + 1);
   }
   const step = async () => {

@@ -2,12 +2,15 @@ import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import { COLUMNS, type Document, type StoredDocument, tagsOf, termsOfDocument } from "../index/document.ts";
 import type { DocumentWriter } from "../index/engine.ts";
 import { restoreVectors } from "./kept-vectors.ts";
-import { storedTextOf } from "./stored-text.ts";
+import { storedValuesOf } from "./stored-document.ts";
 import { mergeFullTable, prepareWordTable, wordTableOf } from "./word-tables.ts";
 
 export const DAY_MS = 24 * 60 * 60 * 1000;
 
-const INSERT = `INSERT INTO documents (source, ${COLUMNS.join(", ")}) VALUES (?${", ?".repeat(COLUMNS.length)})`;
+const INSERT = `
+  INSERT INTO stored_documents (source, ${COLUMNS.join(", ")})
+  VALUES ((SELECT number FROM sources WHERE path = ?)${", ?".repeat(COLUMNS.length)})`;
+const DROP_SOURCE = "DELETE FROM sources WHERE number = ? AND NOT EXISTS (SELECT 1 FROM stored_documents WHERE source = number)";
 const EXTEND_DAY = "INSERT INTO days VALUES (?, ?, ?) ON CONFLICT DO UPDATE SET last = excluded.last";
 /** Takes all words as one JSON object, because a call for each costs more than its change. */
 const COUNT_USES = `
@@ -35,9 +38,9 @@ export class SqliteWriter implements DocumentWriter {
   }
 
   add(source: string, documents: readonly Document[]): void {
+    if (documents.length > 0) this.#index.statement("INSERT OR IGNORE INTO sources (path) VALUES (?)").run(source);
     for (const stored of documents) {
-      const values = COLUMNS.map((column) => (column === "text" ? storedTextOf(stored) : stored[column]));
-      const { lastInsertRowid } = this.#index.statement(INSERT).run(source, ...values);
+      const { lastInsertRowid } = this.#index.statement(INSERT).run(source, ...storedValuesOf(source, stored));
       this.#newest = Number(lastInsertRowid);
       prepareWordTable(this.#index, this.#newest);
       this.#added.push({ ...stored, id: this.#newest });
@@ -69,7 +72,8 @@ export class SqliteWriter implements DocumentWriter {
     if (documents.length === 0) return;
     this.#writeAdded();
     for (const document of documents.toSorted((one, other) => one.id - other.id)) this.#writeTerms(document, -1);
-    for (const { id } of documents) this.#index.statement("DELETE FROM documents WHERE id = ?").run(id);
+    const removal = this.#index.statement("DELETE FROM stored_documents WHERE id = ? RETURNING source").pluck();
+    for (const source of new Set(documents.map(({ id }) => removal.get(id)))) this.#index.statement(DROP_SOURCE).run(source ?? null);
     // Otherwise the work would be done by the commit, after the caller has checked its time.
     for (const table of new Set(documents.map(({ id }) => wordTableOf(id)))) {
       this.#index.statement(`INSERT INTO ${table} (${table}) VALUES ('flush')`).run();

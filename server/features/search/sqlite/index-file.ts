@@ -6,7 +6,7 @@ import { openSnapshot } from "../../../core/storage/read-database.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import { FORMAT, type RunSql } from "../index/engine.ts";
 import { TYPES_WITHOUT_VECTOR } from "../index/vectors.ts";
-import { withPlainText } from "./stored-text.ts";
+import { decodeRow, USUAL_AUDIENCE } from "./stored-document.ts";
 import { secureDelete, termTable } from "./word-tables.ts";
 
 /** Condition on documents. */
@@ -31,25 +31,34 @@ const SCHEMA = `
   -- The last message that was read of each session, and the properties of the session that its documents depend on.
   CREATE TABLE sessions (source TEXT PRIMARY KEY, seq INTEGER NOT NULL, stamp TEXT NOT NULL) STRICT, WITHOUT ROWID;
 
-  CREATE TABLE documents (
+  -- The sources that have documents. A path is longer than many messages, so each is stored once.
+  CREATE TABLE sources (number INTEGER PRIMARY KEY, path TEXT NOT NULL UNIQUE) STRICT;
+
+  CREATE TABLE stored_documents (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
-    source TEXT NOT NULL,
+    source INTEGER NOT NULL,
     type TEXT NOT NULL,
-    subject TEXT NOT NULL,
+    -- Null if it is the path of the source.
+    subject TEXT,
     seq INTEGER NOT NULL,
     time INTEGER NOT NULL,
-    audience TEXT NOT NULL,
+    -- Null for the usual one.
+    audience TEXT,
     agentType TEXT,
     projectId TEXT,
     userId TEXT,
-    turnId TEXT,
+    -- A UUID is stored as its bytes.
+    turnId ANY,
     role TEXT,
     title TEXT NOT NULL,
-    -- See stored-text.ts.
+    -- See stored-document.ts.
     text ANY NOT NULL
   ) STRICT;
-  CREATE INDEX documents_by_source ON documents (source, seq);
-  CREATE INDEX documents_with_vector ON documents (id) WHERE ${GETS_VECTOR};
+  CREATE INDEX documents_by_source ON stored_documents (source, seq);
+  CREATE INDEX documents_with_vector ON stored_documents (id) WHERE ${GETS_VECTOR};
+  CREATE VIEW documents AS SELECT id, path AS source, type, coalesce(subject, path) AS subject, seq, time,
+    coalesce(audience, '${USUAL_AUDIENCE}') AS audience, agentType, projectId, userId, turnId, role, title, text
+  FROM stored_documents LEFT JOIN sources ON number = stored_documents.source;
 
   -- The range of documents of each day, which limits a search by time.
   CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT;
@@ -63,8 +72,8 @@ const SCHEMA = `
   ${secureDelete("grams")};
 
   -- One bit for each dimension, which a search scans, and one byte, by which it orders the nearest.
-  CREATE TABLE signs (id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE, bits BLOB NOT NULL) STRICT;
-  CREATE TABLE vectors (id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE, bytes BLOB NOT NULL) STRICT;
+  CREATE TABLE signs (id INTEGER PRIMARY KEY REFERENCES stored_documents ON DELETE CASCADE, bits BLOB NOT NULL) STRICT;
+  CREATE TABLE vectors (id INTEGER PRIMARY KEY REFERENCES stored_documents ON DELETE CASCADE, bytes BLOB NOT NULL) STRICT;
   CREATE TABLE kept_vectors (hash BLOB PRIMARY KEY, bits BLOB NOT NULL, bytes BLOB NOT NULL) STRICT;
 
   PRAGMA user_version = ${FORMAT};`;
@@ -85,6 +94,8 @@ const DAMAGE = /^(no such table|invalid fts5 file format|vtable constructor fail
 export async function changeIndex<T>(path: string, change: (index: OpenDatabase) => T | Promise<T>): Promise<T> {
   const database = new Database(path);
   try {
+    // Merging the segments of a full-text table frees as many pages as it writes.
+    if (database.pragma("page_count", { simple: true }) === 0) database.pragma("auto_vacuum = FULL");
     database.pragma("journal_mode = WAL");
     database.exec("PRAGMA synchronous = NORMAL; PRAGMA secure_delete = ON; PRAGMA foreign_keys = ON; PRAGMA temp_store = MEMORY");
     const index = new OpenDatabase(path, database);
@@ -127,7 +138,7 @@ export async function readIndex<T>(
 export function sqlOf(database: OpenDatabase): RunSql {
   return <Row>(sql: string, ...params: SqlValue[]) => {
     const statement = database.statement(sql);
-    if (statement.reader) return statement.all(params).map(withPlainText) as Row[];
+    if (statement.reader) return statement.all(params).map(decodeRow) as Row[];
     statement.run(params);
     return [];
   };

@@ -13,7 +13,7 @@ import {
 } from "../index/engine.ts";
 import { type Expression, exactly, type Phrase } from "../text/query.ts";
 import { DAY_MS } from "./document-writer.ts";
-import { withPlainText } from "./stored-text.ts";
+import { decodeRow } from "./stored-document.ts";
 import { findNearest } from "./vectors.ts";
 import { wordTableOf, wordTablesOf } from "./word-tables.ts";
 
@@ -93,7 +93,7 @@ export class SqliteMatcher implements Matcher {
 
   read<Column extends keyof StoredDocument>(ids: readonly number[], columns: readonly Column[]): Pick<StoredDocument, Column>[] {
     const sql = `SELECT ${columns.map((column) => `documents.${column}`).join(", ")} FROM json_each(?) CROSS JOIN documents ON documents.id = value`;
-    return this.#index.statement(sql).all(JSON.stringify(ids)).map(withPlainText) as StoredDocument[];
+    return this.#index.statement(sql).all(JSON.stringify(ids)).map(decodeRow) as StoredDocument[];
   }
 
   /** Replaces a long prefix with its words, if they are few. FTS5 reads all matches of such a prefix, but skips through those of a word. */

@@ -5,9 +5,9 @@ import { BATCH, CANDIDATES, embeddedTextOf, MAX_VECTORS, nearestFirst, quantize 
 import { GETS_VECTOR } from "./index-file.ts";
 import { dropKeptVectors } from "./kept-vectors.ts";
 
-const LAST_TOO_OLD = `SELECT id FROM documents WHERE ${GETS_VECTOR} ORDER BY id DESC LIMIT 1 OFFSET ?`;
+const LAST_TOO_OLD = `SELECT id FROM stored_documents WHERE ${GETS_VECTOR} ORDER BY id DESC LIMIT 1 OFFSET ?`;
 const WITHOUT_VECTOR = `
-  SELECT * FROM documents
+  SELECT id, type, title, text FROM stored_documents
   WHERE id > max((SELECT embedded FROM progress), ?) AND ${GETS_VECTOR}
     AND id NOT IN (SELECT id FROM signs) ORDER BY id LIMIT ${BATCH}`;
 const NEAREST = `
@@ -35,8 +35,8 @@ export function storeVectors(
     index.statement("INSERT OR REPLACE INTO signs SELECT id, ? FROM documents WHERE id = ?").run(bits, id);
     index.statement("INSERT OR REPLACE INTO vectors SELECT id, ? FROM documents WHERE id = ?").run(bytes, id);
   }
-  const next = index.statement(WITHOUT_VECTOR).all(tooOld) as StoredDocument[];
-  if (next.length === 0) index.statement("UPDATE progress SET embedded = (SELECT coalesce(max(id), 0) FROM documents)").run();
+  const next = index.statement(WITHOUT_VECTOR).all(tooOld) as Pick<StoredDocument, "id" | "type" | "title" | "text">[];
+  if (next.length === 0) index.statement("UPDATE progress SET embedded = (SELECT coalesce(max(id), 0) FROM stored_documents)").run();
   return next.map((document) => ({ id: document.id, text: embeddedTextOf(document) ?? "" }));
 }
 

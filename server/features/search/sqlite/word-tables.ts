@@ -31,7 +31,7 @@ export function wordTableOf(id: number): string {
 
 /** Returns the tables for a range of documents, the newest first. */
 export function wordTablesOf(index: OpenDatabase, first: number, last: number): string[] {
-  const newest = index.statement("SELECT coalesce(max(id), 0) FROM documents WHERE id <= ?").pluck().get(last) as number;
+  const newest = index.statement("SELECT coalesce(max(id), 0) FROM stored_documents WHERE id <= ?").pluck().get(last) as number;
   const tables: string[] = [];
   for (let id = newest; id > 0 && id >= first; id -= (id % TABLE_SIZE) + 1) tables.push(wordTableOf(id));
   return tables;
