@@ -30,7 +30,8 @@ export type SessionPorts = Pick<OwnPorts, "list" | "connect">;
 /** The ports on which the programs of a session listen. Other programs may share their network; those are never reached. */
 export class OwnPorts {
   readonly #source: PortSource;
-  #known = { table: "", inodes: "", ports: [] as readonly number[] };
+  #own: ReadonlySet<string> = new Set();
+  #known = { table: "", inodes: new Set<string>(), ports: [] as readonly number[] };
   #searching: Promise<readonly number[]> | undefined;
 
   constructor(source: PortSource) {
@@ -56,11 +57,11 @@ export class OwnPorts {
     const table = await this.#source.socketTable();
     if (table === this.#known.table) return this.#known.ports;
     const listeners = listenersOf(table);
-    const inodes = listeners.map(({ inode }) => inode).sort();
+    const inodes = listeners.map(({ inode }) => inode);
     // Reading the descriptors of all processes is the expensive part.
-    const isSame = inodes.join() === this.#known.inodes;
-    const ports = isSame ? this.#known.ports : ownPortsOf(listeners, new Set(await this.#source.ownSockets(inodes)));
-    this.#known = { table, inodes: inodes.join(), ports };
+    if (inodes.some((inode) => !this.#known.inodes.has(inode))) this.#own = new Set(await this.#source.ownSockets(inodes));
+    const ports = ownPortsOf(listeners, this.#own);
+    this.#known = { table, inodes: new Set(inodes), ports };
     return ports;
   }
 }

@@ -11,6 +11,8 @@ const ROUNDS = 5;
 /** Interval in ms and maximum number of checks whether a killed process has exited. */
 const CHECK_MS = 5;
 const CHECKS = 100;
+/** Number of environments that are read at a time. Each takes a descriptor and a buffer of 64 KiB. */
+const READERS = 32;
 
 /** Adds the agent's ID to an environment, so that `killStrays` finds processes that have left the agent's process group. */
 export function markEnvironment(environment: Environment, agentId: string): Environment {
@@ -55,14 +57,18 @@ export async function findMarked(agentId: string, variable = MARKER): Promise<nu
 
 /** Returns the processes of all agents, by the entry that marks their environment. */
 const readMarked = sharedRead(async () => {
-  const found = await Promise.all(
-    (await processIds()).map(async (id) => {
+  const ids = await processIds();
+  const found: { id: number; mark: string; entries: string[] }[] = [];
+  const readRest = async () => {
+    for (let id = ids.pop(); id !== undefined; id = ids.pop()) {
       // Only the environments of the user's own processes are readable. That of a process that has exited is empty.
       const entries = (await readFile(`/proc/${id}/environ`, "utf8").catch(() => "")).split("\0");
-      return entries.filter((entry) => entry.startsWith(`${MARKER}=`)).map((mark) => ({ id, mark, entries }));
-    }),
-  );
-  return Map.groupBy(found.flat(), ({ mark }) => mark);
+      for (const mark of entries) if (mark.startsWith(`${MARKER}=`)) found.push({ id, mark, entries });
+    }
+  };
+  await Promise.all(Array.from({ length: READERS }, readRest));
+  found.sort((one, other) => one.id - other.id);
+  return Map.groupBy(found, ({ mark }) => mark);
 });
 
 /** Sends a signal to processes. Resolves when they have exited, or after a short time. */

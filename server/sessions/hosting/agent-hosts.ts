@@ -112,7 +112,7 @@ export class AgentHosts {
     return new Set(this.#links.values().flatMap(({ sessionIds }) => sessionIds));
   }
 
-  /** Whether this gateway has started the agent of a session without a sandbox. */
+  /** Whether a session has an agent without a sandbox. */
   isUnisolated(sessionId: string): boolean {
     return this.#links.values().some((link) => link.isUnisolated(sessionId));
   }

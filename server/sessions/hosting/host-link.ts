@@ -10,7 +10,7 @@ export type HostMessage = Exclude<FromHost, { type: "hello" | "health" } | Proce
 
 /** Receives what an agent host says about one session. */
 export interface HostListener {
-  /** Whether the agent is known to run without a sandbox. */
+  /** Whether the agent has no sandbox, or none yet. */
   readonly isUnisolated?: boolean;
   /** Called with the same messages as `receive`, but before any session receives its own, so that one write carries the `taken` of all. */
   announce?(messages: readonly HostMessage[]): void;

@@ -25,7 +25,7 @@ test.each(["captureOne", "captureAll"])("the host gets the result of %s only whe
     files: { captureOne: async () => CHANGE, captureAll: async (_stop: AbortSignal, report: CaptureReport) => report.changed(CHANGE) },
   } as unknown as RemoteDriverOptions);
   const send = ({ type }: { type: string }) => type === "result" && answered.resolve(log.committedSeq);
-  driver.resume({ link: { listen: () => undefined, send } } as unknown as FormerAgent);
+  driver.resume({ agent: {}, link: { listen: () => undefined, send } } as unknown as FormerAgent);
 
   driver.receive([{ type: "call", sessionId: log.id, id: 1, method, args: [CHANGE.path] }]);
   await committing.promise;
@@ -44,7 +44,7 @@ test.each([
   const options = { log: { id: randomUUID() }, prepareWorkspace: async () => ({ provisions }) } as unknown as RemoteDriverOptions;
   const driver = new RemoteDriver(options);
   const send = ({ outcome }: { outcome?: object }) => outcome && sent.resolve(outcome);
-  driver.resume({ link: { listen: () => undefined, send, canIsolate } } as unknown as FormerAgent);
+  driver.resume({ agent: {}, link: { listen: () => undefined, send, canIsolate } } as unknown as FormerAgent);
   driver.receive([{ type: "call", sessionId: options.log.id, id: 1, method: "prepareWorkspace", args: [] }]);
   expect(Object.keys(await sent.promise)).toEqual([expected]);
 });

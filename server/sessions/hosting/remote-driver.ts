@@ -36,7 +36,7 @@ export interface RemoteDriverOptions extends Omit<AgentDriverOptions, "agent" | 
 
 /** Drives the agent of a session in an agent host, so that it outlives the gateway. */
 export class RemoteDriver implements SessionDriver, HostListener {
-  isUnisolated = false;
+  isUnisolated = true;
   readonly #options: RemoteDriverOptions;
   readonly #calls = new OpenCalls();
   /** Calls of the agent host that are being answered. */
@@ -75,7 +75,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
   }
 
   /** Continues with an agent that has outlived the former gateway. */
-  resume({ link }: FormerAgent): void {
+  resume({ link, agent }: FormerAgent): void {
+    this.isUnisolated = agent.isolation === undefined;
     this.#use(link);
     link.send({ type: "resume", sessionId: this.#sessionId, seq: this.#options.log.committedSeq });
   }

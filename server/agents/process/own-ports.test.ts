@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { OwnPorts } from "./own-ports.ts";
+
+test("descriptors are searched only when a new socket listens", async () => {
+  let listening = [1, 2];
+  let searches = 0;
+  const ports = new OwnPorts({
+    socketTable: async () => listening.map((n) => `0: 0100007F:000${n} 00000000:0000 0A 0:0 0:0 0 1000 0 ${n}`).join("\n"),
+    ownSockets: async (inodes) => {
+      searches++;
+      return inodes.filter((inode) => inode !== "2");
+    },
+    connect: () => Promise.reject(new Error("unused")),
+  });
+  expect([await ports.list(), await ports.list(), searches]).toEqual([[1], [1], 1]);
+  listening = [2];
+  expect([await ports.list(), searches]).toEqual([[], 1]);
+  listening = [2, 3];
+  expect([await ports.list(), searches]).toEqual([[3], 2]);
+});
