@@ -5,7 +5,9 @@ import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 
 /** Number of sessions kept in memory. Beyond it, idle sessions are dropped. */
-const MAX_CACHED_SESSIONS = 10_000;
+export const MAX_CACHED_SESSIONS = 10_000;
+/** Number of further sessions after which that is done, because it visits all busy ones. */
+export const SWEEP_SESSIONS = 250;
 /** Interval of checks whether a session that is handed over has committed everything, in ms. */
 const SETTLE_MS = 10;
 /** Longest time for which such a session waits for a moment without a running request, in ms. */
@@ -29,6 +31,8 @@ export class SessionMemory {
   readonly #changing = new Map<string, Promise<unknown>>();
   /** In a cluster: time at which each session was last found, on the clock of `performance.now()`. */
   readonly #usedAt = new Map<string, number>();
+  /** Sessions that were added beyond the limit since idle ones were dropped. */
+  #added = 0;
 
   constructor(options: SessionMemoryOptions) {
     this.#options = options;
@@ -55,7 +59,7 @@ export class SessionMemory {
   add(tenantId: string, sessionId: string, session: Promise<SessionRuntime>): void {
     this.#sessions.set(keyOf(tenantId, sessionId), session);
     if (this.#options.owners !== undefined) this.#usedAt.set(keyOf(tenantId, sessionId), performance.now());
-    if (this.#sessions.size > MAX_CACHED_SESSIONS) void this.#dropIdleSession();
+    if (this.#sessions.size > MAX_CACHED_SESSIONS && ++this.#added >= SWEEP_SESSIONS) void this.#dropIdleSessions();
   }
 
   get(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
@@ -142,11 +146,15 @@ export class SessionMemory {
     return session.canUnload && !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(keyOf(tenantId, id));
   }
 
-  /** Drops the session that was loaded first among those without activity and subscribers. */
-  async #dropIdleSession(): Promise<void> {
-    for (const loading of this.#sessions.values()) {
+  /** Drops the sessions beyond the limit that were loaded first, of those without activity and subscribers. */
+  async #dropIdleSessions(): Promise<void> {
+    this.#added = 0;
+    // The latest ones may not have reached the requests that load them.
+    for (const [key, loading] of [...this.#sessions].slice(0, -SWEEP_SESSIONS)) {
       const session = await loading.catch(() => undefined);
-      if (session !== undefined && this.#rests(session)) return this.release(session.log.tenantId, session.record.id);
+      if (this.#sessions.size <= MAX_CACHED_SESSIONS) return;
+      if (session === undefined || this.#sessions.get(key) !== loading) continue;
+      if (this.#rests(session)) void this.release(session.log.tenantId, session.log.id);
     }
   }
 }

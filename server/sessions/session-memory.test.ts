@@ -1,0 +1,26 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { expect, test } from "vitest";
+import { MAX_CACHED_SESSIONS, SessionMemory, type SessionMemoryOptions, SWEEP_SESSIONS } from "./session-memory.ts";
+import type { SessionRuntime } from "./session-runtime.ts";
+
+test("the sessions in memory return to their limit after more were busy, and are not all visited for each new one", async () => {
+  let [isBusy, visits, count] = [true, 0, 0];
+  const isWatched = (id: string) => {
+    visits++;
+    return isBusy || id === "0";
+  };
+  const memory = new SessionMemory({ isWatched } as SessionMemoryOptions);
+  const add = async (sessions: number) => {
+    for (const end = count + sessions; count < end; count++) {
+      memory.add("acme", `${count}`, Promise.resolve({ canUnload: true, log: { tenantId: "acme", id: `${count}` } } as SessionRuntime));
+    }
+    await nextTurn();
+  };
+  await add(MAX_CACHED_SESSIONS + 2 * SWEEP_SESSIONS);
+  expect(await memory.list()).toHaveLength(count);
+  expect(visits).toBeLessThan(2 * count);
+  isBusy = false;
+  await add(2 * SWEEP_SESSIONS);
+  expect(await memory.list()).toHaveLength(MAX_CACHED_SESSIONS);
+  expect(["0", "1"].filter((id) => memory.get("acme", id) !== undefined)).toEqual(["0"]);
+});
