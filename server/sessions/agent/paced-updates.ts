@@ -53,6 +53,12 @@ export class PacedUpdates {
     this.#written.set(change.toolCallId, { at: now, bytes, fields, status: change.status ?? before?.status });
   }
 
+  /** Whether the pending change of a tool call waits for nothing but `redrawTime`. */
+  isHeldRedraw(toolCallId: string, now: number): boolean {
+    const change = this.#pending.get(toolCallId);
+    return change !== undefined && this.#dueAtOf(change, LIMITS.coalesceTime) <= now;
+  }
+
   /** Removes a completed tool call, and returns its pending change. */
   end(toolCallId: string): ToolCallChange | null {
     const pending = this.#pending.get(toolCallId) ?? null;
@@ -66,11 +72,11 @@ export class PacedUpdates {
     return [...this.#pending.keys()].flatMap((toolCallId) => this.end(toolCallId) ?? []);
   }
 
-  #dueAtOf(change: ToolCallChange): number {
+  #dueAtOf(change: ToolCallChange, redrawTime: number = LIMITS.redrawTime): number {
     const written = this.#written.get(change.toolCallId);
     if (written === undefined) return 0;
     const { at, bytes, fields, status } = written;
     const isRedraw = (change.status ?? status) === status && Object.keys(change).every((field) => fields.has(field));
-    return at + Math.max(isRedraw ? LIMITS.redrawTime : LIMITS.coalesceTime, bytes / BYTES_PER_MS);
+    return at + Math.max(isRedraw ? redrawTime : LIMITS.coalesceTime, bytes / BYTES_PER_MS);
   }
 }

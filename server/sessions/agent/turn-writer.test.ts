@@ -99,6 +99,16 @@ test("pending changes are written before the end of a tool call, without the fie
   }
 });
 
+test("the last state of a progress bar in a tool call precedes its result", () => {
+  const { events, writer, pass } = bound(new Stage());
+  for (const text of ["1%", "2%", "3%"]) {
+    writer.emit(update({ content: shown(text) }));
+    pass(LIMITS.coalesceTime);
+  }
+  writer.emit({ type: "tool_result", toolCallId: "t", output: null, content: shown("done") });
+  expect(events).toMatchObject(["1%", "3%", "done"].map((text) => ({ content: shown(text) })));
+});
+
 test("pending changes are written at the end of the turn", () => {
   const { events, writer, pass } = bound(new Stage());
   writer.emit(update({ content: shown("a") }));

@@ -250,12 +250,13 @@ export class TurnWriter {
     this.#cancelUpdateTimer = dueAt === null ? undefined : this.#options.setTimer(() => this.#writeUpdates(), Math.max(1, dueAt - now));
   }
 
-  /** Writes the pending change of a completed tool call, without the fields that the final event repeats. */
+  /** Writes the pending change of a completed tool call. Except for a progress bar, omits the fields that the final event repeats. */
   #finishUpdates(end: Extract<TurnEventBody, { type: "tool_result" | "tool_error" }>): void {
+    const isWhole = end.type === "tool_error" || this.#updates.isHeldRedraw(end.toolCallId, this.#options.now());
     const waiting = this.#updates.end(end.toolCallId);
     if (waiting === null) return;
     const { content, output, ...others } = waiting;
-    const change: ToolCallChange = end.type === "tool_error" ? waiting : others;
+    const change: ToolCallChange = isWhole ? waiting : others;
     if (Object.keys(change).some((name) => !HEAD_FIELDS.has(name))) this.#append(limitEvent(change));
   }
 
