@@ -49,8 +49,10 @@ export interface SessionRuntimeOptions {
   openTurns: Pick<OpenTurns, "queued" | "withdrawn" | "hadTurns">;
   /** Reads the agent's last settings from the log; undefined for a new session. */
   readLastEvent: ReadLastEvent | undefined;
-  /** Looks up a turn in the log by its `clientTurnId`; undefined for a new session. */
-  findTurn: ((clientTurnId: string) => Promise<string | undefined>) | undefined;
+  /** Whether the session was created with an empty log, instead of being loaded. */
+  isNew: boolean;
+  /** Looks up a turn in the log by its `clientTurnId`. */
+  findTurn: (clientTurnId: string) => Promise<string | undefined>;
   /** Called when a turn starts. Returns a callback for its end, which is called with `ok`, `stopped` or an error code. */
   onTurn: (turnId: string) => (outcome: string) => void;
   driver: Pick<AgentDriverOptions, "agent" | "prepareWorkspace" | "pathOf" | "warn"> & {
@@ -145,6 +147,7 @@ export class SessionRuntime {
       log: options.log,
       charges: this.#charges,
       hosts: this.#hosts,
+      isNew: options.isNew,
       findTurn: options.findTurn,
       now: options.now,
       attachments: options.attachments,

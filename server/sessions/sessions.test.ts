@@ -9,6 +9,7 @@ import { changeRows, registryPath } from "../test/fixtures/disk-state.ts";
 import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../test/fixtures/test-client.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
+import { REMEMBERED_TURNS } from "./turn-intake.ts";
 
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 
@@ -190,6 +191,25 @@ test("a fork without events takes turns", async () => {
   await client.join(sessionId);
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "go", clientTurnId: randomUUID() }, "ack");
   expect((await client.turnEnd(turnId)).type).toBe("turn_complete");
+});
+
+test("a clientTurnId that has left the memory still starts no second turn", async () => {
+  const gateway = await useGateway();
+  let client = await gateway.connect();
+  const sessionId = await client.createSession();
+  const ids = Array.from({ length: REMEMBERED_TURNS + 1 }, () => randomUUID());
+  const turnIds: string[] = [];
+  for (const [at, clientTurnId] of ids.entries()) {
+    // Stays below the rate limit of a connection.
+    if (at % 50 === 0) {
+      client = await gateway.connect();
+      await client.join(sessionId);
+    }
+    const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "go", clientTurnId }, "ack");
+    turnIds.push((await client.turnEnd(turnId)).turnId);
+  }
+  const repeated = await client.ask({ type: "run_turn", sessionId, text: "go", clientTurnId: ids[0] });
+  expect(repeated).toMatchObject({ turnId: turnIds[0], duplicate: true });
 });
 
 test("a deleted session does not reappear after a restart", async () => {

@@ -46,7 +46,8 @@ export interface TurnIntakeOptions {
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
   /** See `SessionRuntimeOptions`. */
-  readonly findTurn: ((clientTurnId: string) => Promise<string | undefined>) | undefined;
+  readonly findTurn: (clientTurnId: string) => Promise<string | undefined>;
+  readonly isNew: boolean;
   readonly now: () => number;
   readonly attachments: AttachmentStore;
   /** Returns a promise that resolves when the current change between two turns is complete; null if there is none. */
@@ -55,6 +56,9 @@ export interface TurnIntakeOptions {
   readonly begin: (turn: AcceptedTurn) => void;
 }
 
+/** Number of the latest turns of a session whose `clientTurnId` stays in memory. The log has the others. */
+export const REMEMBERED_TURNS = 256;
+
 /**
  * Accepts the turns of a session. A turn is recorded before the client gets a reply, and a repeated `clientTurnId` starts no second
  * turn.
@@ -62,11 +66,16 @@ export interface TurnIntakeOptions {
 export class TurnIntake {
   readonly #options: TurnIntakeOptions;
   readonly #turnIds = new Map<string, Promise<string>>();
+  /** The keys of `#turnIds` whose turns are in the log, the oldest first. */
+  readonly #recorded: string[] = [];
+  /** Whether `#turnIds` has all turns of the session. */
+  #hasAllIds: boolean;
   #recording = 0;
   #lastPosition = 0;
 
   constructor(options: TurnIntakeOptions) {
     this.#options = options;
+    this.#hasAllIds = options.isNew;
   }
 
   /** Number of turns that are being recorded or wait for `begin`. */
@@ -83,12 +92,23 @@ export class TurnIntake {
     const accepted = this.#acceptUnlessStored(request, clientTurnId, userId, terms);
     const turnId = accepted.then((acceptance) => acceptance.turnId);
     this.#turnIds.set(clientTurnId, turnId);
-    turnId.catch(() => this.#turnIds.delete(clientTurnId));
+    turnId.then(
+      () => this.#remember(clientTurnId),
+      () => this.#turnIds.delete(clientTurnId),
+    );
     return accepted;
   }
 
+  #remember(clientTurnId: string): void {
+    this.#recorded.push(clientTurnId);
+    for (const oldest of this.#recorded.splice(0, this.#recorded.length - REMEMBERED_TURNS)) {
+      this.#turnIds.delete(oldest);
+      this.#hasAllIds = false;
+    }
+  }
+
   async #acceptUnlessStored(request: RunTurnReceived, clientTurnId: string, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
-    const stored = await this.#options.findTurn?.(clientTurnId);
+    const stored = await (this.#hasAllIds ? undefined : this.#options.findTurn(clientTurnId));
     if (stored !== undefined) return { turnId: stored, duplicate: true, begin: () => undefined };
     return this.#acceptNew(request, userId, terms);
   }
