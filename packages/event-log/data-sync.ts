@@ -2,7 +2,7 @@
 export type DataSync = "interval" | "commit";
 
 /** Time from the first unsynced write to its sync, in ms. The disk has the rest of the second. */
-export const SYNC_DELAY_MS = 800;
+const SYNC_DELAY_MS = 800;
 
 /** Runs a sync some time after a write. It has no timer while nothing is written. */
 export class SyncTimer {

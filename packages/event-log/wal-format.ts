@@ -56,7 +56,7 @@ export interface EncodedBatch {
   payloads: Buffer[];
 }
 
-const BATCH_HEADER = 8;
+export const BATCH_HEADER = 8;
 const LOG_ID = 36;
 const SECTION_HEADER = 1 + LOG_ID + 1 + 6 + 4;
 
@@ -150,7 +150,9 @@ export function decodeBatches(bytes: Buffer): DecodedBatches {
     const end = offset + BATCH_HEADER + length;
     if (end > bytes.length) break;
     const body = bytes.subarray(offset + BATCH_HEADER, end);
-    if (crc32(body) !== bytes.readUInt32LE(offset + 4)) return { sections, bytes: offset, damaged: true };
+    // Zeros, which a power cut leaves in place of a write, have a valid checksum.
+    const isHole = length === 0 && end < bytes.length;
+    if (isHole || crc32(body) !== bytes.readUInt32LE(offset + 4)) return { sections, bytes: offset, damaged: true };
     decodeSections(body, sections);
     offset = end;
   }

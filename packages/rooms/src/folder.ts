@@ -1,6 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { mkdirSync } from "node:fs";
+import { open } from "node:fs/promises";
 import { join } from "node:path";
+import { readBootId } from "../../event-log/boot-id.ts";
+import { SyncTimer } from "../../event-log/data-sync.ts";
+import { epochAfterLoss } from "../../event-log/epoch.ts";
 import { Log } from "../../event-log/log.ts";
 import { LogBroadcaster } from "../../event-log/log-broadcaster.ts";
 import type { EventSource } from "../../event-log/replay.ts";
@@ -33,12 +37,13 @@ const OTHERS = "name NOT IN (SELECT value FROM json_each(?))";
 /** Maximum number of events that one query of a replay reads. With the largest events, that is 17 MiB. */
 const PAGE_EVENTS = 256;
 
-/** Storage in a database. The events of a tick are one transaction, which survives the end of the process. */
+/** Storage in a database. The events of a tick are one transaction, which survives the end of the process, and is synced within a second. */
 class FolderStorage implements RoomStorage {
   readonly broadcaster = new LogBroadcaster();
   readonly #database: Database;
   readonly #statements = new Map<string, Statement>();
   readonly #eventLog = localEventLog(this.broadcaster, (drafts) => this.#commit(drafts));
+  readonly #syncTimer: SyncTimer;
   #isClosed = false;
 
   readonly events: EventSource = {
@@ -68,7 +73,8 @@ class FolderStorage implements RoomStorage {
     delete: async (roomId) => void this.#change(() => this.#sql("DELETE FROM rooms WHERE id = ?").run(roomId)),
   };
 
-  constructor(database: Database) {
+  constructor(database: Database, path: string) {
+    this.#syncTimer = new SyncTimer(() => void syncLog(path));
     this.#database = database;
   }
 
@@ -128,7 +134,12 @@ class FolderStorage implements RoomStorage {
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#database.close();
+    this.#syncTimer.cancel();
+    try {
+      this.#database.exec("DELETE FROM in_use");
+    } finally {
+      this.#database.close();
+    }
   }
 
   #commit(drafts: readonly SectionDraft[]): Buffer[] {
@@ -149,7 +160,9 @@ class FolderStorage implements RoomStorage {
   /** Runs a transaction. @throws StorageError */
   #change<Result>(run: () => Result): Result {
     try {
-      return this.#database.transaction(run)();
+      const result = this.#database.transaction(run)();
+      this.#syncTimer.start();
+      return result;
     } catch (error) {
       throw toStorageError(error);
     }
@@ -162,6 +175,30 @@ class FolderStorage implements RoomStorage {
   }
 }
 
+/** Syncs the write-ahead log of a database without blocking the event loop. */
+async function syncLog(path: string): Promise<void> {
+  try {
+    const log = await open(`${path}-wal`, "r+");
+    await log.datasync().finally(() => log.close());
+  } catch (error) {
+    // Closing the database syncs it, and removes the log.
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") process.emitWarning(error as Error);
+  }
+}
+
+/** Records the boot of the machine until the database is closed. After a crash of the machine, gives all logs a new epoch. */
+function markInUse(database: Database): void {
+  const bootId = readBootId();
+  database.exec("CREATE TABLE IF NOT EXISTS in_use (boot_id TEXT NOT NULL) STRICT");
+  if (database.prepare("SELECT 1 FROM in_use WHERE boot_id <> ?").all(bootId).length > 0) {
+    const logs = database.prepare<{ id: string; epoch: string; last_seq: number }>("SELECT id, epoch, last_seq FROM logs").all();
+    const renew = database.prepare("UPDATE logs SET epoch = ? WHERE id = ?");
+    for (const { id, epoch, last_seq } of logs) renew.run(epochAfterLoss(epoch, last_seq), id);
+  }
+  database.exec("DELETE FROM in_use");
+  database.prepare("INSERT INTO in_use VALUES (?)").run(bootId);
+}
+
 /**
  * Stores events, and the rooms that clients create, in `rooms.db` in a folder. One process uses it at a time.
  *
@@ -172,12 +209,13 @@ export function folderStorage(folder: string): RoomStorage {
   const path = join(folder, "rooms.db");
   const database = openDatabase(path);
   try {
-    database.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN EXCLUSIVE");
+    database.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; BEGIN EXCLUSIVE");
     const version = database.prepare<{ user_version: number }>("PRAGMA user_version").all()[0]?.user_version;
     if (version === 0) database.exec(SCHEMA);
     else if (version !== VERSION) throw new Error("a newer version of @diminuendo/rooms has written it");
-    database.exec("COMMIT");
-    return new FolderStorage(database);
+    markInUse(database);
+    database.exec("COMMIT; PRAGMA synchronous = NORMAL");
+    return new FolderStorage(database, path);
   } catch (error) {
     database.close();
     const reason = (error as { code?: string }).code === "SQLITE_BUSY" ? "another server uses it" : (error as Error).message;

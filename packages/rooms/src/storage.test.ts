@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { readBootId } from "../../event-log/boot-id.ts";
 import { ABSENCE_MS, PRUNE_INTERVAL_MS, RETENTION_MS } from "./core/limits.ts";
 import { connect, enter, testRooms } from "./core/testing/test-rooms.ts";
 import { folderStorage } from "./folder.ts";
@@ -85,4 +86,22 @@ test("a folder is rejected while another server uses it, if it is no database, a
   expect(() => folderStorage(folder)).toThrow("a newer version");
   writeFileSync(join(damaged, "rooms.db"), "text ".repeat(1000));
   expect(() => folderStorage(damaged)).toThrow(/^Cannot open .*rooms\.db: file is not a database\.$/);
+});
+
+test("a folder gets new epochs only if a server was using it when the machine stopped", async () => {
+  const folder = newFolder();
+  const epochAfter = async (bootId?: string) => {
+    const database = openDatabase(join(folder, "rooms.db"));
+    if (bootId !== undefined) database.prepare("INSERT INTO in_use VALUES (?)").run(bootId);
+    database.close();
+    const storage = folderStorage(folder);
+    const { epoch } = await storage.open("log", "lobby");
+    await storage.close?.();
+    return epoch;
+  };
+  const epoch = await epochAfter();
+  expect(await epochAfter(readBootId())).toBe(epoch);
+  const renewed = await epochAfter("earlier-boot");
+  expect(renewed).not.toBe(epoch);
+  expect(await epochAfter()).toBe(renewed);
 });

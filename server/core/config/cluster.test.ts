@@ -87,3 +87,10 @@ test("the key of dev mode is accepted only on the gateway's own address", () => 
   expect(problemsOf(PRODUCTION)).toEqual([expect.stringMatching(/^PEER_KEY: /)]);
   expect(problemsOf({ ...CLUSTER, PEER_HOST: "0.0.0.0" })).toEqual([expect.stringMatching(/^PEER_HOST: /)]);
 });
+
+test("DATA_SYNC has two values, and is rejected in a cluster", () => {
+  expect(readConfig({ DATA_SYNC: "commit" }).dataSync).toBe("commit");
+  for (const env of [{ DATA_SYNC: "always" }, { ...CLUSTER, DATA_SYNC: "commit" }]) {
+    expect(problemsOf(env)).toEqual([expect.stringMatching(/^DATA_SYNC: /)]);
+  }
+});

@@ -1,10 +1,10 @@
 import { hash } from "node:crypto";
 import { appendFile, rm } from "node:fs/promises";
 import { dirname } from "node:path";
+import { readBootId } from "../../../packages/event-log/boot-id.ts";
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
-import { readBootId } from "../util/boot-id.ts";
 import { CoalescedTask } from "../util/coalesced-task.ts";
 import { readIfExists } from "../util/missing-files.ts";
 import { replaceFile } from "../util/replace-file.ts";
@@ -39,7 +39,8 @@ export class OpenLogs {
 
   /** Reads the file. All commits of earlier processes must be synced. */
   static async read(path: string, sync: DataSync): Promise<OpenLogs> {
-    const [text, bootId] = await Promise.all([readIfExists(path), readBootId()]);
+    const text = await readIfExists(path);
+    const bootId = readBootId();
     const crashed = new Set<string>();
     for (const [, key = "", boot] of (text ?? "").matchAll(/^(\w+) ([\w-]+)$/gm)) {
       if (boot === bootId || boot === RENEWED) crashed.delete(key);

@@ -3,7 +3,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type DataSync, SyncTimer } from "../../../packages/event-log/data-sync.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { encodeBatch, SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
+import { BATCH_HEADER, encodeBatch, SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import { CoalescedTask } from "../util/coalesced-task.ts";
 import { syncPath, syncUpTo } from "../util/sync-files.ts";
 import { segmentName } from "./layout.ts";
@@ -77,6 +77,8 @@ export class WriteAheadLog {
 
   /** Like `append`, for a batch that is encoded. */
   async appendEncoded(bytes: Buffer, mustSync = false): Promise<void> {
+    // An empty batch consists of zeros, which readers take for damage.
+    if (bytes.length === BATCH_HEADER) return;
     try {
       if (this.#hasIncompleteBatch) await this.#truncate();
       if (this.#offset >= SEGMENT_BYTES) await this.#rotate();

@@ -1,0 +1,121 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { readBootId } from "../../../packages/event-log/boot-id.ts";
+import type { DataSync } from "../../../packages/event-log/data-sync.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
+import { seededRandom } from "../fixtures/seeded-random.ts";
+import { temporaryFolder } from "../fixtures/temporary-folder.ts";
+import { NOTHING, SimulatedDisk, type Survival } from "./testing/simulated-disk.ts";
+import { type SeenLog, Workload } from "./testing/workload.ts";
+
+const sample = useSample();
+const CUTS = sample.size(2, 50, "CUTS");
+/** Files that are synced once a second. */
+const PRIMARY = /\.journal$|(registry|platform|rooms)\.db-wal$/;
+const only =
+  (paths: RegExp): Survival =>
+  (path) =>
+    paths.test(path);
+
+async function start(sync: DataSync) {
+  const disk = new SimulatedDisk(await temporaryFolder());
+  const work = new Workload(disk, sync);
+  await work.start();
+  const [session, room] = [await work.create("acme"), await work.create("acme", true)];
+  const write = async () => {
+    for (const log of [session, room]) {
+      await work.append(log);
+      await work.apply(log);
+    }
+    await work.changePlatform();
+  };
+  return { disk, work, session, room, write };
+}
+
+describe.skipIf(process.platform !== "linux")("a power cut", () => {
+  test("with `commit` loses nothing, also after a segment was removed", async () => {
+    const { work, write } = await start("commit");
+    await write();
+    await work.checkCut(NOTHING);
+    await work.checkCut((_path, change) => change === "entry");
+    await work.call("emptyWal");
+    await work.checkCut(only(/^journal/));
+    await write();
+    await work.checkCut(NOTHING);
+  });
+
+  test("with `interval` keeps what was synced, and renews the epochs of the logs that were open", async () => {
+    const { disk, work, session, room, write } = await start("interval");
+    await write();
+    expect(await work.checkCut(NOTHING)).toEqual([session, room]);
+    const unused = await work.create("other");
+    await write();
+    await disk.whenSynced(PRIMARY);
+    work.promise();
+    await write();
+    expect(await work.checkCut(only(/^sessions/))).toEqual([session, room]);
+    await write();
+    await work.checkCut(only(/^tenants/));
+    await work.delete(unused);
+    await work.checkCut(NOTHING);
+    await write();
+    await work.call("emptyWal");
+    work.promise();
+    await work.checkCut(only(/^journal/));
+    await write();
+    await work.call("close");
+    work.promise();
+    expect(await work.checkCut(NOTHING)).toEqual([]);
+  });
+
+  test("after a restart keeps the commits of the killed process, and epochs that were renewed", async () => {
+    const { disk, work, session, room, write } = await start("interval");
+    const epochs = async () => [
+      (await work.call("openRoomLog", "acme", { logId: room.logId, roomId: "", since: 0 })).epoch,
+      (await work.call("hydrate", "acme", session.logId))?.row.epoch,
+    ];
+    const before = await epochs();
+    await write();
+    await work.kill();
+    await work.start();
+    work.promise();
+    expect(await work.checkCut(NOTHING)).toEqual([]);
+    expect(await epochs()).toEqual(before);
+
+    await write();
+    await work.kill();
+    const list = join(disk.dataDir, "open-logs");
+    writeFileSync(list, readFileSync(list, "utf8").replaceAll(readBootId(), "earlier-boot"));
+    await work.start();
+    const [ofRoom, ofSession] = await epochs();
+    expect([ofRoom, ofSession]).toEqual([expect.stringMatching(/_2$/), expect.stringMatching(/_2$/)]);
+    expect(await epochs()).toEqual([ofRoom, ofSession]);
+    await disk.whenSynced(/session\.db-wal$/);
+  });
+
+  test.each(["interval", "commit"] as const)(
+    "with `%s` may keep any part of what was not synced",
+    { timeout: 60_000 + CUTS * 5000 },
+    async (sync) => {
+      const random = seededRandom(sample.seed);
+      const { work } = await start(sync);
+      const step = async () => {
+        const logs = work.logs.filter(({ isDeleted }) => !isDeleted);
+        const log = logs[random(logs.length)] as SeenLog;
+        const choice = random(40);
+        if (choice < 3) await work.create(`tenant-${random(2)}`, choice === 0);
+        else if (choice < 5 && !log.isRoom) await work.delete(log);
+        else if (choice === 5) await work.call("emptyWal");
+        else if (choice < 8) await work.changePlatform();
+        else if (choice < 18) await work.apply(log);
+        else await work.append(log, random(6000));
+      };
+      for (let cut = 0; cut < CUTS; cut++) {
+        for (let steps = 5 + random(30); steps > 0; steps--) await step();
+        const [ofCut, share] = [seededRandom(random(2 ** 30)), 2 + random(8)];
+        await work.checkCut(() => ofCut(10) < share);
+      }
+    },
+  );
+});

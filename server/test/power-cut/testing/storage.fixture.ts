@@ -1,0 +1,19 @@
+import type { DataSync } from "../../../../packages/event-log/data-sync.ts";
+import { Storage } from "../../../core/storage/storage.ts";
+
+/* Runs the methods of a `Storage` that the parent process names. */
+
+const [root = "", sync] = process.argv.slice(2);
+const { storage } = await Storage.open({
+  root,
+  sync: sync as DataSync,
+  openDatabases: 12,
+  onFault({ error }) {
+    throw new Error(error.message);
+  },
+});
+process.on("message", async ([method, args]: [string, unknown[]]) => {
+  process.send?.([await Reflect.apply(Reflect.get(storage, method), storage, args)]);
+});
+process.on("disconnect", () => process.exit());
+process.send?.([]);
