@@ -41,7 +41,7 @@ export class KeyFiles {
   /** Records the tenant of an API key. Call it before the key is stored, so that no stored key is unknown. */
   async add(id: string, tenantId: string): Promise<void> {
     await replaceFile(this.#path(id), tenantId);
-    await syncUpTo(this.#folder, join(this.#folder, ".."));
+    await syncUpTo(join(this.#folder, "tenants"), join(this.#folder, ".."));
   }
 
   /** Removes a deleted API key. */
