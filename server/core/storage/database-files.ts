@@ -192,11 +192,8 @@ function emptyDatabase(kind: DatabaseKind, migrations: readonly string[]): Buffe
   const known = emptyDatabases.get(migrations);
   if (known !== undefined) return known;
   const database = new Database(":memory:");
-<<<<<<< HEAD
   addFunctions(database);
-=======
   if (kind === "registry") database.pragma(`page_size = ${REGISTRY_PAGE_BYTES}`);
->>>>>>> e948d1b92 (storage: store events and search documents without repeated fields)
   migrate(database, migrations);
   const content = database.serialize();
   database.close();
