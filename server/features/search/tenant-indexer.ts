@@ -145,6 +145,7 @@ export class TenantIndexer {
     const tenantId = this.#tenantId;
     let input: Pick<StepRequest, "loaded" | "applied"> = { loaded: [], applied: [] };
     const backoff = new Backoff(BUSY);
+    if (this.#reached !== null && !this.#isStopped) await indexes.applyTurns?.(tenantId, this.#reached.sequence);
     while (!this.#isStopped) {
       if (this.#isDamaged) {
         await indexes.writer.call("discard", { tenantId });

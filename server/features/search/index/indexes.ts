@@ -20,6 +20,8 @@ export interface Indexes {
   readonly writer: LazyThread<IndexCalls>;
   readonly reader: LazyThread<QueryCalls>;
   state(tenantId: string): Promise<IndexState>;
+  /** Applies the events of the sessions with the latest turns after an entry. A step would find them behind, and read each one twice. */
+  applyTurns?(tenantId: string, afterSequence: number): Promise<void>;
   /** Records that an index is complete up to an entry, for `wasInterrupted`. */
   markSettled?(tenantId: string, sequence: number): Promise<void>;
   /** Whether an earlier process has left work. It is called for each tenant that starts. */

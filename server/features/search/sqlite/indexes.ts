@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { setReaderPosition } from "../../../core/jobs/journal-readers.ts";
 import { LazyThread } from "../../../core/storage/lazy-thread.ts";
+import { sessionInSubject } from "../../../core/storage/session-visibility.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { FaultListener } from "../../../core/storage/thread-client.ts";
 import { type Indexes, LARGE } from "../index/indexes.ts";
@@ -16,9 +17,11 @@ interface State {
 const STATE = `
   SELECT (SELECT coalesce(max(sequence), 0) FROM journal) AS newest, (SELECT coalesce(max(rowid), 0) FROM sessions) AS sessions,
     (SELECT sequence FROM journal_readers WHERE name = 'search') AS indexed`;
+/** The limit keeps the writer thread available for other calls. */
+const LATEST = "SELECT type, subject FROM journal WHERE sequence > ? ORDER BY sequence DESC LIMIT 64";
 
 /** Returns the indexes of a single gateway: one SQLite file for each tenant. */
-export function sqliteIndexes(storage: Pick<Storage, "layout" | "query" | "transact">, onFault: FaultListener): Indexes {
+export function sqliteIndexes(storage: Pick<Storage, "layout" | "query" | "transact" | "applyWal">, onFault: FaultListener): Indexes {
   const { layout } = storage;
   const exists = (tenantId: string) => existsSync(layout.searchIndex(tenantId));
   const read = async (tenantId: string) => (await storage.query<State>({ kind: "registry", tenantId }, STATE, []))[0] as State;
@@ -28,6 +31,13 @@ export function sqliteIndexes(storage: Pick<Storage, "layout" | "query" | "trans
     async state(tenantId) {
       const { newest, sessions } = await read(tenantId);
       return { exists: exists(tenantId), isLarge: newest >= LARGE.entries || sessions >= LARGE.sessions, newest, isCurrent: null };
+    },
+    async applyTurns(tenantId, afterSequence) {
+      const entries = await storage.query<{ type: string; subject: string }>({ kind: "registry", tenantId }, LATEST, [afterSequence]);
+      const turns = entries.filter(({ type }) => type.startsWith("turn."));
+      const sessionIds = new Set(turns.flatMap(({ subject }) => sessionInSubject(subject) ?? []));
+      // A session that fails stays behind. It is applied again after the step, and that failure is reported.
+      await Promise.allSettled([...sessionIds].map((sessionId) => storage.applyWal({ sessionId })));
     },
     async markSettled(tenantId, sequence) {
       await storage.transact({ kind: "registry", tenantId }, [setReaderPosition("search", sequence)]);
