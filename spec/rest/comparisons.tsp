@@ -307,14 +307,14 @@ model ComparedFilePage {
   totals: ChangeTotals;
 }
 
-/** Parameters that name two sides of a comparison. */
-model ComparedSides {
+// Parameters that name two sides of a comparison.
+alias ComparedSides = {
   /** Side with the earlier files: `base`, or the session ID of an attempt. */
   @query from: ComparisonSide;
 
   /** Side with the new files: `base`, or the session ID of an attempt. */
   @query to: ComparisonSide;
-}
+};
 
 /** A comparison that began in this session was started or has changed. Read the comparison for its results. */
 @event
