@@ -168,7 +168,7 @@ function keepTemporaryInMemory(database: Database.Database): void {
 /** Creates a missing database in such a way that a power cut leaves no incomplete file. */
 export function createSynced(path: string, kind: DatabaseKind, root: string): void {
   if (existsSync(path)) return;
-  createFrom(path, emptyDatabase(MIGRATIONS[kind]), true);
+  createFrom(path, emptyDatabase(kind, MIGRATIONS[kind]), true);
   // The write-ahead log can create that of a session again.
   if (kind !== "session") syncUpToBlocking(dirname(path), root);
 }
