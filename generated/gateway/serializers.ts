@@ -512,6 +512,7 @@ export function serializeHistory(value: Untyped<History>): string {
   let json = "{\"type\":\"history\",\"sessionId\":\"" + value.sessionId + "\",\"messages\":" + `[${value.messages.map(serializeHistoryMessage).join(",")}]` + ",\"nextBeforeSeq\":" + (value.nextBeforeSeq === null ? "null" : jsonNumber(value.nextBeforeSeq));
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
   if (value.lastSeq !== undefined) json += ",\"lastSeq\":" + jsonNumber(value.lastSeq);
+  if (value.epoch !== undefined) json += ",\"epoch\":" + JSON.stringify(value.epoch);
   return json + "}";
 }
 

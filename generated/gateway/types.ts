@@ -3439,6 +3439,8 @@ export interface History {
   nextBeforeSeq: Seq | null;
   /** `seq` of the newest event of the log; 0 if the log is empty. Gateways of earlier versions omit it. */
   lastSeq?: Count;
+  /** Epoch of the log, for a `join_session` that continues after this page. Gateways of earlier versions omit it. */
+  epoch?: Epoch;
 }
 
 /** A message of the conversation. */
@@ -4147,6 +4149,7 @@ export interface JoinSession {
   /**
    * `epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another
    * epoch, all events are replayed from 1 (`resume: "reset"`), so that a client never mixes the events of two logs.
+   * Without it, the same happens if `afterSeq` may be the number of an event that a power cut has lost.
    */
   epoch?: Epoch;
 }

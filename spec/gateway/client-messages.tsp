@@ -205,6 +205,7 @@ model JoinSession {
   /**
    * `epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another
    * epoch, all events are replayed from 1 (`resume: "reset"`), so that a client never mixes the events of two logs.
+   * Without it, the same happens if `afterSeq` may be the number of an event that a power cut has lost.
    */
   epoch?: Epoch;
 }

@@ -72,6 +72,9 @@ model History {
 
   /** `seq` of the newest event of the log; 0 if the log is empty. Gateways of earlier versions omit it. */
   lastSeq?: Count;
+
+  /** Epoch of the log, for a `join_session` that continues after this page. Gateways of earlier versions omit it. */
+  epoch?: Epoch;
 }
 
 /** Reply to `get_events`. */

@@ -27,7 +27,7 @@ export class HistoryService implements HistoryHandlers<Call> {
 
   async getHistory({ sessionId, beforeSeq, limit }: GetHistoryReceived, call: Call) {
     const lastSeq = call.session.log.committedSeq;
-    return { sessionId, ...(await this.messages(call.session, beforeSeq, limit)), lastSeq };
+    return { sessionId, ...(await this.messages(call.session, beforeSeq, limit)), lastSeq, epoch: call.session.record.epoch };
   }
 
   async getEvents({ sessionId, afterSeq, limit }: GetEventsReceived, call: Call) {

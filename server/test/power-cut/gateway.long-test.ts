@@ -39,6 +39,7 @@ test.skipIf(process.platform !== "linux")("a power cut keeps uploads and keys, a
   expect(await download.text()).toBe("content");
   const after = await TestClient.connect(url);
   const renewed = await after.join(sessionId);
+  expect((await after.request({ type: "get_history", sessionId }, "history")).epoch).toBe(renewed.epoch);
   await after.runTurn(sessionId, "other");
   expect((await after.runTurn(sessionId, "events")).seq).toBeGreaterThan(lost.seq);
   const resume = async (cursor: { afterSeq: number; epoch?: string }) =>

@@ -131,13 +131,14 @@ export class OpenSession {
   /** Loads the last turns, or the end of a long one. @returns the position after them */
   async #loadLatest(): Promise<Partial<Cursor>> {
     const history = await client.getHistory({ sessionId: this.id, limit: MESSAGES });
-    const { lastSeq = 0 } = history;
+    const { lastSeq = 0, epoch } = history;
+    const log = epoch === undefined ? {} : { epoch };
     const first = startOf(history);
-    if (lastSeq - first < FEW) return { afterSeq: first - 1 };
+    if (lastSeq - first < FEW) return { ...log, afterSeq: first - 1 };
     const { events, start } = await this.#readBefore(lastSeq + 1, history);
     this.#earlier.value = { start, requests: [] };
     this.#queue = events;
-    return { afterSeq: events.at(-1)?.seq ?? first - 1 };
+    return { ...log, afterSeq: events.at(-1)?.seq ?? first - 1 };
   }
 
   async #receiveAll(joined: JoinedSession): Promise<void> {

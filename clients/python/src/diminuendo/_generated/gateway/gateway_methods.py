@@ -305,6 +305,7 @@ class GatewayMethods(ABC):
         - after_seq: `seq` of the last event that the client has; 0 replays the whole log. Omit it to receive only live events.
         - epoch: `epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another
           epoch, all events are replayed from 1 (`resume: "reset"`), so that a client never mixes the events of two logs.
+          Without it, the same happens if `afterSeq` may be the number of an event that a power cut has lost.
         """
         reply: StateSnapshot = await self.request(
             "join_session",

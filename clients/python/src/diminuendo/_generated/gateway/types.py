@@ -5019,6 +5019,8 @@ class History(TypedDict):
     """Pass it as `beforeSeq` to get the messages before this page. Null if there are none."""
     lastSeq: NotRequired[Count]
     """`seq` of the newest event of the log; 0 if the log is empty. Gateways of earlier versions omit it."""
+    epoch: NotRequired[Epoch]
+    """Epoch of the log, for a `join_session` that continues after this page. Gateways of earlier versions omit it."""
 
 
 HoldingKind: TypeAlias = Union[
@@ -5478,6 +5480,7 @@ class JoinSession(TypedDict):
     epoch: NotRequired[Epoch]
     """`epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another
     epoch, all events are replayed from 1 (`resume: "reset"`), so that a client never mixes the events of two logs.
+    Without it, the same happens if `afterSeq` may be the number of an event that a power cut has lost.
     """
 
 
