@@ -33,9 +33,10 @@ export async function startGateway(
     child.kill(signal);
     await ended;
   };
-  for await (const line of createInterface({ input: child.stdout })) {
+  let line = "";
+  for await (line of createInterface({ input: child.stdout })) {
     const address = /listens on (http:\/\/\S+)/.exec(line)?.[1];
     if (address !== undefined) return { child, port: Number(new URL(address).port), end };
   }
-  throw new Error("The gateway exited before it was ready.");
+  throw new Error(`The gateway exited before it was ready. ${line}`);
 }
