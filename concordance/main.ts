@@ -14,7 +14,8 @@ if (first === undefined || first.startsWith("-")) {
 } else {
   // Cache compiled code between starts. Applies to all modules imported after this call.
   enableCompileCache();
-  const { bundled } = await import("./startup/bundle.js");
-  const { run }: typeof import("./command/run.ts") = await import(bundled("run") ?? "./command/run.ts");
+  const { useBundle } = await import("../packages/bundle/bundle.js");
+  const bundled = useBundle(new URL("./dist/", import.meta.url), "run");
+  const { run }: typeof import("./command/run.ts") = await import(bundled ?? "./command/run.ts");
   process.exitCode = await run(first, rest);
 }

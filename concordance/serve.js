@@ -1,11 +1,9 @@
 // Runs a node with the flags set by `main.ts`. Written in JavaScript so that a process with a warm compile cache does not load
 // the TypeScript type stripper, which takes tens of megabytes and much of the startup time.
 import { enableCompileCache } from "node:module";
-import { bundled, traceSources } from "./startup/bundle.js";
+import { useBundle } from "../packages/bundle/bundle.js";
 
 // Cache compiled code between starts. Applies to all modules imported after this call.
 enableCompileCache();
-const bundle = bundled("process");
-if (bundle !== null) traceSources();
-const { serve } = await import(bundle ?? "./process.ts");
+const { serve } = await import(useBundle(new URL("./dist/", import.meta.url), "process") ?? "./process.ts");
 await serve(process.argv.slice(2));

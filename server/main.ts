@@ -1,3 +1,2 @@
-// `serve.js` is the same program as plain JavaScript: a start from the compile cache then loads no type stripper, which saves
-// 16 MiB. Both can be run.
+// `serve.js` is the same program as plain JavaScript, which starts faster because it needs no type stripper. Both can be run.
 import "./serve.js";

@@ -1,4 +1,5 @@
-import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
+import { Counter, Gauge, Histogram, Registry } from "prom-client";
+import { collectProcessMetrics } from "../../packages/metrics/process-metrics.ts";
 
 /** State of a node that is exported as gauges. */
 export interface Observed {
@@ -34,7 +35,7 @@ export class NodeMetrics {
   constructor(observe: () => Observed) {
     this.#observe = observe;
     const registers = [this.#registry];
-    collectDefaultMetrics({ register: this.#registry });
+    collectProcessMetrics(this.#registry);
     this.#calls = new Histogram({
       name: "concordance_call_seconds",
       help: "Duration of calls in seconds.",

@@ -3,8 +3,8 @@ import { readdir, writeFile } from "node:fs/promises";
 import { cpus, totalmem } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { bundled } from "../../concordance/startup/bundle.js";
-import { bundleConcordance } from "../build/bundle.ts";
+import { updateBundle } from "../build/bundle.ts";
+import { CONCORDANCE, GATEWAY } from "../build/bundles.ts";
 import { CHECKOUT } from "./gateway-process.ts";
 import { type Options, parseOptions } from "./options.ts";
 import type { RowResult } from "./result.ts";
@@ -22,7 +22,7 @@ const { rows, baseline, json, minutes, tiny } = await readOptions().catch((error
 const previous = await findPrevious();
 const environment = { BENCH_BASELINE: previous.checkout ?? "", BENCH_TINY: String(tiny) };
 // Measure what `npm ci` installs, even if the sources have changed since.
-if (bundled("process") === null) await bundleConcordance(fileURLToPath(new URL("../../concordance/dist/", import.meta.url)));
+await Promise.all([GATEWAY, CONCORDANCE].map(updateBundle));
 const results: RowResult[] = [];
 for (const name of rows) {
   console.error(`${name} …`);

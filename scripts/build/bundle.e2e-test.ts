@@ -1,26 +1,26 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFile, mkdir, mkdtemp, rm, symlink, utimes, writeFile } from "node:fs/promises";
+import { appendFile, cp, mkdtemp, readFile, rm, symlink, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { text } from "node:stream/consumers";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { bundled, digestOf, timesOf } from "../../concordance/startup/bundle.js";
-import { bundleConcordance } from "./bundle.ts";
-
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
+import { digestOf, isCurrent, timesOf } from "../../packages/bundle/bundle.js";
+import { filesOf, updateBundle } from "./bundle.ts";
+import { CONCORDANCE, GATEWAY, ROOT } from "./bundles.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "bundle-"));
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-test("a bundled node serves calls and documents, and its stack traces name the sources", async () => {
+test("a copy of a bundled node serves calls and documents, and its stack traces name the sources", async () => {
   const output = join(folder, "concordance/dist");
-  await mkdir(output, { recursive: true });
-  for (const name of ["generated", "node_modules"]) await symlink(join(ROOT, name), join(folder, name));
-  await bundleConcordance(output);
-  const program = bundled("process", pathToFileURL(`${output}/`)) ?? "";
-  expect(program).toMatch(/dist\/process\.js$/);
+  await updateBundle(CONCORDANCE);
+  await cp(CONCORDANCE.folder, output, { recursive: true });
+  for (const name of ["generated", "node_modules", "packages", "package.json", "concordance/threads"]) {
+    await symlink(join(ROOT, name), join(folder, name));
+  }
+  const program = pathToFileURL(join(output, "process.js")).href;
 
   const options = ["--bootstrap", "--listen", "127.0.0.1:0", "--data-dir", join(folder, "data"), "--until-stdin-ends"];
   const run = "import(process.argv[1]).then(({ serve }) => serve(process.argv.slice(2)))";
@@ -33,11 +33,25 @@ test("a bundled node serves calls and documents, and its stack traces name the s
   const document = await fetch(`${url}/api/v1/openapi.json`);
   expect([put.status, document.status, await text(node.stdin.end() && node.stdout)]).toEqual([200, 200, ""]);
 
-  const fail = "const [, traces, program] = process.argv; (await import(traces)).traceSources(); await (await import(program)).serve(null)";
-  const traces = new URL("../../concordance/startup/bundle.js", import.meta.url).href;
+  const fail =
+    "const [, traces, program] = process.argv; (await import(traces)).traceSources(new URL('.', program)); await (await import(program)).serve(null)";
+  const traces = new URL("../../packages/bundle/stack-traces.js", import.meta.url).href;
   const failure = `${fail}.catch((error) => console.log(error.stack))`;
   const trace = execFileSync(process.execPath, ["--input-type=module", "-e", failure, "--", traces, program], { encoding: "utf8" });
   expect(trace).toMatch(/^TypeError: .*\n {4}at .*serve \(file:\S+\/concordance\/process\.ts:\d+:\d+\)\n/);
+  const row = Number(/process\.ts:(\d+)/.exec(trace)?.[1]);
+  expect((await readFile(join(ROOT, "concordance/process.ts"), "utf8")).split("\n")[row - 1]).toContain("args");
+});
+
+test("the gateway starts from files of one byte per character, which import no package and name no folder of the checkout", async () => {
+  await updateBundle(GATEWAY);
+  const stages = (await filesOf(GATEWAY)).filter((file) => /^stage-.*\.js$/.test(file));
+  expect(stages).toHaveLength(GATEWAY.stages.length);
+  for (const file of stages) {
+    const code = await readFile(new URL(file, GATEWAY.folder), "utf8");
+    expect(code.match(/[\u0100-\uffff].*|^import .* from "[^.].*/gm)).toBeNull();
+    expect(code.includes(pathToFileURL(ROOT).href)).toBe(false);
+  }
 });
 
 test("a bundle is used until the content of a source changes", async () => {
@@ -46,11 +60,11 @@ test("a bundle is used until the content of a source changes", async () => {
   await writeFile(source, "one");
   const sources = [relative(ROOT, source)];
   await writeFile(join(folder, "sources.json"), JSON.stringify({ sources, times: timesOf(sources), digest: digestOf(sources) }));
-  expect(bundled("process", module)).toBe(`${module}process.js`);
+  expect(isCurrent(module)).toBe(true);
   await utimes(source, 1, 1);
-  expect(bundled("process", module)).toBe(`${module}process.js`);
+  expect(isCurrent(module)).toBe(true);
   await appendFile(source, "two");
-  expect(bundled("process", module)).toBeNull();
+  expect(isCurrent(module)).toBe(false);
   await rm(source);
-  expect(bundled("process", module)).toBeNull();
+  expect(isCurrent(module)).toBe(false);
 });

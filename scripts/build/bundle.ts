@@ -1,50 +1,128 @@
 import { globSync } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
-import { basename, join, relative } from "node:path";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { isBuiltin } from "node:module";
+import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type RolldownOutput, rolldown } from "rolldown";
-import { digestOf, timesOf } from "../../concordance/startup/bundle.js";
-import { nameCompiledFiles } from "./compile.ts";
+import type { OutputOptions, RolldownOutput } from "rolldown";
+import { digestOf, isCurrent, timesOf } from "../../packages/bundle/bundle.js";
+import { type Bundle, fileOf, ROOT, relocate } from "./bundles.ts";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-const THREADS = "concordance/**/*.worker.ts";
-const PROGRAMS = ["concordance/process.ts", "concordance/command/run.ts", "concordance/threads/entry.js"];
-const TESTING = ["**/testing"];
 /** Native modules, and optional ones that are not installed. */
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
+const BUILDERS = ["scripts/build/bundle.ts", "scripts/build/bundles.ts"];
+/** With a hash, so that a running process never loads a file of another version. */
+const HASHED = "[name]-[hash].js";
 
-/**
- * Combines the modules of a Concordance node, including packages, into a few files: one for the process, one for the commands, one
- * for each thread, and others that they share.
- *
- * @param folder output, two levels below the repository, because the modules find other files relative to their own
- */
-export async function bundleConcordance(folder: string): Promise<void> {
-  await rm(folder, { recursive: true, force: true });
-  const modules = [...PROGRAMS, ...globSync(THREADS, { cwd: ROOT, exclude: TESTING })];
-  const bundle = await rolldown({
-    input: Object.fromEntries(modules.map((path) => [basename(path).replace(/\.[jt]s$/, ""), join(ROOT, path)])),
-    platform: "node",
-    external: EXTERNAL,
-  });
-  const { output } = await bundle.write({
-    dir: folder,
-    entryFileNames: "[name].js",
-    chunkFileNames: "[name].js",
-    sourcemap: true,
-    sourcemapExcludeSources: true,
-  });
-  await bundle.close();
-  await nameCompiledFiles(folder);
-  await recordSources(folder, output);
+/** Writes a bundle, unless it is up to date. Keeps the files of the previous one, which a running process may still load. */
+export async function updateBundle(bundle: Bundle): Promise<void> {
+  if (isCurrent(bundle.folder)) return;
+  const folder = fileURLToPath(bundle.folder);
+  const previous = await filesOf(bundle);
+  await rm(join(folder, "sources.json"), { force: true });
+  const read = new Set(BUILDERS);
+  const files = [...(await writeModules(bundle, read)), ...(await writePrograms(bundle, read))];
+  const kept = new Set([...previous, ...files]);
+  for (const entry of await readdir(folder, { withFileTypes: true })) {
+    if (entry.isFile() && !kept.has(entry.name)) await rm(join(folder, entry.name));
+  }
+  const sources = [...read].sort();
+  await writeFile(join(folder, "sources.json"), JSON.stringify({ sources, times: timesOf(sources), digest: digestOf(sources), files }));
 }
 
-/** Writes the list of files by which `bundled` decides whether a bundle is up to date. @param others further files, by absolute path */
-export async function recordSources(folder: string, output: RolldownOutput["output"], others: readonly string[] = []): Promise<void> {
-  const modules = output.flatMap((part) => (part.type === "chunk" ? part.moduleIds : []));
-  const files = [...modules, ...others].filter((id) => id.startsWith(ROOT));
-  // The files of a package change only with its version.
-  const sources = [...new Set(files.map((file) => relative(ROOT, PACKAGE.exec(file)?.[0].concat("package.json") ?? file)))].sort();
-  await writeFile(join(folder, "sources.json"), `${JSON.stringify({ sources, times: timesOf(sources), digest: digestOf(sources) })}\n`);
+/** Returns the files of a bundle, relative to its folder; none if it is not built. */
+export async function filesOf({ folder }: Bundle): Promise<string[]> {
+  try {
+    return JSON.parse(await readFile(new URL("sources.json", folder), "utf8")).files ?? [];
+  } catch {
+    return [];
+  }
+}
+
+async function writeModules(bundle: Bundle, read: Set<string>): Promise<string[]> {
+  if (bundle.modules.length === 0) return [];
+  const groups = bundle.stages.map((path, index) => ({
+    name: `stage-${index}`,
+    test: (id: string) => id === join(ROOT, path),
+    priority: bundle.stages.length - index,
+  }));
+  const output = await combine(bundle, bundle.modules, read, { entryFileNames: "[name].js", codeSplitting: { groups } });
+  return output.map(({ fileName }) => fileName);
+}
+
+async function writePrograms(bundle: Bundle, read: Set<string>): Promise<string[]> {
+  const folder = fileURLToPath(bundle.folder);
+  const files: string[] = [];
+  const written = new Set<string>();
+  for (const patterns of bundle.programs) {
+    const paths = globSync(patterns, { cwd: ROOT }).filter((path) => !written.has(path));
+    for (const part of await combine(bundle, paths, read, { entryFileNames: HASHED })) {
+      files.push(part.fileName);
+      if (part.type !== "chunk" || !part.isEntry) continue;
+      const path = relative(ROOT, part.facadeModuleId ?? "");
+      const launcher = fileOf(path, [bundle]);
+      await mkdir(dirname(launcher), { recursive: true });
+      await writeFile(launcher, launcherOf("../".repeat(path.split(/[/\\]/).length - 1), part.fileName, part.exports));
+      files.push(relative(folder, launcher));
+      written.add(path);
+    }
+  }
+  return files;
+}
+
+/** @param read collects the sources */
+async function combine(
+  bundle: Bundle,
+  paths: readonly string[],
+  read: Set<string>,
+  options: OutputOptions,
+): Promise<RolldownOutput["output"]> {
+  const { build } = await import("rolldown");
+  const dir = fileURLToPath(bundle.folder);
+  const transform = (code: string, id: string) => {
+    // The files of a package change only with its version.
+    if (id.startsWith(ROOT)) read.add(relative(ROOT, PACKAGE.exec(id)?.[0].concat("package.json") ?? id));
+    return code.includes("import.meta.url") ? { code: relocate(code, id, dir, [bundle]), map: null } : null;
+  };
+  const { output } = await build({
+    input: paths.map((path) => join(ROOT, path)),
+    platform: "node",
+    external: (name, importer = "") =>
+      EXTERNAL.includes(name) || (/^[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
+    plugins: [{ name: "sources", transform, renderChunk: (code) => ({ code: requireBuiltins(code), map: null }) }],
+    checks: { pluginTimings: false, ineffectiveDynamicImport: false },
+    output: {
+      dir,
+      chunkFileNames: HASHED,
+      sourcemap: "hidden",
+      sourcemapExcludeSources: true,
+      // V8 keeps the text in memory, with two bytes per character unless all fit into one.
+      comments: { legal: true, annotation: false, jsdoc: false },
+      minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+      ...options,
+    },
+  });
+  return output;
+}
+
+/** Replaces imports of built-in modules, which evaluate every lazy export: that of `node:http` alone loads all of `fetch`. */
+function requireBuiltins(code: string): string {
+  return code.replace(/^(import .*\n)+/, (imports) =>
+    imports.replace(/^import (.+) from "([^"]+)";$/gm, (line, clause: string, name: string) => {
+      if (!isBuiltin(name)) return line;
+      const bindings = clause.replace("* as ", "").match(/\{.*\}|[\w$]+/g) ?? [];
+      return bindings.map((one) => `const ${one.replaceAll(" as ", ": ")} = globalThis.process.getBuiltinModule("${name}");`).join(" ");
+    }),
+  );
+}
+
+/** Saves compiled code right after loading, because Node.js saves it at exit, which a killed process never reaches. */
+function launcherOf(folder: string, file: string, exports: readonly string[]): string {
+  return `import { traceSources } from "${folder}../../packages/bundle/stack-traces.js";
+const { enableCompileCache, flushCompileCache } = process.getBuiltinModule("node:module");
+enableCompileCache();
+traceSources(new URL("${folder}", import.meta.url));
+export const { ${exports.join(", ")} } = await import("${folder}${file}");
+flushCompileCache();
+`;
 }

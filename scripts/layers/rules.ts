@@ -6,7 +6,9 @@ const PRODUCTS = "server|concordance|clients|conformance";
 /** Folders of `packages/`, and what each imports beside itself. */
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   async: [],
+  bundle: [],
   "event-log": [],
+  metrics: [],
   network: ["async"],
   rooms: ["async", "event-log"],
   "text-files": [],

@@ -1,5 +1,5 @@
-import { bundleForTests } from "../build/test-bundle.ts";
-import { TEST_BUNDLE } from "./bundle-folder.js";
+import { updateBundle } from "../build/bundle.ts";
+import { BUNDLES } from "../build/bundles.ts";
 
 // Runs before each suite.
-await bundleForTests(TEST_BUNDLE);
+await Promise.all(BUNDLES.map(updateBundle));

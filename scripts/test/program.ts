@@ -1,8 +1,7 @@
-import { fileURLToPath } from "node:url";
-import { bundledGateway, TEST_BUNDLE } from "./bundle-folder.js";
+import { isCurrent } from "../../packages/bundle/bundle.js";
+import { fileOf, TEST_PROGRAMS } from "../build/bundles.ts";
 
-/** Returns the file that starts a program: its bundle if that is up to date. @param path a program of `scripts/build/test-bundle.ts` */
+/** Returns the file that starts one of the `TEST_PROGRAMS`: its bundle if that is up to date. */
 export function programFile(path: string): string {
-  const isBundled = bundledGateway() !== null;
-  return fileURLToPath(isBundled ? new URL(path.replace(/\.ts$/, ".js"), TEST_BUNDLE) : new URL(`../../${path}`, import.meta.url));
+  return fileOf(path, isCurrent(TEST_PROGRAMS.folder) ? [TEST_PROGRAMS] : []);
 }

@@ -1,17 +1,18 @@
 import { enableCompileCache, registerHooks } from "node:module";
+import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
-import { withBundledPrograms } from "../build/test-bundle.ts";
-import { bundledGateway, TEST_BUNDLE } from "./bundle-folder.js";
+import { isCurrent } from "../../packages/bundle/bundle.js";
+import { BUNDLES, relocate } from "../build/bundles.ts";
 
-/* Lets gateways in a test's own process start the bundled threads, hosts and agents, if the bundle is up to date. */
+/* Lets gateways in a test's own process start the bundled threads, hosts and agents, if their bundle is up to date. */
 
 enableCompileCache();
-if (bundledGateway() !== null) {
-  registerHooks({
-    load(url, context, nextLoad) {
-      const loaded = nextLoad(url, context);
-      if (loaded.format !== "module-typescript") return loaded;
-      return { ...loaded, source: withBundledPrograms(String(loaded.source), fileURLToPath(url), TEST_BUNDLE) };
-    },
-  });
-}
+const bundles = BUNDLES.filter(({ folder }) => isCurrent(folder));
+registerHooks({
+  load(url, context, nextLoad) {
+    const loaded = nextLoad(url, context);
+    if (loaded.format !== "module-typescript") return loaded;
+    const file = fileURLToPath(url);
+    return { ...loaded, source: relocate(String(loaded.source), file, dirname(file), bundles) };
+  },
+});

@@ -31,7 +31,8 @@ const MARKUP: readonly (readonly [RegExp, string])[] = [
 /** A line that only separates: a code fence, a rule or an underline. */
 const SEPARATOR = /^\s*(?:`{3,}|~{3,}|[-=*_]{3,}\s*$)/;
 
-const GRAPHEMES = new Intl.Segmenter(undefined, { granularity: "grapheme" });
+/** Created at its first use, which loads the data of all locales. */
+let graphemes: Intl.Segmenter | undefined;
 
 /**
  * Returns the title of a session from its first prompt: the first line with text, without markup and invisible characters, shortened
@@ -63,7 +64,8 @@ function shortened(text: string): string {
   if ([...text].length <= LENGTH) return text;
   let kept = "";
   let points = 1;
-  for (const { segment } of GRAPHEMES.segment(text)) {
+  graphemes ??= new Intl.Segmenter(undefined, { granularity: "grapheme" });
+  for (const { segment } of graphemes.segment(text)) {
     points += [...segment].length;
     if (points > LENGTH) break;
     kept += segment;

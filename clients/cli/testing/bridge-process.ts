@@ -3,13 +3,15 @@ import { once } from "node:events";
 import { StringDecoder } from "node:string_decoder";
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
-import { bundledGateway } from "../../../scripts/test/bundle-folder.js";
+import { isCurrent } from "../../../packages/bundle/bundle.js";
+import { TEST_PROGRAMS } from "../../../scripts/build/bundles.ts";
 
 /** The program that editors start. */
 export const UNBUNDLED_DIMINUENDO = fileURLToPath(new URL("../diminuendo.js", import.meta.url));
 /** The same program, which starts faster if the bundle is up to date. */
-export const DIMINUENDO =
-  bundledGateway() === null ? UNBUNDLED_DIMINUENDO : fileURLToPath(new URL("./bundled-diminuendo.js", import.meta.url));
+export const DIMINUENDO = !isCurrent(TEST_PROGRAMS.folder)
+  ? UNBUNDLED_DIMINUENDO
+  : fileURLToPath(new URL("./bundled-diminuendo.js", import.meta.url));
 
 /** A received JSON-RPC message. */
 export type Message = Record<string, unknown> & {

@@ -1,7 +1,6 @@
 import { registerHooks } from "node:module";
-import { TEST_BUNDLE } from "../../../scripts/test/bundle-folder.js";
 
-/* Runs `diminuendo.js` with the bundles of its programs; see `scripts/build/test-bundle.ts`. */
+/* Runs `diminuendo.js` with the bundles of its programs; see `scripts/build/bundles.ts`. */
 
 const PROGRAM = /^file:.*\/(clients\/cli\/(?:main|chat|acp\/main))\.ts$/;
 
@@ -10,7 +9,7 @@ const hooks = registerHooks({
     const name = PROGRAM.exec(specifier)?.[1];
     if (name === undefined) return nextResolve(specifier, context);
     hooks.deregister();
-    return nextResolve(new URL(`${name}.bundle.js`, TEST_BUNDLE).href, context);
+    return nextResolve(new URL(`../../../scripts/dist/${name}.js`, import.meta.url).href, context);
   },
 });
 await import("../diminuendo.js");

@@ -1,4 +1,5 @@
-import { Counter, collectDefaultMetrics, Gauge, Histogram, type MetricObjectWithValues, type MetricValue, Registry } from "prom-client";
+import { Counter, Gauge, Histogram, type MetricObjectWithValues, type MetricValue, Registry } from "prom-client";
+import { collectProcessMetrics } from "../../../packages/metrics/process-metrics.ts";
 
 /** Histogram buckets in seconds. They start at 0.1 ms, because most operations take less than 1 ms. */
 const DURATION_BUCKETS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
@@ -143,7 +144,7 @@ export class Metrics {
   countRooms: () => RoomCounts = () => ({ occupied: 0, participants: 0, clients: 0 });
 
   constructor() {
-    collectDefaultMetrics({ register: this.#registry });
+    collectProcessMetrics(this.#registry);
   }
 
   /** Adds a gauge whose value is read when the metrics are. */

@@ -3,7 +3,7 @@ const WORD = String.raw`[\w\u00c0-\u024f]`;
 /** Characters of a path. Excludes brackets, bars and colons, which more often delimit a path than belong to it. */
 const PART = String.raw`[^\s"'\x60<>()[\]{}|:]`;
 /** Last character of a path. Excludes punctuation marks. */
-const LAST = String.raw`[^\s"'\x60<>()[\]{}|:.,;!?*…]`;
+const LAST = String.raw`[^\s"'\x60<>()[\]{}|:.,;!?*\u2026]`;
 const REST = `(?:${PART}*${LAST})?`;
 
 /** Absolute path. Excludes slashes between words ("and/or") and relative paths ("./here", "../there"). */
@@ -11,7 +11,7 @@ const ROOT = String.raw`(?<!${WORD}|/)(?<!(?:^|[^\w.])\.{1,2})/+[\p{L}\p{N}_.@~$
 const HOME = String.raw`(?<!${WORD})~(?:[A-Za-z_][\w.-]*)?[\\/]`;
 const DRIVE = String.raw`(?<![A-Za-z0-9])[A-Za-z]:[\\/]`;
 /** Windows paths may contain spaces. A word belongs to the path if a backslash follows within a few words. */
-const WINDOWS_REST = String.raw`(?:(?:[^\s"'\x60<>|]| (?=(?:[^\s\\/:]+ ){0,2}[^\s\\/:]+\\))*[^\s"'\x60<>|.,;:!?*)\]}…])?`;
+const WINDOWS_REST = String.raw`(?:(?:[^\s"'\x60<>|]| (?=(?:[^\s\\/:]+ ){0,2}[^\s\\/:]+\\))*[^\s"'\x60<>|.,;:!?*)\]}\u2026])?`;
 
 const URL_ELSEWHERE = String.raw`(?<=[\w\]])://(?:\[[\da-fA-F:.]+\]|[\p{L}\p{N}_%.~@-])[^\s"'\x60<>()[\]{}|,;]*`;
 const FILE_URL = String.raw`(?<!\w)[Ff][Ii][Ll][Ee]:/+[^\s"'\x60<>()]+`;

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { AgentConfig, HostedAgent, HostedProcesses } from "../../../generated/gateway/types.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
+import { HEAP_FLAGS } from "../../core/config/memory.js";
 import { podiumVariables } from "../../core/config/podium.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
 import type { HostLink } from "./host-link.ts";
@@ -226,7 +227,7 @@ export class AgentHosts {
     const name = await this.#sockets.newName();
     const launch = this.#keeper?.launchOf(name) ?? { program: PROGRAM, args: [this.#dataDir], env: {} };
     const env = { ...process.env, ...podiumVariables(this.podium?.config), ...launch.env };
-    const args = [launch.program, this.#sockets.pathOf(name), ...launch.args];
+    const args = [...HEAP_FLAGS, launch.program, this.#sockets.pathOf(name), ...launch.args];
     const host = spawn(process.execPath, args, { env, stdio: ["ignore", "pipe", "ignore"], detached: true });
     await new Promise<void>((listening, reject) => {
       host.once("error", reject);

@@ -137,6 +137,8 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
         .on("checkExpectation", arrive(rejectExpectation));
     },
     logger: false,
+    // A limit would start a timer for each route.
+    pluginTimeout: 0,
     // Routes raise this limit once the caller is authenticated.
     bodyLimit: LIMITS.unauthenticatedFrameBytes,
     routerOptions: { maxParamLength: 5000, constraints: { upgrade: UPGRADE_CONSTRAINT } },

@@ -11,7 +11,8 @@ const MAX_WORD_LENGTH = 40;
 /** Number of documents that are read at a time. */
 const PAGE = 25;
 
-const segmenter = new Intl.Segmenter(undefined, { granularity: "word" });
+/** Created at its first use, which loads the data of all locales. */
+let segmenter: Intl.Segmenter | undefined;
 
 /** Completes the last word of a query. Takes the words from matches and not from the vocabulary, which ignores permissions. */
 export async function suggest(matcher: Matcher, { text, limit }: QueryRequest): Promise<string[]> {
@@ -57,6 +58,7 @@ function completionsIn(text: string, begun: Word): Map<string, string> {
     const start = word.text.indexOf(begun.text);
     if (start < 0) continue;
     const rest = word.text.slice(start, start + begun.text.length + MAX_WORD_LENGTH);
+    segmenter ??= new Intl.Segmenter(undefined, { granularity: "word" });
     const end = segmenter.segment(rest).containing(begun.text.length - 1);
     const completed = rest.slice(0, (end?.index ?? 0) + (end?.segment.length ?? 0));
     completions.set(completed, completed);

@@ -1,4 +1,5 @@
 import type { KeyObject } from "node:crypto";
+import { SignJWT } from "jose";
 import { GithubClient, GithubRejection, type GithubRequest } from "../github-client.ts";
 import { appRejection } from "./app-errors.ts";
 
@@ -47,7 +48,6 @@ export class AppClient {
   }
 
   async #jwt(): Promise<string> {
-    const { SignJWT } = await import("jose");
     const { appId, key, now } = this.#options;
     const seconds = Math.floor((now() + this.#drift) / 1000);
     // Older versions of GitHub Enterprise Server take an App ID only as a number.

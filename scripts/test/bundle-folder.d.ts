@@ -1,2 +1,0 @@
-export declare const TEST_BUNDLE: URL;
-export declare function bundledGateway(): string | null;

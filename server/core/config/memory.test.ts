@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { applyMemorySettings, HEAP_FLAGS } from "./memory.js";
+
+function replacementsOf(changes: object): unknown[] {
+  const calls: unknown[] = [];
+  const started = { argv: ["node", "/current/server/main.ts"], env: {}, execArgv: [], execPath: "node", platform: "linux" };
+  applyMemorySettings({ ...started, execve: (...call: unknown[]) => calls.push(call), ...changes } as unknown as NodeJS.Process);
+  return calls;
+}
+
+test("the new process keeps the operator's options, variables and path", () => {
+  const env = { MALLOC_ARENA_MAX: "8" };
+  expect(replacementsOf({ execArgv: ["--env-file=a"], env })).toMatchObject([
+    ["node", ["node", "--env-file=a", ...HEAP_FLAGS, "/current/server/serve.js"], env],
+  ]);
+});
+
+test.each([
+  { execArgv: HEAP_FLAGS },
+  { execArgv: ["--inspect-brk"] },
+  { env: { NODE_OPTIONS: "--max_semi_space_size=32" } },
+  { channel: {} },
+  { argv: ["node", "/app/wrapper.js"] },
+  { platform: "win32" },
+])("a process with %j is not replaced", (changes) => {
+  expect(replacementsOf(changes)).toEqual([]);
+});
