@@ -17,7 +17,7 @@ test("a copy of a bundled node serves calls and documents, and its stack traces 
   const output = join(folder, "concordance/dist");
   await updateBundle(CONCORDANCE);
   await cp(CONCORDANCE.folder, output, { recursive: true });
-  for (const name of ["generated", "node_modules", "packages", "package.json", "concordance/threads"]) {
+  for (const name of ["generated", "node_modules", "concordance/threads"]) {
     await symlink(join(ROOT, name), join(folder, name));
   }
   const program = pathToFileURL(join(output, "process.js")).href;

@@ -1,5 +1,5 @@
 import { globSync } from "node:fs";
-import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { isBuiltin } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,7 +10,8 @@ import { type Bundle, fileOf, ROOT, relocate } from "./bundles.ts";
 /** Native modules, and optional ones that are not installed. */
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
-const BUILDERS = ["scripts/build/bundle.ts", "scripts/build/bundles.ts"];
+const TRACES = "packages/bundle/stack-traces.js";
+const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts"];
 /** With a hash, so that a running process never loads a file of another version. */
 const HASHED = "[name]-[hash].js";
 
@@ -22,6 +23,10 @@ export async function updateBundle(bundle: Bundle): Promise<void> {
   await rm(join(folder, "sources.json"), { force: true });
   const read = new Set(BUILDERS);
   const files = [...(await writeModules(bundle, read)), ...(await writePrograms(bundle, read))];
+  // A sandbox shows a program only its own package.
+  await copyFile(join(ROOT, TRACES), join(folder, "stack-traces.js"));
+  await writeFile(join(folder, "package.json"), '{ "type": "module" }\n');
+  files.push("stack-traces.js", "package.json");
   const kept = new Set([...previous, ...files]);
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     if (entry.isFile() && !kept.has(entry.name)) await rm(join(folder, entry.name));
@@ -118,7 +123,7 @@ function requireBuiltins(code: string): string {
 
 /** Saves compiled code right after loading, because Node.js saves it at exit, which a killed process never reaches. */
 function launcherOf(folder: string, file: string, exports: readonly string[]): string {
-  return `import { traceSources } from "${folder}../../packages/bundle/stack-traces.js";
+  return `import { traceSources } from "${folder}stack-traces.js";
 const { enableCompileCache, flushCompileCache } = process.getBuiltinModule("node:module");
 enableCompileCache();
 traceSources(new URL("${folder}", import.meta.url));
