@@ -1,9 +1,10 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { linkSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { readBootId } from "../../../packages/event-log/boot-id.ts";
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { useSample } from "../../../scripts/test/sample.ts";
+import { segmentName } from "../../core/storage/layout.ts";
 import { seededRandom } from "../fixtures/seeded-random.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { NOTHING, SimulatedDisk, type Survival } from "./testing/simulated-disk.ts";
@@ -47,6 +48,7 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
 
   test("with `interval` keeps what was synced, and renews the epochs of the logs that were open", async () => {
     const { disk, work, session, room, write } = await start("interval");
+    expect(disk.unsynced(/rooms\.db-wal$/)).toEqual([]);
     await write();
     expect(await work.checkCut(NOTHING)).toEqual([session, room]);
     const unused = await work.create("other");
@@ -60,7 +62,10 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
     await work.delete(unused);
     await work.checkCut(NOTHING);
     await write();
+    // A second name shows what was synced of the segment before its removal.
+    linkSync(join(disk.dataDir, "journal", segmentName(1)), join(disk.dataDir, "closed.journal"));
     await work.call("emptyWal");
+    expect(disk.unsynced(PRIMARY)).toEqual([]);
     work.promise();
     await work.checkCut(only(/^journal/));
     await write();
@@ -91,7 +96,7 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
     const [ofRoom, ofSession] = await epochs();
     expect([ofRoom, ofSession]).toEqual([expect.stringMatching(/_2$/), expect.stringMatching(/_2$/)]);
     expect(await epochs()).toEqual([ofRoom, ofSession]);
-    await disk.whenSynced(/session\.db-wal$/);
+    expect(disk.unsynced(/session\.db-wal$/)).toEqual([]);
   });
 
   test.each(["interval", "commit"] as const)(

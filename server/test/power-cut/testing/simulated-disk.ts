@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { vi } from "vitest";
+import { expect, vi } from "vitest";
 import { readBootId } from "../../../../packages/event-log/boot-id.ts";
 
 const RECORDER = fileURLToPath(new URL("record-syncs.c", import.meta.url));
@@ -29,14 +29,16 @@ export class SimulatedDisk {
     execFileSync("cc", ["-shared", "-fPIC", "-o", this.env.LD_PRELOAD, RECORDER]);
   }
 
-  /** Waits until the files whose paths match have no unsynced content. */
+  /** Lists the files whose paths match and that have unsynced content. */
+  unsynced(paths: RegExp): string[] {
+    return readdirSync(this.dataDir, { recursive: true, encoding: "utf8" }).filter((name) => {
+      const path = join(this.dataDir, name);
+      return paths.test(name) && !this.#synced(idOf(path)).equals(readFileSync(path));
+    });
+  }
+
   async whenSynced(paths: RegExp): Promise<void> {
-    await vi.waitFor(() => {
-      for (const name of readdirSync(this.dataDir, { recursive: true, encoding: "utf8" })) {
-        const path = join(this.dataDir, name);
-        if (paths.test(name) && !this.#synced(idOf(path)).equals(readFileSync(path))) throw new Error(`${name} is not synced.`);
-      }
-    }, 10_000);
+    await vi.waitFor(() => expect(this.unsynced(paths)).toEqual([]), 10_000);
   }
 
   /** Returns a new data folder with what the next boot would find after a power cut now. Nothing may write meanwhile. */
