@@ -4,6 +4,7 @@ import type { DurableEvent, HistoryMessage } from "../../../generated/gateway/ty
 import { payloads } from "../../../packages/event-log/text-frame.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import type { SessionCall } from "../session-call.ts";
 import { unlessDeleted } from "../session-not-found.ts";
 import {
   type LogRange,
@@ -18,14 +19,14 @@ import {
 import { upToDateQuery } from "./session-query.ts";
 
 /** Reads the log of a session, as events and as a conversation. */
-export class HistoryService implements HistoryHandlers<Call> {
+export class HistoryService implements HistoryHandlers<SessionCall> {
   readonly #storage: Storage;
 
   constructor(storage: Storage) {
     this.#storage = storage;
   }
 
-  async getHistory({ sessionId, beforeSeq, limit }: GetHistoryReceived, call: Call) {
+  async getHistory({ sessionId, beforeSeq, limit }: GetHistoryReceived, call: SessionCall) {
     const lastSeq = call.session.log.committedSeq;
     return { sessionId, ...(await this.messages(call.session, beforeSeq, limit)), lastSeq, epoch: call.session.record.epoch };
   }

@@ -49,7 +49,7 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
   test("with `interval` keeps what was synced, and renews the epochs of the logs that were open", async () => {
     const { disk, work, session, room, write } = await start("interval");
     expect(disk.unsynced(/rooms\.db-wal$/)).toEqual([]);
-    await write();
+    await work.append(session);
     expect(await work.checkCut(NOTHING)).toEqual([session, room]);
     const unused = await work.create("other");
     await write();
