@@ -21,8 +21,12 @@ export async function expectData(url: string, version: string, file = "expected.
   const user = new User(url);
   onTestFinished(() => user.close());
   for (const [id, { events = [] }] of Object.entries(expected.sessions)) {
-    const { session } = (await user.join(id)) as { session?: { archived: boolean; agentType: string } };
-    if (session?.archived === false) expect(await user.run(id, "Continue")).toMatchObject({ type: "turn_complete" });
+    const { session } = (await user.join(id)) as { session?: { archived: boolean; name: string } };
+    if (session?.archived === false) {
+      const byName = await fetch(`${url}/api/v1/sessions?${new URLSearchParams({ query: session.name })}`);
+      expect(await byName.text()).toContain(id);
+      expect(await user.run(id, "Continue")).toMatchObject({ type: "turn_complete" });
+    }
     expect(events.length).toBeGreaterThan(0);
   }
 }
