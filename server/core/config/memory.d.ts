@@ -1,2 +1,2 @@
-export const HEAP_FLAGS: readonly string[];
-export function applyMemorySettings(process: NodeJS.Process): void;
+export declare const HEAP_FLAGS: readonly string[];
+export declare function applyMemorySettings(process: NodeJS.Process): void;
