@@ -25,5 +25,8 @@ test("idle databases are closed and opened again on demand, and no timer remains
   expect(openAfter(200)).toEqual([]);
   expect(vi.getTimerCount()).toBe(0);
   expect(pool.read(registry, (database) => database.statement("SELECT hash FROM objects").all())).toEqual([{ hash: "a" }]);
+  pool.isNeeded = () => true;
+  expect(openAfter(1100)).toHaveLength(1);
+  pool.isNeeded = () => false;
   expect(openAfter(1100)).toEqual([]);
 });

@@ -33,10 +33,12 @@ export const WRITER_IDLE_MS = 3000;
 
 /** Open databases. When there are too many, the least recently used one is closed. */
 export class DatabasePool {
+  /** Whether a database will be used soon, so that it is not closed as idle. */
+  isNeeded: (name: DatabaseName) => boolean = () => false;
   readonly #options: PoolOptions;
   readonly #open = new Map<string, OpenDatabase>();
   /** Time of the last use by path, the oldest first. Has only the databases that are closed when idle. */
-  readonly #usedAt = new Map<string, number>();
+  readonly #usedAt = new Map<string, { name: DatabaseName; time: number }>();
   #idleTimer: NodeJS.Timeout | undefined;
   /** Tenants whose journals have new entries that were not announced yet. */
   readonly recorded = new Set<string>();
@@ -67,7 +69,7 @@ export class DatabasePool {
   get(name: DatabaseName): OpenDatabase {
     const path = pathOf(this.#options.layout, name);
     this.#watch?.verify(path);
-    if (name.kind !== "platform") this.#markUsed(path);
+    if (name.kind !== "platform") this.#markUsed(path, name);
     const known = this.#open.get(path);
     if (known !== undefined) {
       this.#open.delete(path);
@@ -150,26 +152,28 @@ export class DatabasePool {
     this.#idleTimer = undefined;
   }
 
-  #markUsed(path: string): void {
+  #markUsed(path: string, name: DatabaseName): void {
     const { idleMs } = this.#options;
     if (idleMs === undefined) return;
     this.#usedAt.delete(path);
-    this.#usedAt.set(path, performance.now());
+    this.#usedAt.set(path, { name, time: performance.now() });
     this.#idleTimer ??= setTimeout(() => this.#closeIdle(idleMs), idleMs).unref();
   }
 
   /** Closes one database at a time, so that calls wait for at most one checkpoint. Leaves no timer after the last one. */
   #closeIdle(idleMs: number): void {
     const [oldest] = this.#usedAt;
-    if (oldest !== undefined && oldest[1] + idleMs <= performance.now()) {
-      const [path] = oldest;
+    if (oldest !== undefined && oldest[1].time + idleMs <= performance.now()) {
+      const [path, { name }] = oldest;
       this.#usedAt.delete(path);
-      this.#close(path);
-      if (this.#open.has(path)) this.#markUsed(path);
+      if (!this.isNeeded(name)) this.#close(path);
+      if (this.#open.has(path)) this.#markUsed(path, name);
     }
     const [next] = this.#usedAt.values();
     this.#idleTimer =
-      next === undefined ? undefined : setTimeout(() => this.#closeIdle(idleMs), Math.max(1, next + idleMs - performance.now())).unref();
+      next === undefined
+        ? undefined
+        : setTimeout(() => this.#closeIdle(idleMs), Math.max(1, next.time + idleMs - performance.now())).unref();
   }
 
   #closeOldest(newest: string): void {

@@ -94,6 +94,7 @@ export class LogApplier {
   constructor(options: LogApplierOptions) {
     const { pool, layout, onFault } = options;
     this.#pool = pool;
+    pool.isNeeded = (name) => name.kind === "session" && this.#backlogs.has(name.sessionId);
     this.#layout = layout;
     const onRemoveError = ({ failure, message }: StorageError) => {
       onFault({
