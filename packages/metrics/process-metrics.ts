@@ -2,6 +2,8 @@ import { collectDefaultMetrics, type Gauge, type Registry } from "prom-client";
 
 /** Interval at which the delay of the event loop is sampled, in ms. Each sample wakes an idle process. */
 const SAMPLE_MS = 250;
+/** Without a sample since the last scrape, the mean is NaN and the minimum exceeds this number of seconds. */
+const NO_SAMPLE = 1e9;
 
 /** Registers the usual metrics of a Node.js process. */
 export function collectProcessMetrics(registry: Registry): void {
@@ -10,6 +12,8 @@ export function collectProcessMetrics(registry: Registry): void {
     const gauge = registry.getSingleMetric(`nodejs_eventloop_lag_${statistic}_seconds`) as Gauge;
     const set = gauge.set.bind(gauge);
     // The library reports the time between two samples, of which only the excess is a delay.
-    Object.assign(gauge, { set: (_labels: unknown, seconds: number) => set(Math.max(0, seconds - SAMPLE_MS / 1000)) });
+    Object.assign(gauge, {
+      set: (_labels: unknown, seconds: number) => set(seconds < NO_SAMPLE ? Math.max(0, seconds - SAMPLE_MS / 1000) : 0),
+    });
   }
 }
