@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { readIfExists } from "../../server/core/util/missing-files.ts";
 import { startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { readSurface } from "./surface.ts";
@@ -49,6 +50,10 @@ user.close();
 while (existsSync(join(dataDir, "concordance/state.db-wal"))) await delay(50);
 await removeReserves(join(dataDir, "concordance"));
 for (const name of await readdir(dataDir)) if (name.includes("lock")) await rm(join(dataDir, name));
+// With this machine's boot ID, the folder would look like that of a crashed machine everywhere else.
+const openLogs = join(dataDir, "open-logs");
+const listed = await readIfExists(openLogs);
+if (listed !== null) await writeFile(openLogs, listed.replaceAll(/ .+/g, " renewed"));
 
 await rm(out, { recursive: true, force: true });
 await cp(dataDir, join(out, "folder"), { recursive: true });

@@ -65,6 +65,8 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     reason: "Runs when a gateway starts or takes over, in a sweep, or for a command of an operator.",
     statements: [
       "packages/rooms/src/folder.ts: FROM rooms ORDER BY rowid",
+      "packages/rooms/src/folder.ts: FROM in_use WHERE",
+      "packages/rooms/src/folder.ts: SELECT id, epoch, last_seq FROM logs",
       "server/app/commands/backup/database-copies.ts: UPDATE logs",
       "server/app/commands/backup/registry-facts.ts: SELECT * FROM sessions",
       "server/app/commands/backup/registry-facts.ts: size FROM objects",
