@@ -51,6 +51,11 @@ test("the gateway starts from files of one byte per character, which import no p
     const code = await readFile(new URL(file, GATEWAY.folder), "utf8");
     expect(code.match(/[\u0100-\uffff].*|^import .* from "[^.].*/gm)).toBeNull();
     expect(code.includes(pathToFileURL(ROOT).href)).toBe(false);
+    const { sources } = JSON.parse(await readFile(new URL(`${file}.map`, GATEWAY.folder), "utf8")) as { sources: string[] };
+    expect(
+      sources.filter((path) => /node_modules\/(zod|yaml)\//.test(path)),
+      "Load large libraries at their first use",
+    ).toEqual([]);
   }
 });
 

@@ -1,6 +1,6 @@
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
-import { SKILL_FORM } from "../features/skills/uploaded-skill.ts";
+import { SKILL_FORM } from "../features/skills/file-rules.ts";
 import { receiveForm } from "../files/uploads/form-receiver.ts";
 import { signInWith } from "../identity/people/auth/sign-in.ts";
 import { NOT_RELAYED } from "../sessions/event-streams.ts";

@@ -1,6 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { ModelListRequest } from "../../../generated/gateway/types.ts";
-import { listModels, ModelListError } from "../../agents/model/providers/model-list.ts";
 import { addressOf } from "../../agents/model/providers/providers.ts";
 import type { Call } from "../../core/request/call.ts";
 import { type GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -34,6 +33,7 @@ export class ModelListsOperations implements rest.ModelListsOperations<Call> {
     const keyField = body.credential === undefined ? "/apiKey" : "/credential";
     const key = await this.#keyOf(membership.tenantId, body);
     if (key !== null && !isHeader("key", key)) throw rejection(keyField, "The key has a character that HTTP does not allow.");
+    const { listModels, ModelListError } = await import("../../agents/model/providers/model-list.ts");
     const signal = AbortSignal.timeout(LIST_MS);
     try {
       return { status: 200, body: await listModels(body, key, (url, init) => this.#fetch(url, { ...init, signal })) } as const;

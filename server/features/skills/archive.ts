@@ -10,9 +10,9 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { encodingOf, tryDecode } from "../../../packages/text-files/decode-text.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isTopFile, nameDecoder, storedName } from "../../core/util/archive-names.ts";
+import { checkPath, isIgnored, SKILL_FILE } from "./file-rules.ts";
 import { invalidSkill, quoted } from "./invalid-skill.ts";
-import { SKILL_FILE } from "./skill-file.ts";
-import { checkPath, isIgnored, type RawFile } from "./skill-files.ts";
+import type { RawFile } from "./skill-files.ts";
 
 /** Maximum number of entries, including those of operating systems and folders. */
 const MAX_ENTRIES = 20 * LIMITS.skillFiles;

@@ -8,7 +8,7 @@ import { hashOf as hashOfFile, openContent } from "../../files/workspace/version
 import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { readPacked } from "./archive.ts";
-import { SKILL_FILE } from "./skill-file.ts";
+import { SKILL_FILE } from "./file-rules.ts";
 import type { SkillRecord } from "./skill-store.ts";
 
 export interface PlacementOptions {

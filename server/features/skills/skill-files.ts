@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { composedName, isSystemFile } from "../../core/util/archive-names.ts";
+import { SKILL_FILE } from "./file-rules.ts";
 import { invalidSkill, quoted } from "./invalid-skill.ts";
-import { readSkillFile, SKILL_FILE, type SkillHeader } from "./skill-file.ts";
+import { readSkillFile, type SkillHeader } from "./skill-file.ts";
 
 /** An uploaded file. */
 export interface RawFile {
@@ -19,42 +19,7 @@ export interface SkillFiles {
   readonly files: readonly RawFile[];
 }
 
-const GIT_FOLDER = /(^|[/\\])\.git([/\\]|$)/i;
-/** Maximum lengths that file systems support, in bytes. */
-const NAME_BYTES = 255;
-const PATH_BYTES = 1000;
 const SCRIPT = Buffer.from("#!");
-
-/** Whether a file is not part of the skill, but was added by an operating system or by git. */
-export function isIgnored(path: string): boolean {
-  return isSystemFile(path) || GIT_FOLDER.test(path);
-}
-
-/**
- * Checks the path of an uploaded file, and returns it in the form in which it is stored.
- *
- * @throws GatewayError INVALID_MESSAGE
- */
-export function checkPath(given: string): string {
-  if (given.includes("\\")) {
-    throw invalidSkill(`The path ${quoted(given)} has a backslash. Pack the folder with a program that separates folders by "/".`);
-  }
-  if (given.startsWith("/") || /^[A-Za-z]:/.test(given)) {
-    throw invalidSkill(`The path ${quoted(given)} is absolute. Pack the folder of the skill itself.`);
-  }
-  const parts = composedName(given)
-    .split("/")
-    .filter((part) => part !== "" && part !== ".");
-  if (parts.includes("..")) {
-    throw invalidSkill(`The path ${quoted(given)} leads out of the skill. Move the file into its folder, and pack it again.`);
-  }
-  const path = parts.join("/");
-  if (path === "" || /\p{Cc}/u.test(path)) throw invalidSkill(`The file name ${quoted(given)} is not valid. Rename the file.`);
-  if (Buffer.byteLength(path) > PATH_BYTES || parts.some((part) => Buffer.byteLength(part) > NAME_BYTES)) {
-    throw invalidSkill(`The path ${quoted(given)} is too long. Rename the file.`);
-  }
-  return path;
-}
 
 /**
  * Checks the files of a skill and moves them to the top, if they are in a folder. Pure.

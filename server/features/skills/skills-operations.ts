@@ -12,7 +12,7 @@ import { FairQueue } from "../../core/threads/fair-queue.ts";
 import { actorOf } from "../settings/actor.ts";
 import { noProject } from "../settings/project-checks.ts";
 import { listPacked, readPacked } from "./archive.ts";
-import { SKILL_FILE } from "./skill-file.ts";
+import { SKILL_FILE } from "./file-rules.ts";
 import type { SkillFiles } from "./skill-files.ts";
 import type { Scope } from "./skill-settings.ts";
 import type { StoredSkill } from "./skill-store.ts";

@@ -3,8 +3,8 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
 import type { ProvisionSource } from "../../sessions/agent/provisions.ts";
+import { SKILL_FILE } from "./file-rules.ts";
 import { placeSkills } from "./placement.ts";
-import { SKILL_FILE } from "./skill-file.ts";
 import type { SkillsService } from "./skills-service.ts";
 
 export interface SkillsProvisionOptions {

@@ -2,18 +2,10 @@ import { open, readFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { FormLimits } from "../../files/uploads/form-receiver.ts";
 import { unpack } from "./archive.ts";
+import { checkPath, isIgnored, SKILL_FILE } from "./file-rules.ts";
 import { invalidSkill, quoted } from "./invalid-skill.ts";
-import { SKILL_FILE } from "./skill-file.ts";
-import { checkPath, isIgnored, type RawFile, type SkillFiles, skillFiles } from "./skill-files.ts";
-
-/** Limits of a form with a skill. Those of operating systems do not count as its files. */
-export const SKILL_FORM: FormLimits = {
-  files: 2 * LIMITS.skillFiles,
-  fileBytes: LIMITS.skillUnpackedBytes,
-  totalBytes: LIMITS.skillUnpackedBytes,
-};
+import { type RawFile, type SkillFiles, skillFiles } from "./skill-files.ts";
 
 /** First bytes of a ZIP archive, an empty one, and one that was split, in hexadecimal. */
 const ZIP_MARKS = ["504b0304", "504b0506", "504b0708"];
