@@ -22,9 +22,11 @@ test("the index lists every page of the manual", async () => {
   expect(pages.filter((path) => !index.text.includes(`](${path})`))).toEqual(["README.md"]);
 });
 
-test("the headline figures are those of the benchmarks page", async () => {
+test("the headline figures are those of the whole gateway, rounded to two digits", async () => {
   const { text } = await Page.read("docs/reference/benchmarks.md");
-  const figures = [...README.text.matchAll(/([\d,.]+) (?:events|ms|KiB)\b/g)].map(([, figure = ""]) => figure);
-  expect(figures).toHaveLength(3);
-  for (const figure of figures) expect(text).toContain(`| ${figure} `);
+  const figuresOf = (part = "") => [...part.matchAll(/([\d.]+) (ms|MiB)\b/g)];
+  const measured = figuresOf(/## The whole gateway[^#]+/.exec(text)?.[0]);
+  const rounded = measured.map(([, value, unit]) => `${Number(Number(value).toPrecision(2))} ${unit}`);
+  expect(figuresOf(README.text)).toHaveLength(3);
+  for (const [figure] of figuresOf(README.text)) expect(rounded).toContain(figure);
 });
