@@ -4,6 +4,7 @@ import { DatabasePool } from "../../core/storage/database-pool.ts";
 import { lockFolder } from "../../core/storage/folder-lock.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { LogApplier } from "../../core/storage/log-applier.ts";
+import { readCrashedLogs } from "../../core/storage/open-logs.ts";
 import type { Query } from "../database/database.ts";
 import { isUsed } from "../files-folder.ts";
 import { insertSections, type NumberedSection } from "../logs/log-table.ts";
@@ -15,6 +16,13 @@ import { DATA_PARTS } from "./parts.ts";
 
 /** Number of bytes from which sections are sent to PostgreSQL. */
 const INSERT_BYTES = 1024 * 1024;
+
+/** The session logs of a data folder. */
+interface LocalLogs {
+  readonly pool: DatabasePool;
+  readonly applier: LogApplier;
+  readonly mayHaveLostEvents: (sessionId: string) => boolean;
+}
 
 /**
  * Moves the data of a gateway that is stopped into an empty cluster: all of it or nothing. The folder changes only as it does when this
@@ -34,7 +42,8 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
       const [fault] = applier.recover().faults;
       if (fault !== undefined) throw damaged(fault.sessionId, fault.error);
       const tenantIds = tenantsIn(layout);
-      const sessions = await importSessions(query, pool, applier, tenantIds);
+      const mayHaveLostEvents = await readCrashedLogs(layout.openLogs);
+      const sessions = await importSessions(query, { pool, applier, mayHaveLostEvents }, tenantIds);
       pool.close();
       await loadTables(query, { layout, tenantIds });
       options.report("Copying the files …");
@@ -50,14 +59,14 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
 }
 
 /** Returns the number of sessions. */
-async function importSessions(query: Query, pool: DatabasePool, applier: LogApplier, tenantIds: readonly string[]): Promise<number> {
+async function importSessions(query: Query, logs: LocalLogs, tenantIds: readonly string[]): Promise<number> {
   const waiting: NumberedSection[] = [];
   let bytes = 0;
   let count = 0;
   for (const tenantId of tenantIds) {
-    for (const { id: sessionId } of sessionsOf(pool, tenantId)) {
+    for (const { id: sessionId } of sessionsOf(logs.pool, tenantId)) {
       count++;
-      for (const section of sectionsOf(pool, applier, tenantId, sessionId)) {
+      for (const section of sectionsOf(logs, tenantId, sessionId)) {
         waiting.push(section);
         bytes += section.payload.length;
         if (bytes < INSERT_BYTES) continue;
@@ -70,10 +79,10 @@ async function importSessions(query: Query, pool: DatabasePool, applier: LogAppl
   return count;
 }
 
-function* sectionsOf(pool: DatabasePool, applier: LogApplier, tenantId: string, sessionId: string): Generator<NumberedSection> {
+function* sectionsOf({ pool, applier, mayHaveLostEvents }: LocalLogs, tenantId: string, sessionId: string): Generator<NumberedSection> {
   try {
-    // Applies parked events, and begins a new epoch if the database was restored from a backup.
-    if (applier.hydrate(tenantId, sessionId) !== null)
+    // Applies parked events, and begins a new epoch if the database was restored from a backup, or the machine has crashed.
+    if (applier.hydrate(tenantId, sessionId, mayHaveLostEvents(sessionId)) !== null)
       yield* sessionSections(pool.get({ kind: "session", sessionId }), tenantId, sessionId);
   } catch (error) {
     throw damaged(sessionId, toStorageError(error));

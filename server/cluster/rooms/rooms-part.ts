@@ -1,9 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
+import { epochAfterLoss } from "../../../packages/event-log/epoch.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { seqOf } from "../../../packages/rooms/src/core/events.ts";
 import { DatabasePool, type OpenDatabase } from "../../core/storage/database-pool.ts";
 import { Layout } from "../../core/storage/layout.ts";
+import { readCrashedLogs } from "../../core/storage/open-logs.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { applyRoomSection, openRoomLog, selectRoomEvents } from "../../core/storage/room-database.ts";
 import { identityOf } from "../../core/storage/session-database.ts";
@@ -22,6 +24,7 @@ const ADD_EVENTS = "INSERT INTO room_events SELECT $1, * FROM unnest($2::bigint[
 export const ROOMS_PART: DataPart = {
   async import({ dataDir, tenantIds, query, report }) {
     const layout = new Layout(dataDir);
+    const mayHaveLostEvents = await readCrashedLogs(layout.openLogs);
     const pool = new DatabasePool({ layout, capacity: 1, readonly: true });
     let count = 0;
     try {
@@ -32,7 +35,10 @@ export const ROOMS_PART: DataPart = {
         const database = pool.find({ kind: "rooms", tenantId });
         if (database === undefined) continue;
         const logs = database.statement(LOCAL_LOG).all() as LocalLog[];
-        for (const log of logs) await importLog(database, tenantId, log, query);
+        for (const log of logs) {
+          const epoch = mayHaveLostEvents(log.id) ? epochAfterLoss(log.epoch, log.lastSeq) : log.epoch;
+          await importLog(database, tenantId, { ...log, epoch }, query);
+        }
         count += logs.length;
       }
     } finally {

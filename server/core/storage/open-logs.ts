@@ -41,12 +41,7 @@ export class OpenLogs {
   static async read(path: string, sync: DataSync): Promise<OpenLogs> {
     const text = await readIfExists(path);
     const bootId = readBootId();
-    const crashed = new Set<string>();
-    for (const [, key = "", boot] of (text ?? "").matchAll(/^(\w+) ([\w-]+)$/gm)) {
-      if (boot === bootId || boot === RENEWED) crashed.delete(key);
-      else crashed.add(key);
-    }
-    const logs = new OpenLogs(path, sync === "interval" ? bootId : null, crashed);
+    const logs = new OpenLogs(path, sync === "interval" ? bootId : null, crashedKeys(text, bootId));
     if (text !== null) await logs.clear();
     return logs;
   }
@@ -115,6 +110,21 @@ export class OpenLogs {
       throw toStorageError(error);
     }
   }
+}
+
+/** Reads the file of `OpenLogs` without changing it. Returns whether a log needs a new epoch. */
+export async function readCrashedLogs(path: string): Promise<(logId: string) => boolean> {
+  const crashed = crashedKeys(await readIfExists(path), readBootId());
+  return (logId) => crashed.has(keyOf(logId));
+}
+
+function crashedKeys(text: string | null, bootId: string): Set<string> {
+  const crashed = new Set<string>();
+  for (const [, key = "", boot] of (text ?? "").matchAll(/^(\w+) ([\w-]+)$/gm)) {
+    if (boot === bootId || boot === RENEWED) crashed.delete(key);
+    else crashed.add(key);
+  }
+  return crashed;
 }
 
 /** Returns a hash, so that the file has no IDs of a purged tenant. */
