@@ -1,5 +1,5 @@
 import { closeSync, fsyncSync, openSync } from "node:fs";
-import { open } from "node:fs/promises";
+import { open, readdir } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
 
 /** Errors for a path that is gone, for a folder that may only be traversed, and of file systems that cannot sync folders. */
@@ -9,13 +9,23 @@ const NOTHING_TO_SYNC = new Set(["ENOENT", "ENOTDIR", "EACCES", "EPERM", "EINVAL
  * Waits until the content of a file, or the entries of a folder, are on the disk. Never pass a database that this process has open:
  * closing any descriptor of it releases SQLite's locks.
  */
-export async function syncPath(path: string): Promise<void> {
+export async function syncPath(path: string | Buffer): Promise<void> {
   try {
     const file = await open(path, "r");
     await file.sync().finally(() => file.close());
   } catch (error) {
     throwIfFailure(error);
   }
+}
+
+/** Syncs a folder with all its files and folders, one by one. Follows no link. */
+export async function syncTree(folder: Buffer): Promise<void> {
+  for (const entry of (await readdir(folder, { withFileTypes: true, encoding: "buffer" }).catch(throwIfFailure)) ?? []) {
+    const path = Buffer.concat([folder, Buffer.from(sep), entry.name]);
+    if (entry.isDirectory()) await syncTree(path);
+    else if (entry.isFile()) await syncPath(path);
+  }
+  await syncPath(folder);
 }
 
 /** Syncs a path and its folders up to `top`, inclusive. A power cut can otherwise remove a new file despite its synced content. */
@@ -43,6 +53,6 @@ function pathsUpTo(path: string, top: string): string[] {
   return own.startsWith(resolve(top) + sep) ? [own, ...pathsUpTo(dirname(own), top)] : [own];
 }
 
-function throwIfFailure(error: unknown): void {
+function throwIfFailure(error: unknown): undefined {
   if (!NOTHING_TO_SYNC.has((error as NodeJS.ErrnoException).code ?? "")) throw error;
 }

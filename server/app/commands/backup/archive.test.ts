@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
-import { chmod, cp, mkdir, rename, rm, symlink, truncate, utimes, writeFile } from "node:fs/promises";
+import { chmod, cp, type FileHandle, mkdir, open, rename, rm, symlink, truncate, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import Database from "better-sqlite3";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { lockFolder } from "../../../core/storage/folder-lock.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { Storage } from "../../../core/storage/storage.ts";
@@ -210,4 +210,27 @@ onLinux("a sparse file does not fill the disk", async () => {
   await truncate(join(dataDir, WORKSPACE, "sparse"), 20_000_000);
   const { size, blocks } = statSync(join((await restored((await backupOf(dataDir)).file)).dataDir, WORKSPACE, "sparse"));
   expect([size, blocks * 512 < 2_000_000]).toEqual([20_000_000, true]);
+});
+
+test("without the program sync, a restore syncs each file, and changes nothing if that fails", async () => {
+  const dataDir = await folderWith({ [`${WORKSPACE}/file`]: "old" });
+  const { file } = await backupOf(dataDir);
+  const path = join(dataDir, WORKSPACE, "file");
+  await writeFile(path, "new");
+  const handle = await open(path);
+  await handle.close();
+  const synced: number[] = [];
+  const sync = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, "sync").mockImplementation(async function (this: FileHandle) {
+    synced.push((await this.stat()).ino);
+  });
+  vi.stubEnv("PATH", dataDir);
+  onTestFinished(() => {
+    sync.mockRestore();
+    vi.unstubAllEnvs();
+  });
+  sync.mockRejectedValueOnce(new Error("EIO"));
+  await expect(restored(file, dataDir)).rejects.toThrow("EIO");
+  expect(readFileSync(path, "utf8")).toBe("new");
+  await restored(file, dataDir);
+  expect(synced).toEqual(expect.arrayContaining([path, dirname(path), dataDir].map((each) => statSync(each).ino)));
 });

@@ -51,7 +51,7 @@ export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
 }
 
 /** Writes the names in a folder to the disk, on file systems that can. */
-export async function syncFolder(folder: string): Promise<void> {
+async function syncFolder(folder: string): Promise<void> {
   const handle = await open(folder).catch(() => null);
   await handle?.sync().catch(() => undefined);
   await handle?.close();

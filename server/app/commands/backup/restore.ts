@@ -11,15 +11,15 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { join, relative, resolve, sep } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { lockFolder } from "../../../core/storage/folder-lock.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { syncTree, syncUpTo, syncUpToBlocking } from "../../../core/util/sync-files.ts";
 import { socketFolderOf } from "../../../sessions/hosting/host-sockets.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
-import { syncFolder } from "./back-up.ts";
 import { KEY_ENTRIES, REPLACED, STAYING, UNPACKED } from "./folder-rules.ts";
 import type { Manifest } from "./manifest.ts";
 import { type OmittedKey, prepareData } from "./prepare-data.ts";
@@ -78,10 +78,10 @@ export async function restore({ dataDir, file, replaces, signal }: RestoreOption
       ],
       signal,
     );
-    await syncDisk(root);
+    await syncDisk(unpacked);
     signal.throwIfAborted();
     const moved = swap(layout, unpacked, relative(realpathSync(root), realpathSync(file)));
-    await syncFolder(root);
+    await syncUpTo(root, dirname(root));
     // Agents that have outlived the gateway belong to the replaced data.
     await removeTree(socketFolderOf(root));
     return { manifest, keys, ...moved };
@@ -120,9 +120,12 @@ function checkMayReplace({ root, journal, platform, unfinishedRestore }: Layout,
   }
 }
 
-/** Waits until the unpacked files are on the disk. Node can only sync them one by one. */
-function syncDisk(folder: string): Promise<void> {
-  return new Promise((done) => execFile("sync", process.platform === "linux" ? ["-f", folder] : [], () => done()));
+/** Waits until the unpacked files are on the disk. The program `sync` is faster, but may be missing, and waits only on Linux. */
+async function syncDisk(folder: string): Promise<void> {
+  const isSynced =
+    process.platform === "linux" &&
+    (await new Promise<boolean>((done) => execFile("sync", ["-f", folder], (error) => done(error === null))));
+  if (!isSynced) await syncTree(Buffer.from(folder));
 }
 
 /** Moves the data aside, and the unpacked data into its place. @param archive path of the backup, relative to the data folder */
@@ -135,7 +138,9 @@ function swap({ root, unfinishedRestore }: Layout, unpacked: string, archive: st
   const moves = [...leaving.map((name) => [root, replaced, name] as const), ...arriving.map((name) => [unpacked, root, name] as const)];
   const wasUnfinished = existsSync(unfinishedRestore);
   if (leaving.length > 0) mkdirSync(replaced, 0o700);
-  writeFileSync(unfinishedRestore, "", { flush: true });
+  writeFileSync(unfinishedRestore, "");
+  // After a power cut, the marker must exist unless all moves or none have reached the disk.
+  syncUpToBlocking(unfinishedRestore, root);
   for (const [index, [from, to, name]] of moves.entries()) {
     try {
       renameSync(join(from, name), join(to, name));
@@ -147,6 +152,7 @@ function swap({ root, unfinishedRestore }: Layout, unpacked: string, archive: st
       throw new CommandFailure(`${join(from, name)} cannot be moved (${code}). If it is a mount point, restore into a new folder.`);
     }
   }
+  syncUpToBlocking(replaced, root);
   rmSync(unfinishedRestore);
   return { replaced: leaving.length > 0 ? replaced : null, links };
 }
