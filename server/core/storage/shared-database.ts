@@ -1,5 +1,6 @@
 import Database from "better-sqlite3";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { addFunctions } from "./database-files.ts";
 import type { Layout } from "./layout.ts";
 import { OpenDatabase } from "./open-database.ts";
 import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS } from "./schema.ts";
@@ -24,6 +25,9 @@ function openShared(path: string, expected: number): OpenDatabase {
   try {
     const version = Number(database.pragma("user_version", { simple: true }));
     if (version !== expected) throw new StorageError("outdated", "The database has another version than this program.");
+    // The gateway syncs only after its own commits.
+    database.pragma("synchronous = FULL");
+    addFunctions(database);
   } catch (error) {
     database.close();
     throw error;

@@ -91,7 +91,7 @@ function changeRegistry(layout: Layout, tenantId: string, statements: readonly S
 function openAccounts({ root }: Layout): Accounts {
   const path = join(identityFolder(root), DATABASE_FILE);
   if (!existsSync(path)) throw new CommandFailure("This gateway has no accounts of its own: people sign in at another provider.");
-  return new SqliteAccounts(new Database(path, { fileMustExist: true }));
+  return new SqliteAccounts(new Database(path, { fileMustExist: true }).exec("PRAGMA synchronous = FULL"));
 }
 
 /** See `Host.tenant`. */
