@@ -121,3 +121,16 @@ test("routine entries cost all readers one query, and no commit until one has an
   expect(positions).toEqual([{ sequence: 5 }, { sequence: 5 }]);
   expect(warnings).toEqual([]);
 });
+
+test("the readers of a stopped tenant continue at the positions that its registry has then", async () => {
+  const { storage, readers, record, effects } = await openReaders([{ name: "test", read: (_tenantId, entries) => entries.map(effectOf) }]);
+  await record("one");
+  await expect.poll(effects).toEqual(["one"]);
+  await readers.stopTenant("acme");
+  await storage.transact(
+    ACME,
+    ["journal_readers", "journal_sources"].map((table) => ({ sql: `DELETE FROM ${table}`, params: [] })),
+  );
+  readers.openTenant("acme");
+  await expect.poll(effects).toEqual(["one"]);
+});

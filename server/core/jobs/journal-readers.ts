@@ -162,6 +162,11 @@ export class JournalReaders {
   async stopTenant(tenantId: string): Promise<void> {
     await Promise.all([...this.#running].flatMap(([running, owner]) => (owner === tenantId ? [running] : [])));
     await this.#storeMoves(tenantId);
+    // The registry of a stopped tenant may be replaced by an older one.
+    for (const { name } of this.#definitions) {
+      const reading = this.#readings.get(`${name} ${tenantId}`);
+      if (reading !== undefined) reading.position = undefined;
+    }
   }
 
   /** Waits for the readers that are running, and calls none anymore. */
