@@ -1,4 +1,7 @@
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { applyMemorySettings, HEAP_FLAGS } from "./memory.js";
 
 function replacementsOf(changes: object): unknown[] {
@@ -24,4 +27,11 @@ test.each([
   { platform: "win32" },
 ])("a process with %j is not replaced", (changes) => {
   expect(replacementsOf(changes)).toEqual([]);
+});
+
+test("a process that has read its variables from a pipe is not replaced", async () => {
+  const pipe = join(await temporaryFolder(), "variables");
+  execFileSync("mkfifo", [pipe]);
+  expect(replacementsOf({ execArgv: [`--env-file=${pipe}`] })).toEqual([]);
+  expect(replacementsOf({ execArgv: ["--env-file-if-exists", pipe] })).toEqual([]);
 });
