@@ -37,6 +37,7 @@ export class PromptMethods {
     view.sendNotice();
     const running = view.prompts.run(input, cancelled);
     const naming = this.#sessions.nameAfter(input.text, session, caller);
+    view.prompts.precedeResponse(naming);
     const { end, duplicate } = await running;
     // Send the new name before the response, which must be the last message of the turn.
     await naming;

@@ -40,6 +40,7 @@ interface Prompt {
 export class Prompts {
   readonly #options: PromptsOptions;
   readonly #open = new Set<Prompt>();
+  #beforeResponses: Promise<void> = Promise.resolve();
 
   constructor(options: PromptsOptions) {
     this.#options = options;
@@ -117,11 +118,17 @@ export class Prompts {
     if (this.#activeTurn() !== null) await this.#stop();
   }
 
+  /** Makes `finish` wait for work that precedes the response to a prompt. */
+  precedeResponse(work: Promise<void>): void {
+    this.#beforeResponses = Promise.allSettled([this.#beforeResponses, work]).then(() => undefined);
+  }
+
   /** Cancels all turns of this client. Resolves when they have ended. */
   async finish(): Promise<void> {
     const open = [...this.#open];
     for (const prompt of open) this.#cancel(prompt);
     await Promise.allSettled(open.map(({ end }) => end.promise));
+    await this.#beforeResponses;
   }
 
   /** Called when a turn has started. */
