@@ -12,6 +12,8 @@ test("only createSandbox decides that programs run without a sandbox", () => {
   ]);
   expect(filesWith("startBySpawner")).toEqual([
     "server/agents/sandbox/runner/spawner.ts",
+    // Copies a folder while no program runs in it.
+    "server/features/comparisons/runs/run-workspace.ts",
     "server/sessions/git/git-sandboxes.ts",
     // Git on repositories that no session can write.
     "server/sessions/git/git.ts",

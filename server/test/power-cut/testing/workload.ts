@@ -44,7 +44,7 @@ export class Workload {
 
   async start(): Promise<void> {
     const { dataDir, env } = this.#disk;
-    this.#child = fork(new URL("storage.fixture.ts", import.meta.url), [dataDir, this.#sync], { env, execArgv: [] });
+    this.#child = fork(new URL("storage-process.ts", import.meta.url), [dataDir, this.#sync], { env, execArgv: [] });
     await once(this.#child, "message");
   }
 
