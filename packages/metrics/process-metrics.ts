@@ -2,18 +2,17 @@ import { collectDefaultMetrics, type Gauge, type Registry } from "prom-client";
 
 /** Interval at which the delay of the event loop is sampled, in ms. Each sample wakes an idle process. */
 const SAMPLE_MS = 250;
-/** Without a sample since the last scrape, the mean is NaN and the minimum exceeds this number of seconds. */
+/** Without a sample since the last scrape, a statistic is NaN or exceeds this number of seconds. */
 const NO_SAMPLE = 1e9;
 
 /** Registers the usual metrics of a Node.js process. */
 export function collectProcessMetrics(registry: Registry): void {
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: SAMPLE_MS });
-  for (const statistic of ["min", "max", "mean", "p50", "p90", "p99"]) {
+  for (const statistic of ["min", "max", "mean", "stddev", "p50", "p90", "p99"]) {
     const gauge = registry.getSingleMetric(`nodejs_eventloop_lag_${statistic}_seconds`) as Gauge;
     const set = gauge.set.bind(gauge);
     // The library reports the time between two samples, of which only the excess is a delay.
-    Object.assign(gauge, {
-      set: (_labels: unknown, seconds: number) => set(seconds < NO_SAMPLE ? Math.max(0, seconds - SAMPLE_MS / 1000) : 0),
-    });
+    const expected = statistic === "stddev" ? 0 : SAMPLE_MS / 1000;
+    Object.assign(gauge, { set: (_labels: unknown, seconds: number) => set(seconds < NO_SAMPLE ? Math.max(0, seconds - expected) : 0) });
   }
 }
