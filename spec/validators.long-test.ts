@@ -58,6 +58,7 @@ const GATEWAY_DEFAULTS: [string, string, unknown][] = [
   ["NewDelivery", "how", "branch"],
   ["ConfigListParams", "prefix", ""],
   ["ConfigListParams", "limit", 1000],
+  ["NewComparison", "permissions", "ask"],
   ["AcpPromptMeta", "whenBusy", "reject"],
   ["NotificationSettings", "channels", {}],
   ["NotificationSettings", "timeZone", "UTC"],

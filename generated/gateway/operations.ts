@@ -3469,7 +3469,8 @@ export interface SessionPullRequestsOperations<Call> {
 export interface ComparisonsOperations<Call> {
   /**
    * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
-   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created. Also requires
+   * `session:write`.
    */
   readonly create: (input: ComparisonsCreateInput, call: Call) => Promise<ComparisonsCreateResult>;
 

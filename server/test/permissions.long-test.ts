@@ -73,12 +73,15 @@ function codeOf({ code, message }: { code: string; message: string }): string {
     : code;
 }
 
+/** Second permissions, which the descriptions of the endpoints name. */
+const ALSO_NEEDED: Record<string, Permission> = { "POST /api/v1/sessions/{sessionId}/comparisons": "session:write" };
+
 const ENDPOINTS: readonly Ask[] = GATEWAY.operations.map((operation) => {
   const { method, path, permission, authenticated, sessionParameter, parameters, body, takesFiles, stepUp = false } = operation;
   return {
     name: `${method} ${path}`,
     // No role has the authority of an operator.
-    needs: permissions(operation.forOperators ? "operator" : permission),
+    needs: permissions(operation.forOperators ? "operator" : permission, ALSO_NEEDED[`${method} ${path}`]),
     isScoped: sessionParameter !== null,
     isOpenToAll: !authenticated,
     // A write that needs no permission is for people who are no members yet.

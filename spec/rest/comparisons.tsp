@@ -372,7 +372,8 @@ model ComparisonEntries {
 interface Comparisons {
   /**
    * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
-   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created. Also requires
+   * `session:write`.
    */
   @post
   @route("/sessions/{sessionId}/comparisons")

@@ -3479,7 +3479,8 @@ class ComparisonsOperations:
         permissions: Optional[Literal["ask", "allow", "reject"]] = None,
     ) -> Versioned[Comparison]:
         """Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
-        first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
+        first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created. Also requires
+        `session:write`.
 
         `POST /api/v1/sessions/{sessionId}/comparisons`. Requires `session:create`.
 
