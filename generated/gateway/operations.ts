@@ -3501,7 +3501,7 @@ export interface ComparisonsOperations<Call> {
   /** Compares the attempts again. Uses their present files and the repository's present test command. */
   readonly retest: (input: ComparisonsRetestInput, call: Call) => Promise<ComparisonsRetestResult>;
 
-  /** Keeps an attempt. The sessions of the other attempts are archived. */
+  /** Keeps an attempt. The sessions of the other attempts are archived. Also requires `session:write`. */
   readonly keep: (input: ComparisonsKeepInput, call: Call) => Promise<ComparisonsKeepResult>;
 
   /** Stops a comparison. Ends the turns of its attempts and its test runs. */

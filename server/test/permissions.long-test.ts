@@ -250,8 +250,8 @@ test("every endpoint, message and method does for each caller what the table of 
       const may = isOpenToAll || (needs.every((permission) => had.includes(permission)) && !(isForPeople && caller === "key"));
       const refusal = !may ? "FORBIDDEN" : needsRecentSignIn && caller === "old sign-in" ? "STEP_UP_REQUIRED" : null;
       if (isScoped && may && !sessions.has(caller)) sessions.set(caller, await newSession(gateway));
-      // Members may delete their own sessions, so a refusal needs that of somebody else.
-      const other = !may && needs.includes("session:delete") ? await newSession(gateway) : randomUUID();
+      // Members may delete their own sessions, so a refusal needs that of somebody else. A second permission is checked after the lookup.
+      const other = !may && (needs.includes("session:delete") || name in ALSO_NEEDED) ? await newSession(gateway) : randomUUID();
       const code = await send(gateway, token, (isScoped && may ? sessions.get(caller) : undefined) ?? other);
       if (isScoped && may && /delete|archive/i.test(name)) sessions.delete(caller);
       if (refusal === null ? STOPPED.has(code) : code !== refusal) wrong.push(`${name} as ${caller}: ${code}`);

@@ -465,7 +465,7 @@ interface Comparisons {
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE)
   retest(@path comparisonId: ComparisonId, ...IdempotentRequest): Comparison | Problem;
 
-  /** Keeps an attempt. The sessions of the other attempts are archived. */
+  /** Keeps an attempt. The sessions of the other attempts are archived. Also requires `session:write`. */
   @post
   @route("/comparisons/{comparisonId}/keep")
   @permission(Permission.sessionArchive)

@@ -3448,7 +3448,7 @@ export class ComparisonsRest {
   }
 
   /**
-   * Keeps an attempt. The sessions of the other attempts are archived.
+   * Keeps an attempt. The sessions of the other attempts are archived. Also requires `session:write`.
    *
    * Requires `session:archive`. `POST /api/v1/comparisons/{comparisonId}/keep`.
    */

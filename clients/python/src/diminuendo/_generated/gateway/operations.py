@@ -3861,7 +3861,7 @@ class ComparisonsOperations:
         session_id: SessionId,
         idempotency_key: Optional[str] = None,
     ) -> Comparison:
-        """Keeps an attempt. The sessions of the other attempts are archived.
+        """Keeps an attempt. The sessions of the other attempts are archived. Also requires `session:write`.
 
         `POST /api/v1/comparisons/{comparisonId}/keep`. Requires `session:archive`.
 
