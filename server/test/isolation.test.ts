@@ -55,6 +55,7 @@ test("every endpoint answers another tenant's session like one that does not exi
   const before = await settled(gateway, ada, eve);
   const hash = "0".repeat(40);
   const bodies: Record<string, unknown> = {
+    Comparisons: { text: "go", attempts: [{ agentType: "echo" }, { agentType: "echo" }] },
     update: { name: "Mine now" },
     runTurn: { text: "go" },
     steer: { content: "left" },
@@ -93,7 +94,7 @@ test("every endpoint answers another tenant's session like one that does not exi
       for (const query of queries[resource] ?? queries[name] ?? [""]) {
         const response = await gateway.request(method, url + query, {
           token: EVE,
-          ...(["POST", "PATCH", "PUT"].includes(method) ? { body: bodies[name] ?? {} } : {}),
+          ...(["POST", "PATCH", "PUT"].includes(method) ? { body: bodies[resource] ?? bodies[name] ?? {} } : {}),
           headers: { "x-request-id": "same", ...(query === "?afterSeq=0" ? { accept: "text/event-stream" } : {}) },
         });
         const body = await response.text();

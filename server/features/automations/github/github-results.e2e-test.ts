@@ -34,11 +34,14 @@ async function start() {
       return turn.input.text;
     },
     /** Lets the jobs of results that wait or were given up run now. */
-    async hurry(): Promise<void> {
+    async hurry(advanceMs = 0): Promise<void> {
       const waiting = async () =>
         (await connected.api<{ items: { id: string; state: string }[] }>("GET", "/jobs?type=automation.post")).items;
       await expect.poll(waiting, PATIENT).toMatchObject([{ state: expect.not.stringMatching("running") }]);
-      await connected.api("POST", `/jobs/${(await waiting())[0]?.id}/retry`);
+      const [job] = await waiting();
+      // Not earlier, because a job that ends after its next attempt is due continues at once.
+      clock.ahead += advanceMs;
+      await connected.api("POST", `/jobs/${job?.id}/retry`);
     },
   };
 }
@@ -82,7 +85,7 @@ test.each([
 });
 
 test("a request without an answer is repeated only when GitHub cannot be working on it any more", async () => {
-  const { github, threads, clock, automate, answer, outcome, hurry } = await start();
+  const { github, threads, automate, answer, outcome, hurry } = await start();
   const id = await automate({ post: "comment" });
   threads.faults.push(() => null);
   await threads.openIssue(7);
@@ -91,8 +94,7 @@ test("a request without an answer is repeated only when GitHub cannot be working
   const requests = () => github.arrived.filter(({ path }) => path.endsWith("/comments")).map(({ method }) => method);
   await hurry();
   await expect.poll(requests, PATIENT).toEqual(["POST", "GET"]);
-  clock.ahead = 15_000;
-  await hurry();
+  await hurry(15_000);
   await outcome(id, { status: "posted" });
   expect([requests(), threads.threads.get(7)?.comments.length]).toEqual([["POST", "GET", "GET", "POST"], 1]);
 });
