@@ -1790,7 +1790,7 @@ export interface ComparisonEstimate {
 export interface ComparisonEstimateRequest {
   /** Session that the attempts would be forked from. */
   sessionId?: SessionId;
-  /** Repository of a new task. Fails with `INVALID_MESSAGE` together with `sessionId`. */
+  /** Repository of a new task. With `sessionId`, any other than that of the session fails with `NOT_FOUND`. */
   repositoryId?: RepositoryId;
   /** Project of a new task. */
   projectId?: ProjectId;

@@ -1,6 +1,6 @@
 import type { ComparisonEstimate, ComparisonEstimateRequest, NewAttempt } from "../../../generated/gateway/types.ts";
 import { fromMicros, toMicros } from "../../billing/credits.ts";
-import { invalidField } from "../../core/request/gateway-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { checkSettingFields } from "../../core/request/known-fields.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
@@ -60,8 +60,9 @@ export class ComparisonTerms {
   async #repositoryOf(person: Person, { sessionId, repositoryId, projectId }: ComparisonEstimateRequest): Promise<string | undefined> {
     const { sessions, repositories, defaultsOf } = this.#options;
     if (sessionId !== undefined) {
-      if (repositoryId !== undefined) throw invalidField("/repositoryId", "must not be combined with sessionId");
-      return (await sessions.records.findFor(person, sessionId)).record.source?.repositoryId;
+      const own = (await sessions.records.findFor(person, sessionId)).record.source?.repositoryId;
+      if (repositoryId !== undefined && repositoryId !== own) throw new GatewayError("NOT_FOUND", "The session has no such repository.");
+      return own;
     }
     if (repositoryId !== undefined) return found(await repositories.read(person.tenantId, repositoryId), "repository").id;
     return projectId === undefined ? undefined : (await defaultsOf(person.tenantId, projectId)).source?.repositoryId;

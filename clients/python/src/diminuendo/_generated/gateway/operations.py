@@ -3543,7 +3543,7 @@ class ComparisonsOperations:
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
         - session_id: Session that the attempts would be forked from.
-        - repository_id: Repository of a new task. Fails with `INVALID_MESSAGE` together with `sessionId`.
+        - repository_id: Repository of a new task. With `sessionId`, any other than that of the session fails with `NOT_FOUND`.
         - project_id: Project of a new task.
         - attempts: Attempts to start. An agent may occur several times.
         """

@@ -2761,7 +2761,7 @@ class ComparisonEstimateRequest(TypedDict):
     sessionId: NotRequired[SessionId]
     """Session that the attempts would be forked from."""
     repositoryId: NotRequired[RepositoryId]
-    """Repository of a new task. Fails with `INVALID_MESSAGE` together with `sessionId`."""
+    """Repository of a new task. With `sessionId`, any other than that of the session fails with `NOT_FOUND`."""
     projectId: NotRequired[ProjectId]
     """Project of a new task."""
     attempts: list[NewAttempt]
