@@ -20,7 +20,7 @@ function offered(...words: string[]): string[] {
 }
 
 test.each([
-  [["c"], ["chat", "concordance", "completion", "config", "credentials", "cluster"]],
+  [["c"], ["chat", "concordance", "completion", "compare", "config", "credentials", "cluster"]],
   [["sessions", ""], SESSION_COMMANDS],
   [["sessions", "export", "some-id", "--f"], ["--format"]],
   [
