@@ -37,9 +37,9 @@ export class PromptMethods {
     view.sendNotice();
     const running = view.prompts.run(input, cancelled);
     const naming = this.#sessions.nameAfter(input.text, session, caller);
-    view.prompts.precedeResponse(naming);
+    // The client gets the new name before any output of the turn.
+    view.prompts.startAfter(naming);
     const { end, duplicate } = await running;
-    // Send the new name before the response, which must be the last message of the turn.
     await naming;
     const meta: AcpPromptResultMeta = {
       turnId: end.turnId,

@@ -40,7 +40,7 @@ interface Prompt {
 export class Prompts {
   readonly #options: PromptsOptions;
   readonly #open = new Set<Prompt>();
-  #beforeResponses: Promise<void> = Promise.resolve();
+  #preparations: Promise<void> = Promise.resolve();
 
   constructor(options: PromptsOptions) {
     this.#options = options;
@@ -86,6 +86,7 @@ export class Prompts {
     cancelled.addEventListener("abort", () => this.#cancel(prompt), { once: true });
     try {
       await session.scope.admit({ membership: member });
+      await this.#preparations;
       const { turnId, duplicate, begin } = await session.accept(
         {
           type: "run_turn",
@@ -118,9 +119,9 @@ export class Prompts {
     if (this.#activeTurn() !== null) await this.#stop();
   }
 
-  /** Makes `finish` wait for work that precedes the response to a prompt. */
-  precedeResponse(work: Promise<void>): void {
-    this.#beforeResponses = Promise.allSettled([this.#beforeResponses, work]).then(() => undefined);
+  /** Makes the prompts of this tick, and later ones, start their turns after some work. */
+  startAfter(work: Promise<void>): void {
+    this.#preparations = Promise.allSettled([this.#preparations, work]).then(() => undefined);
   }
 
   /** Cancels all turns of this client. Resolves when they have ended. */
@@ -128,7 +129,6 @@ export class Prompts {
     const open = [...this.#open];
     for (const prompt of open) this.#cancel(prompt);
     await Promise.allSettled(open.map(({ end }) => end.promise));
-    await this.#beforeResponses;
   }
 
   /** Called when a turn has started. */

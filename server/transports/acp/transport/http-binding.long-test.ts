@@ -122,7 +122,9 @@ describe("messages", () => {
     while (again.status === 409) again = await client.stream(sessionId);
     again.destroy();
     await again.ended;
-    turn.output.text("two");
+    // Until then, updates still go to the closed stream.
+    const writing = setInterval(() => turn.output.text("two"), 10);
+    await updateOf(main, "agent_message_chunk").finally(() => clearInterval(writing));
     turn.complete();
     expect(await answerTo(main, 2)).toMatchObject({ result: { stopReason: "end_turn" } });
   });
