@@ -14,7 +14,8 @@ import { RELEASED, releasesWith } from "./releases.ts";
 
 const run = promisify(execFile);
 const CHECKOUT = fileURLToPath(new URL("../..", import.meta.url));
-const SDK = join(CHECKOUT, "clients/typescript/src/index.ts");
+/** Sources of the entry points that the programs import. */
+const ENTRIES = { index: "clients/typescript/src/index.ts", view: "clients/typescript/src/view/index.ts" };
 const TSC = join(CHECKOUT, "node_modules/typescript/bin/tsc");
 const COMPILER_OPTIONS = { module: "nodenext", target: "es2024", lib: ["es2024", "dom"], types: [], strict: true, noEmit: true };
 
@@ -24,8 +25,11 @@ test.each(await releasesWith("sdk.md"))("programs written for the SDK of %s comp
   const folder = await temporaryFolder();
   const installed = join(folder, "node_modules/@diminuendo/sdk");
   await mkdir(installed, { recursive: true });
-  await writeFile(join(installed, "package.json"), JSON.stringify({ type: "module", exports: "./index.js" }));
-  for (const file of ["index.js", "index.d.ts"]) await writeFile(join(installed, file), `export * from ${JSON.stringify(SDK)};\n`);
+  await writeFile(join(installed, "package.json"), JSON.stringify({ type: "module", exports: { ".": "./index.js", "./*": "./*.js" } }));
+  for (const [entry, source] of Object.entries(ENTRIES)) {
+    const code = `export * from ${JSON.stringify(join(CHECKOUT, source))};\n`;
+    for (const file of [`${entry}.js`, `${entry}.d.ts`]) await writeFile(join(installed, file), code);
+  }
   const options = { ...COMPILER_OPTIONS, allowImportingTsExtensions: true, exactOptionalPropertyTypes: true };
   await writeFile(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions: options }));
   await writeFile(join(folder, "package.json"), JSON.stringify({ type: "module" }));

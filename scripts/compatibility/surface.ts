@@ -1,12 +1,16 @@
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
+import { join, posix } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import type { Command } from "../../clients/cli/command.ts";
+import { COMMANDS } from "../../clients/cli/commands.ts";
 
 const run = promisify(execFile);
 const CHECKOUT = fileURLToPath(new URL("../..", import.meta.url));
-const PACKAGES = ["clients/typescript", "clients/concordance"];
-const COMMANDS = [
+const PACKAGES = ["clients/typescript", "clients/concordance", "packages/rooms"];
+const PROGRAMS = [
   ["clients/cli/diminuendo.js"],
   ["clients/cli/diminuendo.js", "chat"],
   ["clients/cli/diminuendo.js", "acp"],
@@ -16,13 +20,24 @@ const COMMANDS = [
 
 /** Lists the names that programs, scripts and operators use, apart from the wire protocol, which `npm run spec:diff` checks. */
 export async function readSurface(): Promise<string[]> {
-  const found = await Promise.all([...PACKAGES.map(exportsOf), ...COMMANDS.map(flagsOf), variables(), metrics()]);
-  return [...new Set(found.flat())].sort();
+  const found = await Promise.all([...PACKAGES.map(entriesOf), pythonExports(), ...PROGRAMS.map(flagsOf), variables(), metrics()]);
+  return [...new Set([...found, ...COMMANDS.map(usagesOf)].flat())].sort();
 }
 
-/** Returns the exports of a package, and the members of its classes. */
-async function exportsOf(folder: string): Promise<string[]> {
-  const index = new URL(`../../${folder}/src/index.ts`, import.meta.url);
+/** Returns the entry points of a package, and their exports. */
+async function entriesOf(folder: string): Promise<string[]> {
+  const { exports } = JSON.parse(await readFile(join(CHECKOUT, folder, "package.json"), "utf8")) as { exports: object };
+  const entries = Object.keys(exports).map(async (entry) => {
+    const index = pathToFileURL(join(CHECKOUT, folder, "src", entry, "index.ts"));
+    // Entries without a source file are generated from the spec.
+    const names = existsSync(index) ? await exportsOf(index) : [];
+    return [`${folder} has the entry ${entry}`, ...names.map((name) => `${posix.join(folder, entry)} exports ${name}`)];
+  });
+  return (await Promise.all(entries)).flat();
+}
+
+/** Returns the exports of a module, and the members of its classes. */
+async function exportsOf(index: URL): Promise<string[]> {
   const lists = [...(await readFile(index, "utf8")).matchAll(/export (?:type )?\{([^}]*)\}/g)].flatMap(([, list = ""]) => list.split(","));
   const types = lists
     .map(
@@ -38,7 +53,7 @@ async function exportsOf(folder: string): Promise<string[]> {
   const members = values.flatMap(([name, value]) =>
     typeof value === "function" ? membersOf(value).map((member) => `${name}.${member}`) : [],
   );
-  return [...types, ...values.map(([name]) => name), ...members].map((name) => `${folder} exports ${name}`);
+  return [...types, ...values.map(([name]) => name), ...members];
 }
 
 /** Returns the public members of a class, including inherited ones. */
@@ -46,6 +61,22 @@ function membersOf({ prototype }: { prototype?: object }): string[] {
   if (prototype === undefined || prototype === Object.prototype || prototype === Error.prototype) return [];
   const inherited = membersOf({ prototype: Object.getPrototypeOf(prototype) as object });
   return [...Object.getOwnPropertyNames(prototype).filter((name) => name !== "constructor"), ...inherited];
+}
+
+async function pythonExports(): Promise<string[]> {
+  const source = await readFile(join(CHECKOUT, "clients/python/src/diminuendo/__init__.py"), "utf8");
+  const [, list = ""] = /^__all__ = \[(.*?)\]/ms.exec(source) ?? [];
+  return [...list.matchAll(/\w+/g)].map(([name]) => `clients/python exports ${name}`);
+}
+
+/** Returns a command of `diminuendo` alone, with each of its options, and with each value that an option lists. */
+function usagesOf({ name, options }: Command): string[] {
+  const flags = Object.entries(options).flatMap(([flag, { short, choices = [] }]) => [
+    `--${flag}`,
+    ...(short === undefined ? [] : [`-${short}`]),
+    ...choices.map((choice) => `--${flag} ${choice}`),
+  ]);
+  return [`diminuendo ${name}`, ...flags.map((flag) => `diminuendo ${name} ${flag}`)];
 }
 
 async function flagsOf(command: readonly string[]): Promise<string[]> {
