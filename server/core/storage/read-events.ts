@@ -10,11 +10,11 @@ export function readEvents(
 ): EventRun {
   const rows = database
     .statement("SELECT json FROM events WHERE seq > ? AND seq <= ? ORDER BY seq LIMIT ?")
-    .raw()
-    .iterate(afterSeq, untilSeq, maxCount) as IterableIterator<[string]>;
+    .pluck()
+    .iterate(afterSeq, untilSeq, maxCount) as IterableIterator<string>;
   const texts: string[] = [];
   let total = 0;
-  for (const [stored] of rows) {
+  for (const stored of rows) {
     // Logs written by version 0.1.0 may contain lone surrogates.
     const json = wellFormedJson(stored);
     const bytes = Buffer.byteLength(json);
