@@ -55,7 +55,7 @@ async function main(args: readonly string[]): Promise<number> {
   const all = await loadChecks();
   const mistakes = mistakesIn(all, spec);
   if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
-  const checks = selectChecks(all, options.profiles.length === 0 ? spec.profiles : options.profiles, options.only);
+  const checks = selectChecks(all, options.profiles.length === 0 ? spec.profiles : spec.versionsOf(options.profiles), options.only);
   if (options.list) {
     process.stdout.write(checks.map(({ id, about, covers }) => `${id}\n    ${about}\n    ${covers.join(" ")}\n`).join(""));
     return 0;

@@ -122,6 +122,8 @@ import "./requirements/agent-sign-ins.tsp";
 import "./requirements/agent-sandbox.tsp";
 import "./requirements/agent-reports.tsp";
 import "./requirements/output.tsp";
+import "./requirements/epochs.tsp";
+import "./requirements/forks.tsp";
 import "./requirements/outliving-turns.tsp";
 import "./requirements/file-versions.tsp";
 import "./requirements/checkpoints.tsp";

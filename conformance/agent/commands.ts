@@ -146,6 +146,18 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     await update({ sessionUpdate: "tool_call_update", toolCallId, status: "completed" });
     return undefined;
   },
+  /** Makes a tool call that replaces its content this number of times, 20 ms apart: `progress 30`. */
+  async progress({ update }, rest) {
+    const toolCallId = nextCall();
+    await update({ sessionUpdate: "tool_call", toolCallId, title: "Progress", kind: "other", status: "in_progress", rawInput: { rest } });
+    for (let done = 1; done <= Number(rest); done++) {
+      const text = `${done} of ${rest}`;
+      await update({ sessionUpdate: "tool_call_update", toolCallId, content: [{ type: "content", content: { type: "text", text } }] });
+      await delay(20);
+    }
+    await update({ sessionUpdate: "tool_call_update", toolCallId, status: "completed" });
+    return undefined;
+  },
   async ask({ client, sessionId, say }, rest) {
     const answer = await client.request(methods.client.elicitation.create, {
       mode: "form",

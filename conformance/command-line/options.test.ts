@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { readOptions, UsageError } from "./options.ts";
 
-const GATEWAY = ["gateway-v1", "gateway-v2", "rest-v1", "rest-v2"];
-const ACP = ["acp-v1", "acp-v2"];
-const CONCORDANCE = ["concordance-v1", "concordance-v2"];
+const GATEWAY = ["gateway", "rest"];
+const ACP = ["acp"];
+const CONCORDANCE = ["concordance"];
 const URL_ = ["--url", "http://127.0.0.1:8080"];
 
 test.each<[string[], string[]]>([

@@ -43,6 +43,7 @@ export interface Options {
   tenant: string | null;
   start: string[] | null;
   startConcordance: string[] | null;
+  /** Profiles to check in all their versions, such as `gateway`. Empty if there is no target. */
   profiles: string[];
   only: string[];
   report: "text" | "json" | "junit";
@@ -53,13 +54,6 @@ export interface Options {
 }
 
 const REPORTS = ["text", "json", "junit"] as const;
-
-/** Profiles checked for each kind of address. The next version of a profile (`gateway-v2`) contains the rules added since the last one. */
-const PROFILES = {
-  url: ["gateway-v1", "gateway-v2", "rest-v1", "rest-v2"],
-  acp: ["acp-v1", "acp-v2"],
-  concordance: ["concordance-v1", "concordance-v2"],
-} as const;
 
 /** Parses the command line. @throws UsageError */
 export function readOptions(args: readonly string[]): Options {
@@ -74,9 +68,9 @@ export function readOptions(args: readonly string[]): Options {
   const reported = REPORTS.find((one) => one === report);
   if (reported === undefined) throw new UsageError(`--report must be one of ${REPORTS.join(", ")}.`);
   const profiles = [
-    ...(url !== null || start !== undefined ? PROFILES.url : []),
-    ...(acp !== null || start !== undefined ? PROFILES.acp : []),
-    ...(concordance.length > 0 || startConcordance !== undefined ? PROFILES.concordance : []),
+    ...(url !== null || start !== undefined ? ["gateway", "rest"] : []),
+    ...(acp !== null || start !== undefined ? ["acp"] : []),
+    ...(concordance.length > 0 || startConcordance !== undefined ? ["concordance"] : []),
   ];
   const { help = false, list = false } = values;
   if (profiles.length === 0 && !help && !list)

@@ -10,7 +10,9 @@ import { CHECKPOINT_MUTANTS } from "./checkpoint-mutants.ts";
 import { COMPARISON_MUTANTS } from "./comparison-mutants.ts";
 import { CONCORDANCE_MUTANTS } from "./concordance-mutants.ts";
 import { CONNECTION_MUTANTS } from "./connection-mutants.ts";
+import { EPOCH_MUTANTS } from "./epoch-mutants.ts";
 import { FILE_VERSION_MUTANTS } from "./file-version-mutants.ts";
+import { FORK_MUTANTS } from "./fork-mutants.ts";
 import { FRONT_END_MUTANTS } from "./front-end-mutants.ts";
 import { GATEWAY_LIST_MUTANTS } from "./gateway-list-mutants.ts";
 import { IDENTITY_MUTANTS } from "./identity-mutants.ts";
@@ -75,4 +77,6 @@ export const MUTANTS: readonly Mutant[] = [
   ...NETWORK_MUTANTS,
   ...ACP_MUTANTS,
   ...CONCORDANCE_MUTANTS,
+  ...EPOCH_MUTANTS,
+  ...FORK_MUTANTS,
 ];

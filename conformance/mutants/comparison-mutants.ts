@@ -16,4 +16,10 @@ export const COMPARISON_MUTANTS: readonly Mutant[] = [
     request: (request) =>
       /\/comparisons\/[^/]+\/stop$/.test(request.path) ? { ...request, method: "GET", path: request.path.replace(/\/stop$/, "") } : request,
   })),
+  onHttp({ name: "unproven-failures", rule: "REST-COMPARISON-5", about: "Reports a failure for an attempt that has none." }, () => ({
+    answer: (_request, answer) => ({
+      ...answer,
+      body: JSON.parse(JSON.stringify(answer.body).replaceAll('"provenFailures":[]', '"provenFailures":["base"]')),
+    }),
+  })),
 ];

@@ -21,6 +21,17 @@ function lastBefore(first: string, last: string): FrameHandlers {
   };
 }
 
+/** Sends each event of a type five times, and renumbers the events. */
+function repeating(type: string): FrameHandlers {
+  let seq = 0;
+  return {
+    toClient(frame) {
+      if (frame["seq"] === undefined) return frame;
+      return Array.from({ length: frame["type"] === type ? 5 : 1 }, () => changed(frame, { seq: ++seq }));
+    },
+  };
+}
+
 /** Servers that violate the requirements for the output of agents, and for a turn that follows a stopped one. */
 export const OUTPUT_MUTANTS: readonly Mutant[] = [
   onSocket({ name: "tool-updates-late", rule: "WS-OUTPUT-1", about: "Reports what a tool shows only after its end." }, () =>
@@ -38,6 +49,12 @@ export const OUTPUT_MUTANTS: readonly Mutant[] = [
     if (frame["type"] === "text_delta") return changed(frame, { text: String(frame["text"]).replace(/^\n\n/, "") });
     return frame["type"] === "turn_complete" ? changed(frame, { finalText: String(frame["finalText"]).replaceAll("\n\n", "") }) : frame;
   }),
+  onSocket({ name: "terminal-redraws-unpaced", rule: "WS-REDRAW-1", about: "Sends an event for each redraw of a line." }, () =>
+    repeating("terminal.stream"),
+  ),
+  onSocket({ name: "tool-redraws-unpaced", rule: "WS-REDRAW-2", about: "Sends an event for each content of a tool call." }, () =>
+    repeating("tool_call_update"),
+  ),
   onSocket({ name: "stopping-is-busy", rule: "WS-TURN-END-3", about: "Rejects a turn until the stopped one has ended." }, () => {
     let isStopping = false;
     return {

@@ -81,13 +81,6 @@ export const REST_MUTANTS: readonly Mutant[] = [
       },
     };
   }),
-  onHttp({ name: "fork-takes-all", rule: "REST-FORK-1", about: "A fork contains the whole log, regardless of `seq`." }, () => ({
-    request(request) {
-      if (!request.path.endsWith("/fork")) return request;
-      const { seq: _seq, ...body } = JSON.parse(String(request.body) || "{}") as Record<string, unknown>;
-      return { ...request, body: Buffer.from(JSON.stringify(body)) };
-    },
-  })),
   onHttp({ name: "large-body-other-code", rule: "REST-BODY-1", about: "A body above the size limit fails with the wrong code." }, () => ({
     answer: (_request, answer) =>
       isObject(answer.body) && answer.body["code"] === "MESSAGE_TOO_LARGE"

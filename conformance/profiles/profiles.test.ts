@@ -1,6 +1,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
+import { readOptions } from "../command-line/options.ts";
 import { readSpec } from "../spec/spec.ts";
 
 const spec = await readSpec();
@@ -17,4 +18,9 @@ test("only a version behind the last frozen one takes new rules", () => {
   const next = (profile: string) => profile.replace(/\d+$/, (version) => String(Number(version) + 1));
   const open = new Set(frozen.map(next).filter((profile) => !frozen.includes(profile)));
   expect(spec.profiles.filter((profile) => !frozen.includes(profile) && !open.has(profile))).toEqual([]);
+});
+
+test("a run on both servers checks every version of every profile", () => {
+  const { profiles } = readOptions(["--start", "gateway", "--start-concordance", "concordance"]);
+  expect(spec.versionsOf(profiles)).toEqual(spec.profiles);
 });

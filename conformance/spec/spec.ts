@@ -38,6 +38,11 @@ export class Spec {
     return [...new Set([...this.requirements.values()].map(({ profile }) => profile))];
   }
 
+  /** Returns all versions of some profiles: `gateway-v1` and the later ones for `gateway`. */
+  versionsOf(names: readonly string[]): string[] {
+    return this.profiles.filter((profile) => names.includes(profile.replace(/-v\d+$/, "")));
+  }
+
   #named(name: string): ProtocolModel {
     const protocol = this.document.protocols.find((one) => one.name === name);
     if (protocol === undefined) throw new Error(`The spec has no protocol "${name}".`);

@@ -172,6 +172,9 @@ enum TerminalRules {
   /** After `attach_process`, a connection receives a snapshot with the earlier output of the process, and then its further output. */
   `WS-PROCESS-1`,
 
-  /** If a process listens on a port of the loopback address, `ports.updated` and the list of processes have that port. */
+  /**
+   * If a process listens on a port of the loopback address, `ports.updated` and the list of processes have that port, up to `sessionPorts`
+   * ports.
+   */
   `WS-PORTS-1`,
 }

@@ -20,13 +20,16 @@ enum AccessRules {
   /** With a role of the tenant's own, nobody can change the role of, or remove, a member who has a permission that they lack. */
   `REST-OWN-ROLE-3`,
 
-  /** With `session:delete_own`, members can delete the sessions that they have created, and no others. */
+  /** With `session:delete_own` and without `session:delete`, members can delete the sessions that they have created, and no others. */
   `REST-OWN-SESSION-1`,
 
   /** The own usage of a member contains no turns of others. */
   `REST-OWN-USAGE-1`,
 
-  /** If a tenant has the setting `sessions.approvers`, an approval of a permission request by somebody else fails with `FORBIDDEN`. */
+  /**
+   * If a tenant has the setting `sessions.approvers`, an approval of a permission request by somebody whom it does not include fails with
+   * `FORBIDDEN`.
+   */
   `REST-APPROVER-1`,
 
   /** A deleted invitation cannot be accepted. */
@@ -35,7 +38,7 @@ enum AccessRules {
   /** Nobody can invite with a role that has permissions which they lack. */
   `REST-INVITATION-2`,
 
-  /** Only owners can see and change the sign-in providers of a tenant. */
+  /** Only members with `tenant:admin`, such as owners, can see and change the sign-in providers of a tenant. */
   `REST-SIGN-IN-PROVIDER-1`,
 
   /** No response contains the value of a credential. */
@@ -47,7 +50,7 @@ enum AccessRules {
   /** Only members with the permission `integration:manage` can connect and disconnect services. */
   `REST-INTEGRATION-1`,
 
-  /** A turn that the tenant's balance does not cover fails with `INSUFFICIENT_CREDITS`. */
+  /** Once a tenant has been granted credits, a turn whose reservation its balance does not cover fails with `INSUFFICIENT_CREDITS`. */
   `REST-BILLING-1`,
 
   /** A turn that would exceed a hard limit of the budget fails with `BUDGET_EXCEEDED`. */

@@ -6,12 +6,15 @@ namespace Diminuendo;
 @requirements("gateway-v2")
 enum ActivityRules {
   /**
-   * After the reply to `watch_sessions`, the server sends `session_activity` for each session of the tenant whose turn is running
-   * or queued, then `activity_synced`.
+   * After the reply to `watch_sessions`, the server sends `session_activity` for each session that the caller may see and whose turn is
+   * running or queued, then `activity_synced`.
    */
   `WS-ACTIVITY-1`,
 
-  /** A connection that watches sessions receives `session_activity` when the status of a session changes, without joining it. */
+  /**
+   * A connection that watches sessions receives `session_activity` when the status of a session that it may see changes, without joining
+   * it.
+   */
   `WS-ACTIVITY-2`,
 
   /**

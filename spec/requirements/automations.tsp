@@ -5,7 +5,7 @@ namespace Diminuendo;
 /** Automations and their runs. */
 @requirements("rest-v2")
 enum AutomationRules {
-  /** A run sends the prompt of its automation to an agent, in a turn of the creator, and ends with this turn. */
+  /** A run of an automation without a workflow sends its prompt to an agent, in a turn of the creator, and ends after this turn. */
   `REST-AUTOMATION-1`,
 
   /** Nobody but its creator can change or run an automation. Members with `automation:manage` can pause and delete it. */
@@ -32,6 +32,6 @@ enum AutomationRules {
   /** A run that has not succeeded can be repeated once, by a new run that names it. */
   `REST-AUTOMATION-RETRY-1`,
 
-  /** A queued run does not start while its automation is paused, and starts when it is resumed. */
+  /** A run that was queued before its automation was paused does not start during the pause, and starts when the automation is resumed. */
   `REST-AUTOMATION-PAUSE-1`,
 }

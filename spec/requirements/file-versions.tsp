@@ -15,6 +15,9 @@ enum WorkspaceFileRules {
   /** A workspace file is downloaded byte for byte, as an attachment with `nosniff`. */
   `REST-WORKSPACE-1`,
 
-  /** A save replaces a workspace file only if `If-Match` names its current content. It adds a version, and everyone receives `file_saved`. */
+  /**
+   * A save replaces a workspace file only if `If-Match` names its current content or is `*`. A save that changes the file adds a version,
+   * and everyone in the session receives `file_saved`.
+   */
   `REST-WORKSPACE-2`,
 }

@@ -8,7 +8,10 @@ enum JournalRules {
   /** Each change of a session leaves one entry with its actor and the ID of its request, and a rejected change leaves none. */
   `REST-JOURNAL-1`,
 
-  /** Entries are numbered without gaps, and contain no text that users or agents wrote. */
+  /**
+   * Entries are numbered without gaps, although a caller may not see all of them. They contain no text of prompts or answers, and no names
+   * of sessions.
+   */
   `REST-JOURNAL-2`,
 
   /** Members without `audit:read` receive only entries about sessions, without addresses; other tenants receive none of them. */

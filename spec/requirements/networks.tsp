@@ -21,7 +21,10 @@ enum NetworkRules {
   /** A GET whose `If-None-Match` is `*` or lists the current `ETag`, weak or strong, is answered with 304, that `ETag` and no body. */
   `REST-CACHE-1`,
 
-  /** A write whose `If-None-Match` is `*` or lists the current `ETag` fails with 412 `PRECONDITION_FAILED`, and changes nothing. */
+  /**
+   * A write that takes preconditions, and whose `If-None-Match` lists the current `ETag` or is `*` while the resource exists, fails with
+   * 412 `PRECONDITION_FAILED` and changes nothing.
+   */
   `REST-CACHE-2`,
 
   /** `If-Match` accepts lists of tags, and tags that a proxy has made weak. */

@@ -6,8 +6,8 @@ namespace Diminuendo;
 @requirements("gateway-v2")
 enum InboxRules {
   /**
-   * Whoever runs a session receives `inbox_item` when its agent has waited for an answer for some time, and again, with `closedAt`, when
-   * somebody has answered.
+   * With the default notification settings, whoever has started a turn receives `inbox_item` when its agent has waited for an answer for
+   * some time, and again, with `closedAt`, when somebody has answered.
    */
   `WS-INBOX-1`,
 }

@@ -5,7 +5,10 @@ namespace Diminuendo;
 /** Restored files, and turns that were taken back. */
 @requirements("gateway-v2")
 enum RewindRules {
-  /** After `rewind_session` the conversation and the files are as before the given turn, and the log has all earlier events. */
+  /**
+   * After `rewind_session` the conversation, and the files whose earlier state is stored, are as before the given turn. The log keeps all
+   * events.
+   */
   `WS-REWIND-1`,
 
   /** `rewind_session` and `restore_file` fail with `TURN_IN_PROGRESS` while a turn runs, and change nothing. */

@@ -8,7 +8,10 @@ enum RoomRules {
   /** An event of a room reaches every connection that subscribes to its name, including its sender, and no other. */
   `WS-ROOM-1`,
 
-  /** `join_room` with `afterSeq` is followed by every later event, once and in order, and then by `room_synced`. */
+  /**
+   * `join_room` with `afterSeq` is followed by every later event that the history still has and that the connection subscribes to, once and
+   * in order, and then by `room_synced`.
+   */
   `WS-ROOM-2`,
 
   /** `trigger` fails with `FORBIDDEN` in a room that the connection has not joined. */
@@ -17,7 +20,10 @@ enum RoomRules {
   /** An event that its room does not define fails with `EVENT_NOT_ALLOWED`, and one that violates its schema with `VALIDATION_FAILED`. */
   `WS-ROOM-4`,
 
-  /** An event that is sent again with the same `clientEventId` is confirmed as a duplicate, and not delivered again. */
+  /**
+   * An event that its sender sends again with the same `clientEventId` within `roomRetention` is confirmed as a duplicate, and not
+   * delivered again.
+   */
   `WS-ROOM-5`,
 
   /** `maxSize` counts people, not connections. Somebody beyond it is rejected with `ROOM_FULL`. */

@@ -8,7 +8,10 @@ enum TurnCallRules {
   /** `POST /api/v1/turns` runs a turn in a new or given session, and responds at its end with the agent's last message and the changed files. */
   `REST-TURN-CALL-1`,
 
-  /** With `outputSchema`, a successful response has an `output` that matches it. Otherwise the request fails with `OUTPUT_INVALID`. */
+  /**
+   * With `outputSchema`, a response with status 200 has an `output` that matches it. If no answer of the agent does, the request fails with
+   * `OUTPUT_INVALID`.
+   */
   `REST-TURN-CALL-2`,
 
   /**

@@ -486,8 +486,8 @@ enum ComparisonRules {
   `REST-COMPARISON-1`,
 
   /**
-   * Each attempt runs the prompt with its own agent on its own files. Without a test command, the comparison becomes `ready` with the changes
-   * of each attempt, a `hint`, and no test runs.
+   * Each attempt runs the prompt with its own agent on its own files. Without a test command, the comparison becomes `ready` with a `hint`,
+   * no test runs and, in a git repository, the changes of each attempt.
    */
   `REST-COMPARISON-2`,
 
@@ -496,4 +496,10 @@ enum ComparisonRules {
 
   /** Stopping a comparison stops the turns of its attempts. */
   `REST-COMPARISON-4`,
+
+  /**
+   * `provenFailures` of a tested attempt names the origins of the tests that it fails although they pass with their own code: `base`, or
+   * other attempts that have changed the tests. It names no others.
+   */
+  `REST-COMPARISON-5`,
 }

@@ -182,8 +182,8 @@ interface McpServers {
 @requirements("rest-v2")
 enum McpServerRules {
   /**
-   * The MCP servers of a session include those of its agent, and a fork has the servers of its original. No response contains their
-   * arguments, the values of their variables and headers, or the path of their URL.
+   * The MCP servers of a session include those of its agent, and a fork by default has the servers of its original. No response contains
+   * their arguments, the values of their variables and headers, or the path of their URL.
    */
   `REST-MCP-1`,
 

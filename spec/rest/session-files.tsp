@@ -204,6 +204,6 @@ interface SessionFiles {
 
 @requirements("rest-v2")
 enum PathSearchRules {
-  /** A search by path returns the files and folders of the workspace that match the query, and no others. */
+  /** A search by path returns files and folders of the workspace that match the query, and no others. It may omit ignored folders. */
   `REST-PATHS-1`,
 }

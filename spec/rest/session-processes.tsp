@@ -44,7 +44,10 @@ model SessionProcessEntries {
 /** Processes of sessions. */
 @requirements("rest-v2")
 enum SessionProcessRules {
-  /** A process is listed from its start until it is deleted. Deleting it again fails with `NOT_FOUND`. */
+  /**
+   * A process is listed from its start, at least until it exits or is deleted. A deleted one is not listed, and deleting it again fails
+   * with `NOT_FOUND`.
+   */
   `REST-PROCESS-1`,
 }
 

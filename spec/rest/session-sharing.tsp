@@ -78,6 +78,9 @@ interface PrivateSessions {
 /** Private sessions. */
 @requirements("rest-v2")
 enum PrivateSessionRules {
-  /** For everybody but its creator and its `members`, a private session is in no list, and requests fail as if it did not exist. */
+  /**
+   * For everybody but its creator and its `members`, a private session is not in the list of sessions, and requests below its path fail as
+   * if it did not exist. Administrators can list and open it at separate endpoints.
+   */
   `REST-PRIVATE-1`,
 }

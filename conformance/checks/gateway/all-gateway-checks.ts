@@ -9,6 +9,7 @@ import { LIVENESS_CHECKS } from "./liveness.ts";
 import { MESSAGE_CHECKS } from "./messages.ts";
 import { PAGING_CHECKS } from "./paging.ts";
 import { RATE_CHECKS } from "./rate-limit.ts";
+import { REDRAW_CHECKS } from "./redraws.ts";
 import { REPLAY_CHECKS } from "./replay.ts";
 import { SHUTDOWN_CHECKS } from "./shutdown.ts";
 import { SLOW_READER_CHECKS } from "./slow-reader.ts";
@@ -25,6 +26,7 @@ export const GATEWAY_CHECKS: readonly Check[] = [
   ...MESSAGE_CHECKS,
   ...PAGING_CHECKS,
   ...RATE_CHECKS,
+  ...REDRAW_CHECKS,
   ...REPLAY_CHECKS,
   ...SHUTDOWN_CHECKS,
   ...SLOW_READER_CHECKS,

@@ -1,0 +1,85 @@
+import { execFile } from "node:child_process";
+import { mkdir, writeFile } from "node:fs/promises";
+import { devNull, tmpdir } from "node:os";
+import { promisify } from "node:util";
+import type { Check } from "../../runner/check.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { verifyMatch } from "../../runner/connection.ts";
+import { MissingPrerequisite } from "../../target/target.ts";
+import { TemporaryFolder } from "../../target/temporary-folder.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import { createSession, endOf, join, runTurn, TURN_MS } from "../gateway/session-steps.ts";
+
+const FORK = "REST-FORK-4";
+const FAILURES = "REST-COMPARISON-5";
+
+/** Checks that need a git repository on the gateway's machine. */
+export const REPOSITORY_CHECKS: readonly Check[] = [
+  {
+    id: "rest-v2/repositories/fork-and-compare",
+    covers: [FORK, FAILURES],
+    about: "A fork gets a repository. In its comparisons, only tests that pass with their own code count against an attempt.",
+    needs: { env: { REPOSITORY_ROOTS: `*=${tmpdir()}` } },
+    async run(context) {
+      const folder = await TemporaryFolder.make("repository");
+      try {
+        await createRepository(folder.path);
+        const repository = { kind: "folder", location: folder.path, testCommand: "sh tests/value.sh" };
+        const repositoryId = await create(context, "repositories", repository, "REST-REPOSITORY-2");
+        await checkFailures(context, await forkWithSource(context, repositoryId));
+      } finally {
+        await folder.remove();
+      }
+    },
+  },
+];
+
+/** Returns the ID of the fork. */
+async function forkWithSource(context: CheckContext, repositoryId: string): Promise<string> {
+  const connection = await context.connect();
+  const body = { source: { repositoryId } };
+  const fork = await create(context, `sessions/${await createSession(connection, "echo")}/fork`, body, FORK);
+  await join(connection, fork);
+  // A turn waits for the clone.
+  await endOf(connection, await runTurn(connection, fork, "Hello"));
+  verifyMatch({ content: "one" }, await connection.ask({ type: "read_file", sessionId: fork, path: "value" }, FORK), FORK);
+  const again = await context.request({ method: "POST", path: `/api/v1/sessions/${fork}/fork`, body });
+  verifyMatch({ code: "INVALID_MESSAGE" }, again.body, FORK);
+  return fork;
+}
+
+async function checkFailures(context: CheckContext, sessionId: string): Promise<void> {
+  const connection = await context.connect();
+  await join(connection, sessionId);
+  const compare = async (text: string, expected: JsonObject[]) => {
+    const attempts = [{ agentType: "scripted" }, { agentType: "echo" }];
+    const comparisonId = await create(context, `sessions/${sessionId}/comparisons`, { text, attempts }, FAILURES);
+    await connection.until({ type: "comparison.updated", comparisonId, state: "ready" }, FAILURES, new Map(), TURN_MS);
+    const { body } = await context.request({ method: "GET", path: `/api/v1/comparisons/${comparisonId}` });
+    verifyMatch({ attempts: expected }, body, FAILURES);
+  };
+  const changeTest = "write tests/value.sh grep -q two value";
+  await compare(`${changeTest}\nwrite value two`, [{ provenFailures: ["base"] }, { provenFailures: [{ $is: "uuid" }] }]);
+  await compare(changeTest, [{ provenFailures: [] }, { provenFailures: [] }]);
+}
+
+/** Creates a resource, and returns its ID. */
+async function create(context: CheckContext, path: string, body: JsonObject, rule: string): Promise<string> {
+  const answer = await context.request({ method: "POST", path: `/api/v1/${path}`, body });
+  verifyMatch({ id: { $is: "uuid" } }, answer.body, rule);
+  return String((answer.body as JsonObject)["id"]);
+}
+
+/** Commits a file and a test that it passes. @throws MissingPrerequisite */
+async function createRepository(cwd: string): Promise<void> {
+  await mkdir(`${cwd}/tests`);
+  await writeFile(`${cwd}/value`, "one");
+  await writeFile(`${cwd}/tests/value.sh`, "grep -q one value");
+  const env = { PATH: process.env["PATH"], GIT_CONFIG_SYSTEM: devNull };
+  const identity = ["-c", "user.name=Conformance", "-c", "user.email=conformance@example.com"];
+  for (const command of [["init"], ["add", "."], ["commit", "-m", "Add a value"]]) {
+    await promisify(execFile)("git", [...identity, ...command], { cwd, env }).catch((error: NodeJS.ErrnoException) => {
+      throw error.code === "ENOENT" ? new MissingPrerequisite("The program git.") : error;
+    });
+  }
+}
