@@ -35,11 +35,9 @@ export class PromptMethods {
     }
     const input = { ...promptOf(prompt, view.cwd), ...promptMeta(_meta) };
     view.sendNotice();
-    const running = view.prompts.run(input, cancelled);
     const naming = this.#sessions.nameAfter(input.text, session, caller);
     // The client gets the new name before any output of the turn.
-    view.prompts.startAfter(naming);
-    const { end, duplicate } = await running;
+    const { end, duplicate } = await view.prompts.run(input, cancelled, naming);
     await naming;
     const meta: AcpPromptResultMeta = {
       turnId: end.turnId,

@@ -71,11 +71,13 @@ export class Prompts {
    * Runs a turn, or waits for the existing turn with the same `clientTurnId`.
    *
    * @param cancelled aborted when the client cancels the prompt
+   * @param preparation work that has to settle before this turn starts. Later prompts wait for it too, and so keep their order.
    * @throws GatewayError like `run_turn`; INVALID_STATE or SESSION_NOT_FOUND if the client leaves the session first
    */
   async run(
     { text, attachments, clientTurnId, whenBusy }: PromptInput,
     cancelled: AbortSignal,
+    preparation: Promise<void>,
   ): Promise<{ end: TurnEnd; duplicate: boolean }> {
     const { session, member, onOwnTurn } = this.#options;
     // Editors send the next prompt before the cancelled one has ended. Queue it instead of rejecting it.
@@ -84,6 +86,7 @@ export class Prompts {
     prompt.end.promise.catch(() => undefined);
     this.#open.add(prompt);
     cancelled.addEventListener("abort", () => this.#cancel(prompt), { once: true });
+    this.#preparations = Promise.allSettled([this.#preparations, preparation]).then(() => undefined);
     try {
       await session.scope.admit({ membership: member });
       await this.#preparations;
@@ -117,11 +120,6 @@ export class Prompts {
   async cancelAll(): Promise<void> {
     for (const prompt of this.#open) prompt.isCancelled = true;
     if (this.#activeTurn() !== null) await this.#stop();
-  }
-
-  /** Makes the prompts of this tick, and later ones, start their turns after some work. */
-  startAfter(work: Promise<void>): void {
-    this.#preparations = Promise.allSettled([this.#preparations, work]).then(() => undefined);
   }
 
   /** Cancels all turns of this client. Resolves when they have ended. */
