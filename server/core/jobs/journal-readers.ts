@@ -76,6 +76,9 @@ interface UnreadEntries {
   readonly entries: readonly StoredEntry[];
 }
 
+/** Queries of readers that are woken together, by position. */
+type SharedQueries = Map<number, Promise<StoredEntry[]>>;
+
 /** Maximum number of entries that a reader gets at a time. */
 const BATCH = 200;
 /** Delays before a reader that failed is called again. */
@@ -120,8 +123,6 @@ export class JournalReaders {
   readonly #forget: (() => void)[];
   readonly #unstored = new Map<Reading, UnstoredMove>();
   #storeTimer: NodeJS.Timeout | undefined;
-  /** Queries of the readers that `#wakeAll` is waking, by position. Later readers must not use them: they could lack new entries. */
-  #sharedQueries: Map<number, Promise<StoredEntry[]>> | undefined;
   #isClosing = false;
 
   constructor(options: JournalReadersOptions) {
@@ -181,9 +182,8 @@ export class JournalReaders {
 
   /** Wakes the readers together, so that their queries share round trips. */
   #wakeAll(tenantId: string): void {
-    this.#sharedQueries = new Map();
-    for (const definition of this.#definitions) this.#wake(tenantId, definition);
-    this.#sharedQueries = undefined;
+    const queries: SharedQueries = new Map();
+    for (const definition of this.#definitions) this.#wake(tenantId, definition, queries);
   }
 
   /** Announces the entries that a reader on any gateway has read. */
@@ -199,7 +199,7 @@ export class JournalReaders {
     this.#running.set(announcing, tenantId);
   }
 
-  #wake(tenantId: string, definition: ReaderDefinition): void {
+  #wake(tenantId: string, definition: ReaderDefinition, queries?: SharedQueries): void {
     const key = `${definition.name} ${tenantId}`;
     let reading = this.#readings.get(key);
     if (reading === undefined) {
@@ -210,17 +210,20 @@ export class JournalReaders {
     reading.hasNews = true;
     // After a failure, its timer decides.
     if (reading.isRunning || reading.timer !== undefined || this.#isClosing) return;
-    const running = this.#follow(tenantId, definition, reading).finally(() => this.#running.delete(running));
+    const running = this.#follow(tenantId, definition, reading, queries).finally(() => this.#running.delete(running));
     this.#running.set(running, tenantId);
   }
 
   /** Calls a reader until it has seen all entries. */
-  async #follow(tenantId: string, definition: ReaderDefinition, reading: Reading): Promise<void> {
+  async #follow(tenantId: string, definition: ReaderDefinition, reading: Reading, firstQueries?: SharedQueries): Promise<void> {
     reading.isRunning = true;
+    let queries = firstQueries;
     try {
       while (reading.hasNews && !this.#isClosing && (this.#options.isActive?.(tenantId) ?? true)) {
         reading.hasNews = false;
-        const count = await this.#readNext(tenantId, definition, reading);
+        const count = await this.#readNext(tenantId, definition, reading, queries);
+        // Their results lack the entries that were added since.
+        queries = undefined;
         if (count === BATCH) reading.hasNews = true;
         reading.backoff.reset();
       }
@@ -237,10 +240,15 @@ export class JournalReaders {
   }
 
   /** Passes the next entries to a reader. Returns their number; `BATCH` if there may be more. */
-  async #readNext(tenantId: string, { name, read, announcer }: ReaderDefinition, reading: Reading): Promise<number> {
+  async #readNext(
+    tenantId: string,
+    { name, read, announcer }: ReaderDefinition,
+    reading: Reading,
+    queries?: SharedQueries,
+  ): Promise<number> {
     const { storage } = this.#options;
     const registry = { kind: "registry", tenantId } as const;
-    const { after, entries } = await this.#unread(tenantId, name, reading);
+    const { after, entries } = await this.#unread(tenantId, name, reading, queries);
     const last = entries.at(-1);
     if (last === undefined) return 0;
     const isAnnounced = announcer !== undefined && entries.some(({ type }) => type.startsWith(announcer.prefix));
@@ -268,15 +276,15 @@ export class JournalReaders {
     return entries.length;
   }
 
-  async #unread(tenantId: string, name: string, { position }: Reading): Promise<UnreadEntries> {
+  async #unread(tenantId: string, name: string, { position }: Reading, queries?: SharedQueries): Promise<UnreadEntries> {
     const { storage } = this.#options;
     const registry = { kind: "registry", tenantId } as const;
     if (position === undefined) {
       const entries = await storage.query<StoredEntry & { read_until: number }>(registry, UNREAD, [name, name]);
       return { after: entries[0]?.read_until ?? 0, entries };
     }
-    const query = this.#sharedQueries?.get(position) ?? storage.query<StoredEntry>(registry, FOLLOWING, [position]);
-    this.#sharedQueries?.set(position, query);
+    const query = queries?.get(position) ?? storage.query<StoredEntry>(registry, FOLLOWING, [position]);
+    queries?.set(position, query);
     return { after: position, entries: await query };
   }
 
