@@ -1,7 +1,8 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Layout } from "../../core/storage/layout.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
+import { directOrPooled } from "./direct-call.ts";
 import { nullIfMissing } from "./workspace-path.ts";
 
 /** A skill that the gateway has placed in a workspace. Its folder is not versioned, because users and agents did not write it. */
@@ -17,9 +18,10 @@ export interface PlacedSkill {
 }
 
 export async function readPlacedSkills(layout: Layout, sessionId: string): Promise<readonly PlacedSkill[]> {
-  // Most sessions have none. On a local disk, this check costs far less than a read that fails.
-  if (layout.hasLocalFiles && !existsSync(layout.placedSkills(sessionId))) return [];
-  const text = await readFile(layout.placedSkills(sessionId), "utf8").catch(nullIfMissing);
+  const path = layout.placedSkills(sessionId);
+  // Most sessions have none, and the check costs far less than a read that fails.
+  const direct = () => (existsSync(path) ? readFileSync(path, "utf8") : null);
+  const text = await directOrPooled(layout.hasLocalFiles, direct, () => readFile(path, "utf8")).catch(nullIfMissing);
   return text === null ? [] : (JSON.parse(text) as PlacedSkill[]);
 }
 
