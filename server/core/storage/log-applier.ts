@@ -157,7 +157,7 @@ export class LogApplier {
    */
   applySession(sessionId: string): boolean {
     this.#deletions.check(sessionId);
-    const [fault] = this.#applyWhile(([id]) => id === sessionId);
+    const [fault] = this.#apply(this.#backlogsOf([sessionId]));
     if (fault !== undefined && fault.error.failure !== "full") throw fault.error;
     return fault === undefined;
   }
@@ -198,10 +198,7 @@ export class LogApplier {
 
   /** Applies the pending events of all sessions, at least of one, until `performance.now()` reaches the deadline. */
   applyAll(deadline = Number.POSITIVE_INFINITY): Fault[] {
-    const faults = this.#applyWhile(
-      () => true,
-      () => performance.now() < deadline,
-    );
+    const faults = this.#apply([...this.#backlogs], deadline);
     return [...faults, ...this.rooms.applyAll(deadline)];
   }
 
@@ -218,9 +215,17 @@ export class LogApplier {
 
   /** Updates the registries from the pending events that journals, credits and the states of sessions depend on. */
   applyUrgent(): Fault[] {
-    const urgent = [...this.#backlogs].filter(([sessionId]) => this.#urgent.has(sessionId));
+    const urgent = this.#backlogsOf(this.#urgent);
     this.#urgent.clear();
     return [...Map.groupBy(urgent, ([, { tenantId }]) => tenantId)].flatMap(([tenantId, backlogs]) => this.#register(tenantId, backlogs));
+  }
+
+  /** Returns the backlogs of those sessions that have one. */
+  #backlogsOf(sessionIds: Iterable<string>): [string, Backlog][] {
+    return [...sessionIds].flatMap((sessionId): [string, Backlog][] => {
+      const backlog = this.#backlogs.get(sessionId);
+      return backlog === undefined ? [] : [[sessionId, backlog]];
+    });
   }
 
   #register(tenantId: string, backlogs: readonly [string, Backlog][]): Fault[] {
@@ -241,17 +246,15 @@ export class LogApplier {
       return [{ sessionId: "", tenantId, error: toStorageError(error) }];
     }
     for (const [sessionId, backlog] of pending) if (!behind.has(sessionId)) backlog.registered = backlog.sections.length;
-    return this.#applyWhile(([sessionId]) => behind.has(sessionId));
+    return this.#apply(this.#backlogsOf(behind));
   }
 
   /** Applies the events whose delay has passed, session by session, until `performance.now()` reaches the deadline. */
   applyUntil(deadline: number, now = performance.now()): Fault[] {
     const usualDelay = now - this.#lastAddedAt >= QUIET_MS ? 0 : DELAY_MS;
     const delay = this.#isCrowded ? CROWDED_DELAY_MS : usualDelay;
-    const faults = this.#applyWhile(
-      ([, { since, bytes }]) => now - since >= delay || bytes >= PORTION_BYTES,
-      () => performance.now() < deadline,
-    );
+    const due = [...this.#backlogs].filter(([, { since, bytes }]) => now - since >= delay || bytes >= PORTION_BYTES);
+    const faults = this.#apply(due, deadline);
     // Rooms get as much time as sessions, so that neither can keep the other waiting.
     return [...faults, ...this.rooms.applyAll(performance.now() + deadline - now)];
   }
@@ -280,7 +283,7 @@ export class LogApplier {
 
   /** Brings all registries up to date. Opens only the databases of sessions with a turn that has not started, which count the queue. */
   #applyToRegistries(): Fault[] {
-    const faults = this.#applyWhile(([, { sections }]) => hasUnstartedTurn(sections.map(({ section }) => section)));
+    const faults = this.#apply([...this.#backlogs].filter(([, { sections }]) => hasUnstartedTurn(sections.map(({ section }) => section))));
     const tenantIds = new Set([...this.#backlogs.values()].map(({ tenantId }) => tenantId));
     return [
       ...faults,
@@ -342,10 +345,11 @@ export class LogApplier {
     }
   }
 
-  #applyWhile(include: (entry: [string, Backlog]) => boolean, shouldContinue: () => boolean = () => true): Fault[] {
+  /** Applies backlogs, at least one, until `performance.now()` reaches the deadline. */
+  #apply(backlogs: readonly [string, Backlog][], deadline = Number.POSITIVE_INFINITY): Fault[] {
     const faults: Fault[] = [];
     const written = new Map<string, ProjectedSession[]>();
-    for (const [sessionId, backlog] of [...this.#backlogs].filter(include)) {
+    for (const [sessionId, backlog] of backlogs) {
       try {
         const projected = this.#write(sessionId, backlog);
         if (projected === undefined) this.#release(sessionId);
@@ -356,7 +360,7 @@ export class LogApplier {
       } catch (error) {
         faults.push(this.#failed(sessionId, backlog, toStorageError(error)));
       }
-      if (!shouldContinue()) break;
+      if (performance.now() >= deadline) break;
     }
     for (const [tenantId, sessions] of written) faults.push(...this.#project(tenantId, sessions));
     return faults;
