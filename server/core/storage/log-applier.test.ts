@@ -151,3 +151,18 @@ test("the end of a turn reaches the journal at once and only once, while other e
   expect(stage.rows()).toMatchObject([{ last_seq: 2 }, { last_seq: 1 }]);
   expect(entries()).toHaveLength(1);
 });
+
+test("a turn costs one commit of the registry, and a second one only if the queue has changed", async () => {
+  const stage = await WriterStage.set();
+  const sessionId = await stage.session();
+  const queued = { ...events(sessionId, 0), kind: SECTION.turn, texts: ['{"turnId":"next","text":"go","userId":"ada","position":1}'] };
+  let commits = 0;
+  stage.registry.onCommit = () => void commits++;
+  stage.applier.ingest(await stage.write(0, [turnEnd(sessionId, 1)]));
+  expect([...stage.applier.applyUrgent(), ...stage.applier.applyAll()]).toEqual([]);
+  expect([commits, stage.applier.backlogBytes]).toEqual([1, 0]);
+  stage.applier.ingest(await stage.write(1, [turnEnd(sessionId, 3), queued]));
+  expect([...stage.applier.applyUrgent(), ...stage.applier.applyAll()]).toEqual([]);
+  expect(commits).toBe(3);
+  expect(stage.rows()).toMatchObject([{ last_seq: 4, queued_turns: 1 }]);
+});

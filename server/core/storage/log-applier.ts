@@ -1,5 +1,6 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { epochAfterLoss } from "../../../packages/event-log/epoch.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/wal-format.ts";
@@ -366,15 +367,21 @@ export class LogApplier {
     return faults;
   }
 
-  /** Writes the events of a session to its database. Returns undefined if the session was deleted. */
+  /**
+   * Writes the events of a session to its database.
+   *
+   * @returns the data for the registry; undefined if the registry has it already, or if the session was deleted
+   */
   #write(sessionId: string, backlog: Backlog): ProjectedSession | undefined {
-    if (this.#registered(backlog.tenantId, sessionId) === undefined) return undefined;
+    const registered = this.#registered(backlog.tenantId, sessionId);
+    if (registered === undefined) return undefined;
     const row = applySections(
       this.#pool.get({ kind: "session", sessionId }),
       () => this.#sessionRow(backlog.tenantId, sessionId),
       backlog.sections.map(({ section }) => section),
     );
-    return this.#projected(sessionId, row);
+    const projected = this.#projected(sessionId, row);
+    return backlog.registered === backlog.sections.length && isDeepStrictEqual(projected, registered) ? undefined : projected;
   }
 
   #project(tenantId: string, sessions: readonly ProjectedSession[]): Fault[] {
@@ -409,7 +416,7 @@ export class LogApplier {
     return createSession(database, sessionId, tenantId, epoch);
   }
 
-  #projected(sessionId: string, row: SessionRow): ProjectedSession {
+  #projected(sessionId: string, { fileIdentity: _, ...row }: SessionRow): ProjectedSession {
     return { ...row, sessionId, queuedTurns: countQueuedTurns(this.#pool.get({ kind: "session", sessionId })) };
   }
 
