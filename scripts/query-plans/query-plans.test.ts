@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { folderStorage } from "../../packages/rooms/src/folder.ts";
 import type { AuditName } from "../../server/core/modules/module.ts";
 import { changeIndex } from "../../server/features/search/sqlite/index-file.ts";
+import { storeVectors } from "../../server/features/search/sqlite/vectors.ts";
 import { IdentityProcess } from "../../server/test/fixtures/identity-process.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { auditNames, auditTexts } from "./composed-statements.ts";
@@ -16,7 +17,7 @@ import { ownershipProblems } from "./table-owners.ts";
 /** Returns a function that lists the databases which the statements of a file may be meant for, the likeliest first. */
 async function openSchemas(): Promise<(path: string) => Database.Database[]> {
   const [folder, identity] = await Promise.all([temporaryFolder(), IdentityProcess.start()]);
-  await changeIndex(join(folder, "search.db"), () => undefined);
+  await changeIndex(join(folder, "search.db"), (index) => storeVectors(index, { tenantId: "acme", model: "any", vectors: [] }));
   await folderStorage(folder).close?.();
   const [search, embedded, accounts] = [
     openSchema(join(folder, "search.db")),

@@ -99,7 +99,7 @@ function savedFiles(session: OpenDatabase, afterSeq: number, untilSeq: number): 
 
 /** Returns the separated text of the turn that ends at an event. The final event of a failed turn does not contain its text. */
 function answerOf(session: OpenDatabase, { seq, text }: Pick<Message, "seq" | "text">, hasFailed: boolean): string {
-  if (!hasFailed && [STREAMED, SEPARATED_TURNS].some((sql) => session.statement(sql).get(seq, seq) === undefined)) return text;
+  if (!hasFailed && [SEPARATED_TURNS, STREAMED].some((sql) => session.statement(sql).get(seq, seq) === undefined)) return text;
   const parts = session.statement(TURN_PARTS).pluck().all(seq, seq, LIMITS.eventBytes) as string[];
   return separate(parts) ?? (hasFailed ? parts.join("") : text);
 }

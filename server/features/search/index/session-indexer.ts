@@ -7,7 +7,7 @@ import { markAttachments } from "./attachments.ts";
 import { BLANK, type Document, SESSIONS, sessionAudience } from "./document.ts";
 import type { RunSql } from "./engine.ts";
 import { type Reading, readConversation, readPosition } from "./read-conversation.ts";
-import type { SourceDocuments } from "./source-documents.ts";
+import { OF_SOURCE, type SourceDocuments } from "./source-documents.ts";
 
 /** State of a session after some of its changes were indexed. */
 export type SessionProgress =
@@ -35,7 +35,7 @@ type Position = { readonly seq: number } & Pick<Reading, "resumeSeq">;
 
 const START: Position = { seq: 0, resumeSeq: null };
 const NOTHING: Reading = { keptSeq: 0, readSeq: 0, resumeSeq: null, messages: [], hasMore: false, lastSeq: 0 };
-const OUTDATED = "SELECT seq FROM documents WHERE source = ? AND seq > ? ORDER BY seq LIMIT 1";
+const OUTDATED = `SELECT seq ${OF_SOURCE} AND seq > ? ORDER BY seq LIMIT 1`;
 const SAVE = `
   INSERT INTO sessions (source, seq, stamp) VALUES (?, ?, ?) ON CONFLICT (source) DO UPDATE SET seq = excluded.seq, stamp = excluded.stamp`;
 

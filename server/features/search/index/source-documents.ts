@@ -6,6 +6,9 @@ import type { DocumentWriter, RunSql } from "./engine.ts";
 /** Number of documents that are removed at a time, and the length of their texts. Overwriting words takes much longer than adding them. */
 const REMOVED = { documents: 20, length: 20_000 };
 
+/** The documents of a source. Without the cast, SQLite compiles the statement again for each value, which takes twenty times as long. */
+export const OF_SOURCE = "FROM documents WHERE source = CAST(? AS TEXT)";
+
 /** Changes the documents that an index has of each source. */
 export class SourceDocuments {
   readonly #index: RunSql;
@@ -22,7 +25,7 @@ export class SourceDocuments {
 
   /** Removes some documents of a source whose `seq` is in a range. Returns whether more are left. */
   async removeSome(source: string, firstSeq: number, lastSeq = Number.MAX_SAFE_INTEGER): Promise<boolean> {
-    const sql = `SELECT * FROM documents WHERE source = ? AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ${REMOVED.documents + 1}`;
+    const sql = `SELECT * ${OF_SOURCE} AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ${REMOVED.documents + 1}`;
     const found = await this.#index<StoredDocument>(sql, source, firstSeq, lastSeq);
     const removed: StoredDocument[] = [];
     let length = 0;
@@ -39,7 +42,7 @@ export class SourceDocuments {
   async replace(source: string, documents: readonly Document[]): Promise<void> {
     const keyOf = (document: Document) => JSON.stringify(valuesOf(document));
     const missing = new Map(documents.map(storable).map((document) => [keyOf(document), document]));
-    const stored = await this.#index<StoredDocument>("SELECT * FROM documents WHERE source = ? AND seq = 0", source);
+    const stored = await this.#index<StoredDocument>(`SELECT * ${OF_SOURCE} AND seq = 0`, source);
     await this.#writer.remove(stored.filter((document) => !missing.delete(keyOf(document))));
     await this.#writer.add(source, [...missing.values()]);
   }

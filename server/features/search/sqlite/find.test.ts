@@ -43,6 +43,12 @@ test("a snippet shows the place with the most words of the query, in one line", 
   ]);
 });
 
+test("a hash adds one word to the index, and a name with a number also its parts", async () => {
+  const { path } = await indexTexts(["3fa9c1e07b52d4 ed25519"]);
+  const terms = ["25519", "3fa9c1e07b52d4", "ed25519"];
+  expect(readRows(path, "SELECT term FROM vocabulary ORDER BY term")).toEqual(terms.map((term) => ({ term })));
+});
+
 test("a text is searched up to its limit", async () => {
   const start = "x ".repeat(LIMITS.searchTextLength / 2 - 2);
   const { page } = await indexTexts([`${start}last`, `${start} past`]);

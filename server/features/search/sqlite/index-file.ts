@@ -5,12 +5,8 @@ import { OpenDatabase } from "../../../core/storage/open-database.ts";
 import { openSnapshot } from "../../../core/storage/read-database.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import { FORMAT, type RunSql } from "../index/engine.ts";
-import { TYPES_WITHOUT_VECTOR } from "../index/vectors.ts";
 import { decodeRow, USUAL_AUDIENCE } from "./stored-document.ts";
 import { secureDelete, termTable } from "./word-tables.ts";
-
-/** Condition on documents. */
-export const GETS_VECTOR = `type NOT IN ('${TYPES_WITHOUT_VECTOR.join("', '")}')`;
 
 const SCHEMA = `
   -- One row.
@@ -55,7 +51,6 @@ const SCHEMA = `
     text ANY NOT NULL
   ) STRICT;
   CREATE INDEX documents_by_source ON stored_documents (source, seq);
-  CREATE INDEX documents_with_vector ON stored_documents (id) WHERE ${GETS_VECTOR};
   CREATE VIEW documents AS SELECT id, path AS source, type, coalesce(subject, path) AS subject, seq, time,
     coalesce(audience, '${USUAL_AUDIENCE}') AS audience, agentType, projectId, userId, turnId, role, title, text
   FROM stored_documents LEFT JOIN sources ON number = stored_documents.source;

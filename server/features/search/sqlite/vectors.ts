@@ -1,10 +1,11 @@
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import type { EmbeddedText, IndexCalls, Meaning } from "../index/calls.ts";
 import type { StoredDocument } from "../index/document.ts";
-import { BATCH, CANDIDATES, embeddedTextOf, MAX_VECTORS, nearestFirst, quantize } from "../index/vectors.ts";
-import { GETS_VECTOR } from "./index-file.ts";
+import { BATCH, CANDIDATES, embeddedTextOf, MAX_VECTORS, nearestFirst, quantize, TYPES_WITHOUT_VECTOR } from "../index/vectors.ts";
 import { dropKeptVectors } from "./kept-vectors.ts";
 
+/** Condition on documents. */
+const GETS_VECTOR = `type NOT IN ('${TYPES_WITHOUT_VECTOR.join("', '")}')`;
 const LAST_TOO_OLD = `SELECT id FROM stored_documents WHERE ${GETS_VECTOR} ORDER BY id DESC LIMIT 1 OFFSET ?`;
 const WITHOUT_VECTOR = `
   SELECT id, type, title, text FROM stored_documents
@@ -21,6 +22,8 @@ export function storeVectors(
   { model, vectors }: IndexCalls["embed"]["request"],
   maxVectors = MAX_VECTORS,
 ): EmbeddedText[] {
+  // Without a model, it would only take space.
+  index.execute(`CREATE INDEX IF NOT EXISTS documents_with_vector ON stored_documents (id) WHERE ${GETS_VECTOR}`);
   const isNewModel = index.statement("UPDATE progress SET model = ?, embedded = 0 WHERE model <> ?").run(model, model).changes > 0;
   const isRebuilt = index.statement("UPDATE progress SET embedded = 0 WHERE embedded < 0").run().changes > 0;
   if (isNewModel) dropKeptVectors(index);

@@ -11,6 +11,8 @@ export const FOUND: [query: string, marked: string][] = [
   ["fs.createReadStream(", "[fs].[createReadStream](path)"],
   ["parseHttpHeader", "def [parse]_[http]_[header]():"],
   ["parse_xml_node", "call [parseXMLNode] twice"],
+  ["3fa9c1e", "commit [3fa9c1e]07b52d4"],
+  ["07b52", "commit 3fa9c1e[07b52]d4"],
   ["id", "the user[Id] field"],
   ["src/app/main.ts", "see [src]/[app]/[main].[ts]:12"],
   ["c++", "written in [C]++ today"],

@@ -30,6 +30,8 @@ const ASCII_PUNCTUATION = /[\p{ASCII}--[a-z0-9]]/gv;
 /** Places at which a name in code has a new part: `read|Stream`, `HTTP|Server`, `utf|8`. Zero-width spaces and non-joiners also separate parts. */
 const PART_BOUNDARY = /[\u200b\u200c]|(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lu})(?=\p{Lu}\p{Ll}{2})|(?<=\p{L})(?=\p{N})|(?<=\p{N})(?=\p{Lu})/u;
 const MAY_HAVE_PARTS = /.[\p{Lu}\p{N}\u200b\u200c]/u;
+/** Hexadecimal digits with letters between numbers, as in hashes and UUIDs. Their parts mean nothing, and each would be a new word. */
+const HASH = /^[a-f]*\d+[a-f]+\d[\da-f]*$/;
 
 /** Removes case and accents from a word. Pure. */
 export function foldWord(word: string): string {
@@ -66,7 +68,7 @@ function isAlphanumeric(code: number): boolean {
 
 /** Returns the folded parts of a name like `createReadStream`; none if it has only one. Pure. */
 export function partsOf({ text, isUnspaced }: Word): string[] {
-  if (isUnspaced || !MAY_HAVE_PARTS.test(text)) return [];
+  if (isUnspaced || !MAY_HAVE_PARTS.test(text) || HASH.test(text)) return [];
   const parts = text.split(PART_BOUNDARY);
   return parts.length === 1 ? [] : parts.map(foldWord).filter((part) => part !== "");
 }
