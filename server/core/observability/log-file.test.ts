@@ -46,7 +46,10 @@ onLinux("a log on a pipe uses no thread until its reader is behind, never blocks
   const child = spawn(process.execPath, ["--input-type=module", "--eval", PROGRAM], { stdio: ["ignore", "pipe", "inherit", "ipc"] });
   onTestFinished(() => void child.kill("SIGKILL"));
   const input = child.stdout as Readable;
-  const usesThread = async (text: string) => child.send(text) && (await once(child, "message")).flat().includes("FSReqCallback");
+  const usesThread = async (text: string) => {
+    child.send(text);
+    return (await once(child, "message")).flat().includes("FSReqCallback");
+  };
   const texts = ["first", "€".repeat(200_000), "behind"] as const;
   expect([await usesThread(texts[0]), await usesThread(texts[1])]).toEqual([false, true]);
   await usesThread(texts[2]);
