@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
-import { readFile, realpath, stat } from "node:fs/promises";
+import { realpath, stat } from "node:fs/promises";
 import { homedir, hostname } from "node:os";
 import { isAbsolute, resolve } from "node:path";
+import { readBootId } from "../../packages/event-log/boot-id.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import { knownAgentOf } from "../agents/known-agents.ts";
 import { AgentError } from "../agents/runtime/agent-runtime.ts";
@@ -9,7 +10,6 @@ import type { Layout } from "../core/storage/layout.ts";
 import { isWithin } from "../files/workspace/workspace-path.ts";
 import type { ProvisionSource } from "./agent/provisions.ts";
 
-const BOOT_ID = "/proc/sys/kernel/random/boot_id";
 const ELSEWHERE =
   "The gateway does not have this folder: it runs on another machine or in a container. Run a gateway on this machine, or register " +
   "the repository and start a session on it in the console.";
@@ -92,6 +92,6 @@ function noticeOf(problem: string): string {
 /** Returns null if the path is not a folder. */
 export async function folderIdOf(path: string): Promise<string | null> {
   const stats = await stat(path, { bigint: true }).catch(() => null);
-  const machine = await readFile(BOOT_ID, "utf8").catch(() => hostname());
-  return stats?.isDirectory() ? `${machine.trim()}:${stats.dev}:${stats.ino}` : null;
+  const machine = process.platform === "linux" ? readBootId(hostname) : hostname();
+  return stats?.isDirectory() ? `${machine}:${stats.dev}:${stats.ino}` : null;
 }

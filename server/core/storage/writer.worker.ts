@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
-import { open } from "node:fs/promises";
 import { workerData } from "node:worker_threads";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { syncPath } from "../util/sync-files.ts";
 import { databaseCalls } from "./database-calls.ts";
 import { DatabasePool, type OpenDatabase, WRITER_IDLE_MS } from "./database-pool.ts";
 import { DatabaseSyncer } from "./database-syncer.ts";
@@ -194,12 +194,8 @@ function checkpointLogs(from = Number.POSITIVE_INFINITY): void {
 /** Waits for the disk before the checkpoint, which would otherwise delay all calls until the disk has written the log. */
 async function emptyLog(database: OpenDatabase): Promise<void> {
   emptying.add(database);
-  try {
-    const log = await open(`${database.path}-wal`, "r+");
-    await log.datasync().finally(() => log.close());
-  } catch {
-    // The checkpoint writes the log, too, and reports the failure.
-  }
+  // The checkpoint writes the log, too, and reports a failure.
+  await syncPath(`${database.path}-wal`).catch(() => undefined);
   emptying.delete(database);
   reportingFailures(() => database.checkpoint());
 }

@@ -13,7 +13,7 @@ const TIME_LIMIT_MS = 21 * 86_400_000;
 
 /** Returns the job that forks an attempt, runs its turn, and reads its files. It skips what it has done before an interruption. */
 export function attemptJob(parts: ComparisonParts, forkAttempt: ForkAttempt): JobDefinition<AttemptInput> {
-  const { store, sessions, log } = parts;
+  const { store, sessions } = parts;
   const workOnOwner = sessions.owners.define<AttemptInput, Partial<StoredAttempt>>("comparison.attempt", (session, input, signal) =>
     work(parts, session, input, signal),
   );
@@ -32,7 +32,7 @@ export function attemptJob(parts: ComparisonParts, forkAttempt: ForkAttempt): Jo
     async run(given, context) {
       const input = { ...given, tenantId: context.tenantId };
       const fields = await doStep(input, context.signal).catch(
-        (error: unknown) => ({ state: "failed", snapshot: null, error: lastingFailure(error, context, log) }) as const,
+        (error: unknown) => ({ state: "failed", snapshot: null, error: lastingFailure(error, context, parts) }) as const,
       );
       await store.change(input, (progress) => updateAttempt(progress, input, { ...fields, step: null }));
     },

@@ -22,6 +22,7 @@ export interface ComparisonParts {
   readonly files: () => Promise<ComparisonFiles>;
   readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
   readonly log: Logger;
+  readonly now: () => number;
 }
 
 /** Returns a call by which a job continues a member's request. @throws GatewayError if they have lost their access since */

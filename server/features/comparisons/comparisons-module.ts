@@ -38,12 +38,12 @@ export function comparisonsModule(context: ModuleContext, { sessions, people, se
     );
     return loaded;
   };
-  const parts = { store, storage, sessions, files, memberOf: people.memberOf, log };
+  const parts = { store, storage, sessions, files, memberOf: people.memberOf, log, now };
   const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, defaultsOf: settings.defaultsOf });
   const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
   return {
     operations: {
-      comparisons: new ComparisonsOperations({ ...parts, terms, outdatedHint: outdatedResults(parts), forkAttempt, endAttempts, now }),
+      comparisons: new ComparisonsOperations({ ...parts, terms, outdatedHint: outdatedResults(parts), forkAttempt, endAttempts }),
     },
     jobs: [attemptJob(parts, forkAttempt), testJob(parts), endJob(endAttempts), announceJob(parts)],
     stop: async () => (await loaded)?.close(),

@@ -1,19 +1,19 @@
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import { type JobContext, LaterError } from "../../core/jobs/job.ts";
-import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { GitError } from "../../sessions/git/git.ts";
+import type { ComparisonParts } from "./comparison-parts.ts";
 
 /** Fewer than other jobs get, because a person waits for the result. */
 const MAX_JOB_ATTEMPTS = 3;
 const RESTART_MS = 1000;
 
 /** Returns the failure to show in a comparison. @throws the error instead, if the job should run again */
-export function lastingFailure(error: unknown, { job, tenantId, signal }: JobContext, log: Logger): string {
+export function lastingFailure(error: unknown, { job, tenantId, signal }: JobContext, { log, now }: Pick<ComparisonParts, "log" | "now">): string {
   signal.throwIfAborted();
   const known = error instanceof GitError ? new GatewayError("CONFLICT", error.message) : error instanceof GatewayError ? error : null;
-  if (known?.code === "SHUTTING_DOWN") throw new LaterError(Date.now() + RESTART_MS);
+  if (known?.code === "SHUTTING_DOWN") throw new LaterError(now() + RESTART_MS);
   if (ERROR_CODES[known?.code ?? "INTERNAL"].status >= 500 && job.attempt < MAX_JOB_ATTEMPTS) throw error;
   if (known !== null) return safeMessage(known.message);
   log.warn({ tenantId, jobType: job.type, error }, "job failed");

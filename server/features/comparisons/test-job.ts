@@ -12,7 +12,7 @@ const TIME_LIMIT_MS = 6 * 3_600_000;
 
 /** Returns the job that runs the test command for one combination of code and tests. */
 export function testJob(parts: ComparisonParts): JobDefinition<RunInput> {
-  const { store, files, log } = parts;
+  const { store, files } = parts;
   return {
     type: TEST_JOB,
     timeLimit: TIME_LIMIT_MS,
@@ -31,7 +31,7 @@ export function testJob(parts: ComparisonParts): JobDefinition<RunInput> {
       const deletion = watchDeletion(parts, key);
       const { output, ...result } = await files()
         .then((loaded) => loaded.test(tenantId, comparison, cell, AbortSignal.any([signal, deletion.signal])))
-        .catch((error: unknown): RunResult => ({ status: "error", message: lastingFailure(error, context, log), output: "" }))
+        .catch((error: unknown): RunResult => ({ status: "error", message: lastingFailure(error, context, parts), output: "" }))
         .finally(deletion.close);
       signal.throwIfAborted();
       const changed = await store.change(key, update(result), () => [storeOutput(comparisonId, runId, output)]);

@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { open } from "node:fs/promises";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { crc32 } from "node:zlib";
@@ -10,6 +9,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { encodingOf, tryDecode } from "../../../packages/text-files/decode-text.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isTopFile, nameDecoder, storedName } from "../../core/util/archive-names.ts";
+import { syncPath } from "../../core/util/sync-files.ts";
 import { checkPath, isIgnored, SKILL_FILE } from "./file-rules.ts";
 import { invalidSkill, quoted } from "./invalid-skill.ts";
 import type { RawFile } from "./skill-files.ts";
@@ -96,8 +96,7 @@ export async function pack(folder: string, files: readonly RawFile[], target: st
     },
   });
   await pipeline(zip.outputStream, count, createWriteStream(target, { flags: "wx" }));
-  const file = await open(target, "r+");
-  await file.sync().finally(() => file.close());
+  await syncPath(target);
   return { size, hash: hash.digest("hex") };
 }
 

@@ -1,10 +1,11 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
-import { mkdtemp, open, rename } from "node:fs/promises";
+import { mkdtemp, rename } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import type { BucketConfig } from "../../../core/config/objects.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { namesIn } from "../../../core/util/missing-files.ts";
+import { syncPath } from "../../../core/util/sync-files.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
 import { writeArchive } from "./archive-writer.ts";
@@ -42,19 +43,12 @@ export async function backUp(options: BackUpOptions): Promise<WrittenBackup> {
     const manifest = await readArchive(written, signal);
     checkIsNew(file);
     await rename(written, file);
-    await syncFolder(dirname(file));
+    await syncPath(dirname(file));
     return { manifest, bytes: statSync(file).size, changed: copy.changed };
   } finally {
     bucket?.close();
     await removeTree(scratch);
   }
-}
-
-/** Writes the names in a folder to the disk, on file systems that can. */
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder).catch(() => null);
-  await handle?.sync().catch(() => undefined);
-  await handle?.close();
 }
 
 async function checkPlaces(layout: Layout, file: string): Promise<void> {
