@@ -21,13 +21,15 @@ function lastBefore(first: string, last: string): FrameHandlers {
   };
 }
 
-/** Sends each event of a type five times, and renumbers the events. */
+/** Sends each event of a type 20 times, and renumbers the events. */
 function repeating(type: string): FrameHandlers {
-  let seq = 0;
+  let added = 0;
   return {
     toClient(frame) {
       if (frame["seq"] === undefined) return frame;
-      return Array.from({ length: frame["type"] === type ? 5 : 1 }, () => changed(frame, { seq: ++seq }));
+      const [first, length] = [Number(frame["seq"]) + added, frame["type"] === type ? 20 : 1];
+      added += length - 1;
+      return Array.from({ length }, (_, index) => changed(frame, { seq: first + index }));
     },
   };
 }
