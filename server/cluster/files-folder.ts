@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
+import { syncUpTo } from "../core/util/sync-files.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { Query } from "./database/database.ts";
 
@@ -37,4 +38,5 @@ export async function checkFilesFolder(query: Query, folder: string): Promise<vo
   const unfinished = `${path}.${randomUUID()}`;
   await writeFile(unfinished, `${id}\n`, { flush: true });
   await rename(unfinished, path);
+  await syncUpTo(folder, dirname(folder));
 }

@@ -1,10 +1,12 @@
 import { createWriteStream, type Stats } from "node:fs";
-import { chmod, lstat, lutimes, mkdir, open, readdir, readlink, realpath, symlink } from "node:fs/promises";
-import { join } from "node:path";
+import { chmod, lstat, lutimes, mkdir, open, readdir, readlink, realpath, stat, symlink } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { OpenFolder } from "../../core/util/open-folder.ts";
+import { syncDisk } from "../../core/util/sync-disk.ts";
+import { syncPath } from "../../core/util/sync-files.ts";
 import { OpenFile } from "../../files/workspace/open-file.ts";
 import { PERMISSIONS } from "../../files/workspace/workspace.ts";
 import { nullIfMissing, READ_ENTRY } from "../../files/workspace/workspace-path.ts";
@@ -27,6 +29,21 @@ export async function copyFiles(from: string, to: string): Promise<void> {
     if (source === null) continue;
     await mkdir(to, { recursive: true });
     await copyEntry(source, (await realpath(join(to, name)).catch(nullIfMissing)) ?? join(to, name), name);
+  }
+}
+
+/** Waits until the target of a move is on the disk, with those of its entries that are on other disks. @throws StorageError */
+export async function syncTarget(folder: string): Promise<void> {
+  try {
+    await syncDisk(folder);
+    await syncPath(dirname(folder));
+    const { dev } = await stat(folder);
+    for (const path of SHARED.map((name) => join(folder, name))) {
+      const facts = await lstat(path).catch(nullIfMissing);
+      if (facts !== null && (facts.isSymbolicLink() || facts.dev !== dev)) await syncDisk(path);
+    }
+  } catch (error) {
+    throw toStorageError(error);
   }
 }
 

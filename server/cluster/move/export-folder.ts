@@ -12,7 +12,7 @@ import { isUsed } from "../files-folder.ts";
 import { readLog } from "../logs/log-table.ts";
 import { withDatabase } from "../operators/with-database.ts";
 import { convertSnapshots } from "./convert-snapshots.ts";
-import { copyFiles } from "./copy-files.ts";
+import { copyFiles, syncTarget } from "./copy-files.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
 import { unloadTables } from "./unload-tables.ts";
@@ -44,6 +44,7 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
       await copyFiles(options.filesDir, layout.root);
       for (const part of DATA_PARTS) await part.export({ ...options, query, tenantIds });
       await mkdir(layout.journal);
+      await syncTarget(layout.root);
       return { tenants: tenantIds.length, sessions };
     });
   } catch (error) {

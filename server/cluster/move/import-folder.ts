@@ -9,7 +9,7 @@ import type { Query } from "../database/database.ts";
 import { isUsed } from "../files-folder.ts";
 import { insertSections, type NumberedSection } from "../logs/log-table.ts";
 import { sessionSections } from "../logs/session-sections.ts";
-import { copyFiles } from "./copy-files.ts";
+import { copyFiles, syncTarget } from "./copy-files.ts";
 import { loadTables } from "./load-tables.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
@@ -49,6 +49,7 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
       options.report("Copying the files …");
       await copyFiles(layout.root, options.filesDir);
       for (const part of DATA_PARTS) await part.import({ ...options, query, tenantIds });
+      await syncTarget(options.filesDir);
       return { tenants: tenantIds.length, sessions };
     });
   } finally {

@@ -1,3 +1,4 @@
+import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import { journalEntry, type Origin } from "./journal-entry.ts";
@@ -25,6 +26,11 @@ const UPDATE = `
 const SELECT = `
   SELECT status, last_seq, updated_at, queued_turns, epoch, input_tokens, output_tokens, cost_amount, cost_currency
   FROM sessions WHERE id = ?`;
+
+/** Searches the newest entries of a session, far more than it adds between two syncs. */
+const RECENT_END = `
+  SELECT 1 FROM (SELECT type, data FROM journal WHERE subject = ? ORDER BY sequence DESC LIMIT 1000) AS recent
+  WHERE type IN ('turn.completed', 'turn.stopped', 'turn.failed') AND data LIKE ?`;
 
 const NOTHING_NEW = { entries: [], accounts: [] };
 
@@ -84,7 +90,14 @@ function newEntries(
     | undefined;
   if (row === undefined) return NOTHING_NEW;
   const events = recorded.filter(({ seq }) => seq > row.journaled);
-  return { entries: entriesOf(events, row.agent_type), accounts: events.flatMap(accountsOf) };
+  const accounts = events.flatMap((event) => (isSecondEnd(registry, event) ? [] : accountsOf(event)));
+  return { entries: entriesOf(events, row.agent_type), accounts };
+}
+
+/** Whether a restart ends a turn that is already counted. A power cut can lose its first end in the log, and keep it in the registry. */
+function isSecondEnd(registry: OpenDatabase, event: DurableEvent): boolean {
+  if (event.type !== "turn_error" || event.code !== "GATEWAY_RESTARTED") return false;
+  return registry.statement(RECENT_END).get(`sessions/${event.sessionId}`, `%"turnId":"${event.turnId}"%`) !== undefined;
 }
 
 /** Returns the statement that stores the answer in a section; none for other sections. */

@@ -33,7 +33,6 @@ export interface ComparisonsOptions extends ComparisonParts {
   readonly forkAttempt: ForkAttempt;
   readonly endAttempts: EndAttempts;
   readonly outdatedHint: OutdatedHint;
-  readonly now: () => number;
 }
 
 /** Time for which a request waits for its effect on the sessions of the attempts, in ms. Jobs finish the work, and report failures. */

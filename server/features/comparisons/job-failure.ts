@@ -10,7 +10,11 @@ const MAX_JOB_ATTEMPTS = 3;
 const RESTART_MS = 1000;
 
 /** Returns the failure to show in a comparison. @throws the error instead, if the job should run again */
-export function lastingFailure(error: unknown, { job, tenantId, signal }: JobContext, { log, now }: Pick<ComparisonParts, "log" | "now">): string {
+export function lastingFailure(
+  error: unknown,
+  { job, tenantId, signal }: JobContext,
+  { log, now }: Pick<ComparisonParts, "log" | "now">,
+): string {
   signal.throwIfAborted();
   const known = error instanceof GitError ? new GatewayError("CONFLICT", error.message) : error instanceof GatewayError ? error : null;
   if (known?.code === "SHUTTING_DOWN") throw new LaterError(now() + RESTART_MS);

@@ -300,6 +300,8 @@ export class FileVersions {
       const baseline = await this.#keepUnrecorded({ path, size: 0, hash: null }, last);
       const reported = baseline ? { baseline } : await this.#reportBaseline(last);
       const { size, hash } = await this.#blobs.keep(await openSource(save));
+      const replaced = baseline ?? last;
+      await Promise.all([this.#blobs.sync(hash), replaced && this.#blobs.sync(replaced.hash)]);
       await writeTarget(this.#workspace, target, save);
       const version = { size, hash, mode: target.mode };
       const iteration = (baseline ? nextUnreported(last) : (last?.iteration ?? 0)) + 1;

@@ -1,3 +1,4 @@
+import type { Stats } from "node:fs";
 import { open } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../generated/gateway/types.ts";
@@ -81,15 +82,16 @@ export async function openSource({ source }: FileSave): Promise<OpenFile> {
 }
 
 /**
- * Writes the content of a save, unless another program has changed the file since `findTarget`.
+ * Writes and syncs the content of a save, unless another program has changed the file since `findTarget`.
  *
  * @throws GatewayError VERSION_CONFLICT, CONFLICT
  */
 export async function writeTarget(workspace: string, { path, stamp }: SaveTarget, { source }: FileSave): Promise<void> {
-  await writeVersion(workspace, path, source, undefined, (present) => {
+  const check = (present: Stats | null) => {
     if ((present && stampOf(present)) === stamp) return;
     throw new GatewayError("VERSION_CONFLICT", "The file changed in the meantime. Read again and retry.");
-  }).catch((error: NodeJS.ErrnoException) => {
+  };
+  await writeVersion(workspace, path, source, undefined, { check, syncs: true }).catch((error: NodeJS.ErrnoException) => {
     const reason = UNWRITABLE[error.code ?? ""];
     throw reason === undefined ? error : unwritable(reason);
   });

@@ -6,6 +6,7 @@ import type { FileMode } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
+import { parsedJson } from "../../core/util/parsed-json.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { removeFromWorkspace } from "./workspace.ts";
 import { nullIfMissing, nullIfOutside, openInside, withEntry } from "./workspace-path.ts";
@@ -107,8 +108,14 @@ export class StagedRestore {
   ): Promise<void> {
     const text = await readFile(join(layout.restoring(place.sessionId), PLAN), "utf8").catch(nullIfMissing);
     if (text === null) return;
-    const staged = new StagedRestore(layout, place, JSON.parse(text) as Plan);
-    if (await isCommitted(staged.#plan.afterSeq)) await staged.apply(log);
+    const plan = parsedJson(text) as Plan | undefined;
+    // A power cut can leave the plan incomplete, and the staged files with it.
+    if (!plan) {
+      log.warn("discarding a damaged restore");
+      return rm(layout.restoring(place.sessionId), { recursive: true, force: true });
+    }
+    const staged = new StagedRestore(layout, place, plan);
+    if (await isCommitted(plan.afterSeq)) await staged.apply(log);
     else await staged.discard();
   }
 

@@ -7,6 +7,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
+import { syncUpTo } from "../../core/util/sync-files.ts";
 import type { OpenFile } from "./open-file.ts";
 import { type EntryOptions, nullIfMissing, nullIfOutside, openInFolder, openInside, withEntry } from "./workspace-path.ts";
 
@@ -111,13 +112,18 @@ export class VersionBlobs {
   /** Stores a content, unless it has the known hash. */
   async keepBytes(bytes: Buffer, knownHash?: string): Promise<Content> {
     const hash = createHash("sha256").update(bytes).digest("hex");
-    if (hash !== knownHash && !(await this.#has(hash))) {
+    if (hash !== knownHash && !(await this.#has(hash, bytes.length))) {
       await this.#throughTemporary(async (temporary) => {
         await writeFile(temporary, bytes, { flag: "wx" });
         return hash;
       });
     }
     return { size: bytes.length, hash };
+  }
+
+  /** Waits until a version is on the disk, if it is stored. */
+  sync(hash: string): Promise<void> {
+    return syncUpTo(this.#layout.blob(this.#sessionId, hash), this.#layout.files);
   }
 
   async #copy(file: OpenVersion, knownHash: string | undefined): Promise<Content> {
@@ -137,7 +143,7 @@ export class VersionBlobs {
       await mkdir(dirname(temporary), { recursive: true });
       await pipeline(measured(), createWriteStream(temporary, { flags: "wx" }));
       digest = hash.digest("hex");
-      return isTooLarge || digest === knownHash || (await this.#has(digest)) ? null : digest;
+      return isTooLarge || digest === knownHash || (await this.#has(digest, size)) ? null : digest;
     });
     return { size, hash: digest };
   }
@@ -160,8 +166,9 @@ export class VersionBlobs {
     }
   }
 
-  async #has(hash: string): Promise<boolean> {
-    return (await stat(this.#layout.blob(this.#sessionId, hash)).catch(nullIfMissing)) !== null;
+  /** Compares the size, because a power cut can leave a version truncated. */
+  async #has(hash: string, size: number): Promise<boolean> {
+    return (await stat(this.#layout.blob(this.#sessionId, hash)).catch(nullIfMissing))?.size === size;
   }
 }
 

@@ -1,8 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { constants, type Stats } from "node:fs";
 import { copyFile, lstat, open, readFile, readlink, rename, symlink, unlink, writeFile } from "node:fs/promises";
+import { dirname, posix } from "node:path";
 import type { FileMode } from "../../../generated/gateway/types.ts";
 import { notFolder } from "../../core/util/open-folder.ts";
+import { syncPath } from "../../core/util/sync-files.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { modeOf } from "./file-mode.ts";
 import type { WorkspaceEntry } from "./path-walk.ts";
@@ -12,32 +14,45 @@ import { normalizePath, nullIfMissing, READ_ENTRY, withEntry } from "./workspace
 /** Path of a stored version outside of every workspace, or its bytes. */
 type VersionContent = string | Buffer;
 
-type Check = (present: Stats | null) => void;
+interface WriteOptions {
+  /** Called with the present file just before it is replaced. If it throws, the file stays. */
+  readonly check?: (present: Stats | null) => void;
+  /** Whether to wait until the file and its folders are on the disk. */
+  readonly syncs?: boolean;
+}
 
 /**
  * Writes a version of a file or link into a workspace atomically, and creates its folders. Follows no link: one at the path is replaced.
  * Fails with the code `ENOTDIR` if a file or link is in the place of a folder.
  *
  * @param mode undefined if it was not recorded; the file then keeps its permissions
- * @param check called with the present file just before it is replaced. If it throws, the file stays
  */
-export function writeVersion(
+export async function writeVersion(
   workspace: string,
   path: string,
   content: VersionContent,
   mode: FileMode | undefined,
-  check?: Check,
+  options: WriteOptions = {},
 ): Promise<void> {
-  return withPlace(workspace, path, async (entry) => {
+  await withPlace(workspace, path, async (entry) => {
     const temporary = entry.folder.entry(`.${randomUUID()}.tmp`);
     try {
       await createVersion(temporary, content, mode);
-      await place(temporary, entry, mode, check);
+      await place(temporary, entry, mode, options);
     } catch (error) {
       await unlink(temporary).catch(nullIfMissing);
       throw error;
     }
   });
+  if (options.syncs) await syncFolders(workspace, path);
+}
+
+/** Like `syncUpTo` for the folders of a file. Follows no link in the workspace. */
+async function syncFolders(workspace: string, path: string): Promise<void> {
+  for (let entry = normalizePath(path); entry !== "."; entry = posix.dirname(entry)) {
+    await withEntry(workspace, entry, { follows: "none" }, ({ folder }) => syncPath(`${folder.location}/.`));
+  }
+  await syncPath(dirname(workspace));
 }
 
 /** Creates a file or link that does not exist yet. A copy shares its blocks if the file system supports it. */
@@ -68,13 +83,14 @@ async function place(
   source: string,
   { folder, location, facts }: WorkspaceEntry,
   mode: FileMode | undefined,
-  check?: Check,
+  { check, syncs }: WriteOptions = {},
 ): Promise<void> {
   if (mode !== "link") {
     // `chmod` would follow a link that has taken the place of the file.
     const file = await open(source, READ_ENTRY);
     try {
       await file.chmod(permissionsOf(facts?.isFile() ? facts : await file.stat(), mode));
+      if (syncs) await file.sync();
     } finally {
       await file.close();
     }

@@ -1,10 +1,12 @@
-import { linkSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, linkSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { readBootId } from "../../../packages/event-log/boot-id.ts";
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
+import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { segmentName } from "../../core/storage/layout.ts";
+import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { seededRandom } from "../fixtures/seeded-random.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { NOTHING, SimulatedDisk, type Survival } from "./testing/simulated-disk.ts";
@@ -97,6 +99,39 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
     expect([ofRoom, ofSession]).toEqual([expect.stringMatching(/_2$/), expect.stringMatching(/_2$/)]);
     expect(await epochs()).toEqual([ofRoom, ofSession]);
     expect(disk.unsynced(/session\.db-wal$/)).toEqual([]);
+  });
+
+  test("counts a turn once whose end has reached only the registry", async () => {
+    const { disk, work, session } = await start("interval");
+    const { tenantId, logId } = session;
+    const usage = { inputTokens: 10, outputTokens: 1 };
+    const batch = (seq: number, type: string, turnId: string, fields: object) => {
+      const texts = [JSON.stringify({ type, seq, ts: 1, sessionId: logId, turnId, ...fields })];
+      return [{ kind: SECTION.events, tenantId, logId, firstSeq: seq, texts }];
+    };
+    const [started, interrupted] = [
+      { text: "", userId: "ada" },
+      { code: "GATEWAY_RESTARTED", usage },
+    ];
+    await work.call("commit", batch(1, "turn_started", "first", started));
+    await disk.whenSynced(PRIMARY);
+    const root = disk.cut(NOTHING);
+    await work.call("commit", batch(2, "turn_complete", "first", { usage }));
+    await work.apply(session);
+    await work.kill();
+    cpSync(join(disk.dataDir, "tenants"), join(root, "tenants"), { recursive: true });
+
+    const { storage } = await openTestStorage(root);
+    expect((await storage.hydrate(tenantId, logId))?.row.lastSeq).toBe(1);
+    const counted = async () => {
+      await storage.applyWal({ sessionId: logId });
+      return storage.query({ kind: "registry", tenantId }, "SELECT turns, input_tokens FROM usage", []);
+    };
+    expect(await counted()).toEqual([{ turns: 1, input_tokens: 10 }]);
+    await storage.commit(batch(2, "turn_error", "first", interrupted));
+    expect(await counted()).toEqual([{ turns: 1, input_tokens: 10 }]);
+    await storage.commit([...batch(3, "turn_started", "second", started), ...batch(4, "turn_error", "second", interrupted)]);
+    expect(await counted()).toEqual([{ turns: 2, input_tokens: 20 }]);
   });
 
   test.each(["interval", "commit"] as const)(

@@ -1,4 +1,3 @@
-import { execFile } from "node:child_process";
 import {
   existsSync,
   lstatSync,
@@ -16,7 +15,8 @@ import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { lockFolder } from "../../../core/storage/folder-lock.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
-import { syncTree, syncUpTo, syncUpToBlocking } from "../../../core/util/sync-files.ts";
+import { syncDisk } from "../../../core/util/sync-disk.ts";
+import { syncUpTo, syncUpToBlocking } from "../../../core/util/sync-files.ts";
 import { socketFolderOf } from "../../../sessions/hosting/host-sockets.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
@@ -118,14 +118,6 @@ function checkMayReplace({ root, journal, platform, unfinishedRestore }: Layout,
   if (other !== undefined && !replaces) {
     throw new CommandFailure(`${root} is not empty: it has ${other}. Pass --replace to move everything aside, or name another folder.`);
   }
-}
-
-/** Waits until the unpacked files are on the disk. The program `sync` is faster, but may be missing, and waits only on Linux. */
-async function syncDisk(folder: string): Promise<void> {
-  const isSynced =
-    process.platform === "linux" &&
-    (await new Promise<boolean>((done) => execFile("sync", ["-f", folder], (error) => done(error === null))));
-  if (!isSynced) await syncTree(Buffer.from(folder));
 }
 
 /** Moves the data aside, and the unpacked data into its place. @param archive path of the backup, relative to the data folder */
