@@ -46,11 +46,12 @@ export function askForSnapshot(raft: RaftState): void {
 }
 
 /**
- * Whether the log is full and can only be compacted when the snapshot that is being written is durable. A follower ignores appends
- * until then, as if they had been lost.
+ * Whether the log is full and can only be compacted when the disk has written a snapshot, or the committed entries that a snapshot waits
+ * for. A follower ignores appends until then, as if they had been lost.
  */
 export function isLogFull(raft: RaftState): boolean {
-  return cutsByBytes(raft) && raft.snapshotAsked > raft.snapshot.index && raft.log.bytes >= raft.options.maxLogBytes;
+  const awaitsDisk = raft.snapshotAsked > raft.snapshot.index || raft.writes.durableIndex < raft.commit;
+  return cutsByBytes(raft) && awaitsDisk && raft.log.bytes >= raft.options.maxLogBytes;
 }
 
 /** Called when a snapshot is durable. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { shape, TestCluster } from "./testing/test-cluster.ts";
+import { shape, TestCluster, withLog } from "./testing/test-cluster.ts";
 
 /** Sizes for payloads of 1,000 characters. Each entry takes 128 bytes more. */
 const options = {
@@ -79,4 +79,22 @@ test("a follower ignores appends while its log is full and its snapshot is being
   lab.tick("a", 50);
   lab.deliver();
   expect(lab.node("b").log.lastIndex).toBe(6);
+});
+
+test("a follower ignores appends while its log is full and its disk is behind the committed entries", () => {
+  const lab = new TestCluster([], { options, persists: false });
+  const { log } = lab.start("a", withLog(1, 1));
+  const appendCommitted = () => {
+    const index = log.lastIndex + 1;
+    const entries = [{ index, term: 1, kind: "command", payload: LARGE }];
+    const request = { kind: "append_request", prevIndex: index - 1, prevTerm: 1, entries, commit: index };
+    lab.input("a", { kind: "message", message: { cluster: "lab", from: "b", to: "a", term: 1, ...request } });
+  };
+  for (let count = 0; count < 30; count += 1) appendCommitted();
+  expect(log.lastIndex).toBe(10);
+  lab.persists = true;
+  for (const { id } of lab.outputsOf("a", "persist")) lab.input("a", { kind: "persisted", id });
+  lab.input("a", { kind: "snapshot_taken", index: lab.node("a").snapshotAsked });
+  appendCommitted();
+  expect(log.lastIndex).toBe(11);
 });
