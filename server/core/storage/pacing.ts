@@ -8,6 +8,8 @@ const DIRECT_BYTES = 64 * 1024;
 const SLOW_WRITE_MS = 2;
 /** A slow disk blocks the event loop for at most this share of the time. */
 const BLOCKED_SHARE = 0.01;
+/** Time over which that share is averaged, in ms. A single slow write is usually one that the scheduler or a sync has interrupted. */
+const BLOCKED_WINDOW_MS = 2000;
 
 /** Delays notices to the writer thread: briefly after a pause, and longer while commits keep coming, so that each covers many. */
 export class NoticePacing {
@@ -24,7 +26,7 @@ export class NoticePacing {
 
 /** Permits small writes on the event loop as long as the disk is quick. */
 export class DirectWrites {
-  #suspendedUntil = 0;
+  #suspendedUntil = Number.NEGATIVE_INFINITY;
 
   permits(bytes: number, now: number): boolean {
     return bytes <= DIRECT_BYTES && now >= this.#suspendedUntil;
@@ -32,6 +34,7 @@ export class DirectWrites {
 
   /** Records the duration of a direct write. */
   record(start: number, end: number): void {
-    if (end - start >= SLOW_WRITE_MS) this.#suspendedUntil = start + (end - start) / BLOCKED_SHARE;
+    if (end - start < SLOW_WRITE_MS) return;
+    this.#suspendedUntil = Math.max(this.#suspendedUntil, start - BLOCKED_WINDOW_MS) + (end - start) / BLOCKED_SHARE;
   }
 }
