@@ -4,7 +4,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import type { HostCall, HostOutcome, HostPermit } from "../../../generated/gateway/types.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
-import { type FromHost, HOST_PROTOCOL, isStreamedText, portsSocket, type ToHost, takenSocket } from "./host-protocol.ts";
+import { type FromHost, HOST_PROTOCOL, inputMessage, portsSocket, type ToHost, takenSocket } from "./host-protocol.ts";
 import { HostedSession, type HostServices } from "./hosted-session.ts";
 import { JsonChannel } from "./json-channel.ts";
 import { createTunnelServer } from "./port-tunnel.ts";
@@ -173,7 +173,8 @@ export class AgentHost {
         layout: new Layout(this.#options.dataDir),
         services: this.#options.services,
         sharing: this.#processes.sharingOf(sessionId),
-        send: (sent) => this.#gateway?.sendSoon(sent, isStreamedText(sent) ? TEXT_INTERVAL_MS : 0),
+        send: (sent) => this.#gateway?.sendSoon(sent),
+        sendInput: (n, json, mayWait) => this.#gateway?.sendJsonSoon(inputMessage(sessionId, n, json), mayWait ? TEXT_INTERVAL_MS : 0),
       });
     this.#sessions.set(sessionId, started);
     started.start(message);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Input } from "../state/session-machine.ts";
 import { HeldInputs } from "./held-inputs.ts";
+import { inputMessage } from "./host-protocol.ts";
 
 const input = (text = ""): Input => ({ kind: "update", event: { type: "text_delta", turnId: "t", text } });
 
@@ -8,6 +9,19 @@ function held() {
   const sent: number[] = [];
   return { sent, inputs: new HeldInputs((n) => sent.push(n)) };
 }
+
+test("an input is serialized once, also if a new gateway gets it again", () => {
+  const sent: unknown[] = [];
+  const inputs = new HeldInputs((n, json, mayWait) => sent.push([JSON.parse(inputMessage("s", n, json)), mayWait]));
+  let serialized = 0;
+  inputs.add(Object.assign(input(), { toJSON: () => input(`"${++serialized}"\n`) }));
+  inputs.resume(0);
+  const message = { type: "input", sessionId: "s", n: 1, input: input('"1"\n') };
+  expect(sent).toEqual([
+    [message, true],
+    [message, false],
+  ]);
+});
 
 test("a new gateway is sent what its log does not contain, in order", () => {
   const { sent, inputs } = held();

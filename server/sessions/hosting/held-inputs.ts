@@ -1,14 +1,17 @@
 import type { HostTaken } from "../../../generated/gateway/types.ts";
 import type { OutputLog } from "../agent/driven-turn.ts";
 import type { Input } from "../state/session-machine.ts";
+import { isStreamedText } from "./host-protocol.ts";
 
 /** Number of bytes that agents may say while no gateway is there. Beyond it they wait. */
 const HELD_BYTES = 16 * 1024 * 1024;
 
+/** Sends the JSON of an input to the gateway. `mayWait` lets it share a write with later ones. */
+export type SendInput = (n: number, json: string, mayWait: boolean) => void;
+
 interface HeldInput {
   readonly n: number;
-  readonly input: Input;
-  readonly size: number;
+  readonly json: string;
   /** End of the log before the events of the input; null if the gateway has not taken it. */
   seq: number | null;
 }
@@ -18,7 +21,7 @@ interface HeldInput {
  * output is throttled by what was committed.
  */
 export class HeldInputs implements OutputLog {
-  readonly #send: (n: number, input: Input) => void;
+  readonly #send: SendInput;
   readonly #held: HeldInput[] = [];
   #last = 0;
   #size = 0;
@@ -27,7 +30,7 @@ export class HeldInputs implements OutputLog {
   #isDiscarded = false;
   #waiting: { readonly n: number; readonly resolve: () => void }[] = [];
 
-  constructor(send: (n: number, input: Input) => void) {
+  constructor(send: SendInput) {
     this.#send = send;
   }
 
@@ -67,13 +70,12 @@ export class HeldInputs implements OutputLog {
 
   add(input: Input): void {
     if (this.#isDiscarded) return;
-    const size = JSON.stringify(input).length;
-    const held = { n: ++this.#last, input, size, seq: null };
-    this.#held.push(held);
-    this.#size += size;
-    this.#heldSize += size;
+    const json = JSON.stringify(input);
+    this.#held.push({ n: ++this.#last, json, seq: null });
+    this.#size += json.length;
+    this.#heldSize += json.length;
     // The next gateway gets it with everything else that its log does not contain.
-    if (this.#isAttached) this.#send(held.n, input);
+    if (this.#isAttached) this.#send(this.#last, json, isStreamedText(input));
   }
 
   whenCommitted(n: number): Promise<void> {
@@ -89,7 +91,7 @@ export class HeldInputs implements OutputLog {
   /** The gateway has committed everything up to `n`. */
   committed(n: number): void {
     const count = this.#held.findIndex((held) => held.n > n);
-    for (const { size } of this.#held.splice(0, count === -1 ? this.#held.length : count)) this.#heldSize -= size;
+    for (const { json } of this.#held.splice(0, count === -1 ? this.#held.length : count)) this.#heldSize -= json.length;
     this.#release();
   }
 
@@ -105,7 +107,7 @@ export class HeldInputs implements OutputLog {
     this.committed(this.#held.findLast((held) => held.seq !== null && held.seq < seq)?.n ?? 0);
     for (const held of this.#held) {
       held.seq = null;
-      this.#send(held.n, held.input);
+      this.#send(held.n, held.json, false);
     }
   }
 

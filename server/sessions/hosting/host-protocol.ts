@@ -38,9 +38,14 @@ export type Call = Pick<HostCall, "id" | "method" | "args">;
 /** The part of `AgentEnvironment` that is data. */
 export type SentEnvironment = Pick<AgentEnvironment, "workspace" | "provisions" | "chosenSettings">;
 
-/** Whether a message only continues a text. No process waits for such a message, so it is sent and acknowledged together with others. */
-export function isStreamedText(message: FromHost): boolean {
-  if (message.type !== "input" || message.input.kind !== "update") return false;
-  const { type } = message.input.event;
+/** Returns the JSON of a `HostInput` whose input is already serialized. */
+export function inputMessage(sessionId: string, n: number, json: string): string {
+  return `{"type":"input","sessionId":${JSON.stringify(sessionId)},"n":${n},"input":${json}}`;
+}
+
+/** Whether an input only continues a text. No process waits for such an input, so it is sent and acknowledged together with others. */
+export function isStreamedText(input: Input): boolean {
+  if (input.kind !== "update") return false;
+  const { type } = input.event;
   return type === "text_delta" || type === "thinking.progress" || type === "subagent.text";
 }

@@ -18,7 +18,7 @@ import { transcriptFiles } from "../agent/transcript-files.ts";
 import type { Input } from "../state/session-machine.ts";
 import { OpenCalls, outcomeOf } from "./calls.ts";
 import { remoteHost } from "./client-calls.ts";
-import { HeldInputs } from "./held-inputs.ts";
+import { HeldInputs, type SendInput } from "./held-inputs.ts";
 import { type Call, END_AGENT, type FromHost, type SentEnvironment, type StartOrder, type ToHost } from "./host-protocol.ts";
 import { entryDigest, isolationDigest } from "./start-digests.ts";
 import { UsageRecord } from "./usage-record.ts";
@@ -41,6 +41,7 @@ export interface HostedSessionOptions {
   readonly services: HostServices;
   readonly sharing: SandboxSharing;
   readonly send: (message: FromHost) => void;
+  readonly sendInput: SendInput;
 }
 
 /** Messages of the gateway about one session. */
@@ -71,10 +72,10 @@ export class HostedSession {
   #living = 0;
 
   constructor(options: HostedSessionOptions) {
-    const { sessionId, layout, send } = options;
+    const { sessionId, layout, sendInput } = options;
     this.#options = options;
     this.#order = options.order;
-    this.#inputs = new HeldInputs((n, input) => send({ type: "input", sessionId, n, input }));
+    this.#inputs = new HeldInputs(sendInput);
     this.#usage = new UsageRecord(layout.usageRecord(sessionId), this.#inputs, (error) => this.#warn("recording usage failed", error));
     this.#agent = this.#agentOf(options.order);
     this.#driver = new AgentDriver({

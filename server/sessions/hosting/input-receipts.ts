@@ -52,7 +52,8 @@ export class InputReceipts {
     this.#lastAppended = this.#taken.n;
     this.#taken = undefined;
     this.#unacknowledged += messages.length;
-    if (this.#unacknowledged >= TEXT_PIECES || !messages.every(isStreamedText)) this.#acknowledge(0);
+    const isText = messages.every((message) => message.type === "input" && isStreamedText(message.input));
+    if (this.#unacknowledged >= TEXT_PIECES || !isText) this.#acknowledge(0);
     else this.#timer ??= setTimeout(() => this.#acknowledge(INTERVAL_MS), TEXT_MS).unref();
   }
 

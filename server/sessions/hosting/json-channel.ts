@@ -49,7 +49,12 @@ export class JsonChannel<Sent, Received> {
    * @param intervalMs lets it wait until the previous write is this old
    */
   sendSoon(value: Sent, intervalMs = 0): void {
-    this.queue(value);
+    this.sendJsonSoon(JSON.stringify(value), intervalMs);
+  }
+
+  /** Like `sendSoon`, for a value that is serialized on one line. */
+  sendJsonSoon(json: string, intervalMs: number): void {
+    this.#queued += `${json}\n`;
     if (this.#queued.length >= QUEUE_UNITS) {
       this.flush();
     } else if (this.#immediate === undefined && (this.#timer === undefined || intervalMs === 0)) {
