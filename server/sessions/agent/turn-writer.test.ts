@@ -1,3 +1,5 @@
+import { getHeapSpaceStatistics, setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ToolContent } from "../../../generated/gateway/types.ts";
@@ -220,4 +222,20 @@ test("an image is a separate event between the texts around it", () => {
     { type: "text_delta", turnId, text: "[image image/png]", media },
     { type: "text_delta", turnId, text: " there" },
   ]);
+});
+
+test("a long turn leaves no garbage in the old generation of the heap", () => {
+  setFlagsFromString("--expose-gc");
+  const collect = runInNewContext("gc") as () => void;
+  const oldBytes = () => getHeapSpaceStatistics().find(({ space_name }) => space_name === "old_space")?.space_used_size ?? Number.NaN;
+  const writer = new TurnWriter({ turnId, append: () => undefined, setTimer: () => () => undefined, now: () => 0 });
+  const pieces = 30_000;
+  collect();
+  collect();
+  const before = oldBytes();
+  for (let piece = 0; piece < pieces; piece++) {
+    writer.text("word ");
+    writer.finish();
+  }
+  expect((oldBytes() - before) / pieces).toBeLessThan(60);
 });

@@ -43,7 +43,7 @@ export class TurnWriter {
   /** By sub-agent and kind of text. */
   readonly #subagents = new Map<string, { readonly buffer: TextBuffer; readonly of: Omit<SubagentText, "text"> }>();
   /** Names of the non-empty buffers, in the order in which they were filled: `text`, `thought`, or a name of `#outputs` or `#subagents`. */
-  readonly #filled = new Set<string>();
+  #filled = new Set<string>();
   readonly #updates = new PacedUpdates();
   /** Text of the current thought so far; null if the agent is not thinking. */
   #thinking: string | null = null;
@@ -152,6 +152,8 @@ export class TurnWriter {
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;
     for (const name of [...this.#filled]) this.#write(name);
+    // A set that has reached the old generation of the heap leaves garbage there each time it is emptied.
+    if (this.#filled.size === 0) this.#filled = new Set();
   }
 
   #write(name: string): void {
