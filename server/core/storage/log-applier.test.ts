@@ -29,6 +29,18 @@ test("sections before an unreadable one are applied exactly once", async () => {
   expect(stage.lastSeq(sessionId)).toBe(2);
 });
 
+test("the database of a session releases its cache after it is loaded, and after each portion", async () => {
+  const stage = await WriterStage.set();
+  const sessionId = await stage.session();
+  let releases = 0;
+  stage.pool.get({ kind: "session", sessionId }).releaseCache = () => void releases++;
+  stage.applier.hydrate(TENANT, sessionId);
+  expect(releases).toBe(1);
+  stage.applier.ingest(await stage.write(0, [events(sessionId, 1), events(sessionId, 2)]));
+  expect(stage.applier.applyAll()).toEqual([]);
+  expect(releases).toBe(2);
+});
+
 test("a segment that cannot be removed is reported, and does not affect sessions", async () => {
   const stage = await WriterStage.set();
   const [first, second] = [await stage.session(), await stage.session()];

@@ -302,7 +302,9 @@ export class LogApplier {
       row.epoch = renewEpoch(database, mayHaveLostEvents ? epochAfterLoss(row.epoch, row.lastSeq) : undefined);
       projectSessions(this.#pool, tenantId, [this.#projected(sessionId, row)]);
     }
-    return { row, ...readOpenTurns(database) };
+    const turns = readOpenTurns(database);
+    database.releaseCache();
+    return { row, ...turns };
   }
 
   /** @throws StorageError `full` if a new epoch of the log is required, which cannot be stored */
@@ -375,12 +377,15 @@ export class LogApplier {
   #write(sessionId: string, backlog: Backlog): ProjectedSession | undefined {
     const registered = this.#registered(backlog.tenantId, sessionId);
     if (registered === undefined) return undefined;
+    const database = this.#pool.get({ kind: "session", sessionId });
     const row = applySections(
-      this.#pool.get({ kind: "session", sessionId }),
+      database,
       () => this.#sessionRow(backlog.tenantId, sessionId),
       backlog.sections.map(({ section }) => section),
     );
     const projected = this.#projected(sessionId, row);
+    // The next portion needs only a few of the pages, and hundreds of databases may be open.
+    database.releaseCache();
     return backlog.registered === backlog.sections.length && isDeepStrictEqual(projected, registered) ? undefined : projected;
   }
 

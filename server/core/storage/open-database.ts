@@ -95,6 +95,11 @@ export class OpenDatabase {
     }
   }
 
+  /** Frees the cached pages. The operating system still caches the files. */
+  releaseCache(): void {
+    this.#database.exec("PRAGMA shrink_memory");
+  }
+
   /** Counts changed rows and the texts in them towards the next checkpoint. */
   countRows(rows: number, textLength = 0): void {
     this.bytesToCheckpoint += rows * ROW_BYTES + textLength;
