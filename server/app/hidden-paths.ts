@@ -1,7 +1,7 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { envFilesOf, type Invocation } from "../core/config/env-files.js";
 import type { Config } from "../core/config/environment.ts";
-import type { Env } from "../core/config/variables.ts";
 import { splitPasswordFile } from "../core/util/password-file.ts";
 import { socketFolderOf } from "../sessions/hosting/host-sockets.ts";
 
@@ -10,17 +10,9 @@ const SERVICE_SETTINGS = "/etc/diminuendo/environment";
 /** Variables that name secrets of the gateway for libraries or systemd. Certificates of authorities are public, and agents need them. */
 const SECRET_PATH = /^(OTEL_EXPORTER_OTLP_(\w+_)?CLIENT_(KEY|CERTIFICATE)|PGPASSFILE|PGSSLKEY|PGSSLCERT|CREDENTIALS_DIRECTORY)$/;
 const BUCKET_SECRET_PATH = /^AWS_(SHARED_CREDENTIALS|CONFIG|WEB_IDENTITY_TOKEN|CONTAINER_AUTHORIZATION_TOKEN)_FILE$/;
-const ENV_FILE_OPTION = /^--env-file(?:-if-exists)?(?:=(.*))?$/s;
-
-/** The process whose files are hidden. */
-export interface GatewayProcess {
-  readonly env: Env;
-  /** Options of Node.js. */
-  readonly execArgv: readonly string[];
-}
 
 /** Returns the absolute paths of the gateway's data and secrets, and the targets of those that are links. Some may not exist. */
-export async function hiddenPaths(config: Config, { env, execArgv }: GatewayProcess = process): Promise<string[]> {
+export async function hiddenPaths(config: Config, { env, execArgv }: Invocation = process): Promise<string[]> {
   const { dataDir, cluster, agentsFile, roomsFile, bucket } = config;
   const folders = cluster === null ? [dataDir] : [dataDir, cluster.filesDir];
   const isSecret = (name: string) => SECRET_PATH.test(name) || (bucket?.credentials === null && BUCKET_SECRET_PATH.test(name));
@@ -32,7 +24,7 @@ export async function hiddenPaths(config: Config, { env, execArgv }: GatewayProc
     SERVICE_SETTINGS,
     // A folder of this name is a virtual environment of Python.
     (await stat(".env").catch(() => null))?.isFile() ? ".env" : null,
-    ...envFilesOf(execArgv),
+    ...envFilesOf({ env, execArgv }),
     ...(cluster === null ? [] : [cluster.databaseUrl, cluster.listenUrl ?? ""].flatMap(databaseFilesOf)),
     ...Object.keys(env).flatMap((name) => (isSecret(name) ? [env[name]] : [])),
   ].flatMap((path) => (path ? [resolve(path)] : []));
@@ -40,13 +32,6 @@ export async function hiddenPaths(config: Config, { env, execArgv }: GatewayProc
   const links = (await Promise.all(folders.map(linksIn))).flat();
   const targets = await Promise.all([...named, ...links].map((path) => realpath(path).catch(() => [])));
   return [...new Set([...named, ...targets.flat()])];
-}
-
-function envFilesOf(execArgv: readonly string[]): (string | undefined)[] {
-  return execArgv.flatMap((option, index) => {
-    const found = ENV_FILE_OPTION.exec(option);
-    return found === null ? [] : [found[1] ?? execArgv[index + 1]];
-  });
 }
 
 function databaseFilesOf(databaseUrl: string): (string | null)[] {

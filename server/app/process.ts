@@ -3,6 +3,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import { ASSISTANT } from "../agents/default-assistant.ts";
 import type { Podium } from "../agents/podium/podium.ts";
+import { withoutPipes } from "../core/config/env-files.js";
 import type { Config } from "../core/config/environment.ts";
 import { createLogger, type Logger, standardOutputAnd } from "../core/observability/logger.ts";
 import { Metrics } from "../core/observability/metrics.ts";
@@ -168,5 +169,6 @@ async function configProblems(): Promise<string | null> {
 /** Replaces this process by a new gateway with the same arguments and environment. Where Node.js cannot do that, a supervisor has to. */
 function startAgain(): void {
   if (process.execve === undefined) process.exit(EXIT_RESTART);
-  process.execve(process.execPath, [process.execPath, ...process.execArgv, ...process.argv.slice(1)], process.env);
+  const { execArgv, env } = withoutPipes(process);
+  process.execve(process.execPath, [process.execPath, ...execArgv, ...process.argv.slice(1)], env);
 }

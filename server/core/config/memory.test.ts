@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { envFilesOf, withoutPipes } from "./env-files.js";
 import { applyMemorySettings, HEAP_FLAGS } from "./memory.js";
 
 function replacementsOf(changes: object): unknown[] {
@@ -13,8 +14,8 @@ function replacementsOf(changes: object): unknown[] {
 
 test("the new process keeps the operator's options, variables and path", () => {
   const env = { MALLOC_ARENA_MAX: "8" };
-  expect(replacementsOf({ execArgv: ["--env-file=a"], env })).toMatchObject([
-    ["node", ["node", "--env-file=a", ...HEAP_FLAGS, "/current/server/serve.js"], env],
+  expect(replacementsOf({ execArgv: ["--env-file-if-exists=a"], env })).toMatchObject([
+    ["node", ["node", "--env-file-if-exists=a", ...HEAP_FLAGS, "/current/server/serve.js"], env],
   ]);
 });
 
@@ -29,9 +30,14 @@ test.each([
   expect(replacementsOf(changes)).toEqual([]);
 });
 
-test("a process that has read its variables from a pipe is not replaced", async () => {
+test("the new process does not read a pipe again, but knows its path", async () => {
   const pipe = join(await temporaryFolder(), "variables");
   execFileSync("mkfifo", [pipe]);
-  expect(replacementsOf({ execArgv: [`--env-file=${pipe}`] })).toEqual([]);
-  expect(replacementsOf({ execArgv: ["--env-file-if-exists", pipe] })).toEqual([]);
+  expect(replacementsOf({ execArgv: [`--env-file=${pipe}`], env: { PORT: "1" } })).toMatchObject([
+    ["node", ["node", ...HEAP_FLAGS, "/current/server/serve.js"], { PORT: "1" }],
+  ]);
+  const kept = ["--env-file", process.execPath, "--no-warnings"];
+  const next = withoutPipes({ execArgv: ["--env-file-if-exists", pipe, ...kept, `--env-file=${pipe}-deleted`], env: {} });
+  expect(next.execArgv).toEqual(kept);
+  expect(envFilesOf(withoutPipes(next))).toEqual([process.execPath, pipe, `${pipe}-deleted`]);
 });
