@@ -49,6 +49,7 @@ export class PortWatcher {
   async #round(): Promise<void> {
     const began = performance.now();
     const hosted = this.#hosts.sessionIds;
+    if (hosted.size === 0 && this.#known.size === 0) return this.start();
     const due = [...new Set([...hosted, ...this.#known.keys()])].filter((id) => !hosted.has(id) || this.#watchersOf(id).length > 0);
     // Sessions on the machine's network share one read of its sockets. Each sandbox reads its own, so these take turns.
     const { machine = [], sandbox = [] } = Object.groupBy(due, (id) => (this.#hosts.isUnisolated(id) ? "machine" : "sandbox"));

@@ -28,7 +28,7 @@ export interface WatchedConnection {
  */
 export class Heartbeat {
   readonly #groups: Set<WatchedConnection>[] = Array.from({ length: GROUPS }, () => new Set());
-  readonly #groupOf = new WeakMap<WatchedConnection, Set<WatchedConnection>>();
+  readonly #groupOf = new Map<WatchedConnection, Set<WatchedConnection>>();
   readonly #now: () => number;
   #timer: NodeJS.Timeout | undefined;
   #next = 0;
@@ -62,6 +62,7 @@ export class Heartbeat {
 
   remove(connection: WatchedConnection): void {
     this.#groupOf.get(connection)?.delete(connection);
+    this.#groupOf.delete(connection);
   }
 
   #tick(): void {
@@ -69,22 +70,24 @@ export class Heartbeat {
     const late = now - this.#lastTick - TICK_MS;
     this.#lastTick = now;
     if (late > SUSPENSION_MS) this.#forgive(late);
-    setImmediate(() => this.#closeSilent());
+    if (this.#silent().length > 0) setImmediate(() => this.#closeSilent());
     this.#sendHeartbeat();
   }
 
   #forgive(ms: number): void {
-    for (const group of this.#groups) for (const connection of group) connection.forgive(ms);
+    for (const connection of this.#groupOf.keys()) connection.forgive(ms);
+  }
+
+  #silent(): WatchedConnection[] {
+    const deadline = this.#clock() - LIMITS.silenceTimeout;
+    const silent: WatchedConnection[] = [];
+    for (const connection of this.#groupOf.keys()) if (connection.lastHeard <= deadline) silent.push(connection);
+    return silent;
   }
 
   #closeSilent(): void {
-    const deadline = this.#clock() - LIMITS.silenceTimeout;
-    for (const group of this.#groups) {
-      for (const connection of group) {
-        if (connection.lastHeard <= deadline)
-          connection.close(CLOSE_CODES.SLOW_CONSUMER, "No data was received from the client for too long.");
-      }
-    }
+    for (const connection of this.#silent())
+      connection.close(CLOSE_CODES.SLOW_CONSUMER, "No data was received from the client for too long.");
   }
 
   #sendHeartbeat(): void {
