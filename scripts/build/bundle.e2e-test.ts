@@ -49,11 +49,12 @@ test("the gateway starts from files of one byte per character, which import no p
   expect(stages).toHaveLength(GATEWAY.stages.length);
   for (const file of stages) {
     const code = await readFile(new URL(file, GATEWAY.folder), "utf8");
-    expect(code.match(/[\u0100-\uffff].*|^import .* from "[^.].*/gm)).toBeNull();
+    expect(code.match(/[\u0100-\uffff].*|LONG_PREFIX_MIN_LENGTH = (?!2;).*\s+function match/g)).toBeNull();
+    expect(code.match(/^import .* from "[^.].*/gm)).toBeNull();
     expect(code.includes(pathToFileURL(ROOT).href)).toBe(false);
     const { sources } = JSON.parse(await readFile(new URL(`${file}.map`, GATEWAY.folder), "utf8")) as { sources: string[] };
     expect(
-      sources.filter((path) => /node_modules\/(zod|yaml)\//.test(path)),
+      sources.filter((path) => /node_modules\/(ajv|light-my-request|zod|yaml)\//.test(path)),
       "Load large libraries at their first use",
     ).toEqual([]);
   }
@@ -68,6 +69,8 @@ test("a bundle is used until the content of a source changes", async () => {
   expect(isCurrent(module)).toBe(true);
   await utimes(source, 1, 1);
   expect(isCurrent(module)).toBe(true);
+  await updateBundle({ ...GATEWAY, folder: module });
+  expect(JSON.parse(await readFile(join(folder, "sources.json"), "utf8")).times).toBe(timesOf(sources));
   await appendFile(source, "two");
   expect(isCurrent(module)).toBe(false);
   await rm(source);

@@ -9,6 +9,8 @@ import { type Bundle, fileOf, ROOT, relocate } from "./bundles.ts";
 
 /** Native modules, and optional ones that are not installed. */
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
+/** Parts of Fastify that it loads only for schemas and `inject`, which the gateway does not use. */
+const UNUSED = ["@fastify/ajv-compiler", "@fastify/fast-json-stringify-compiler", "light-my-request"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
 const TRACES = "packages/bundle/stack-traces.js";
 const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts"];
@@ -17,7 +19,7 @@ const HASHED = "[name]-[hash].js";
 
 /** Writes a bundle, unless it is up to date. Keeps the files of the previous one, which a running process may still load. */
 export async function updateBundle(bundle: Bundle): Promise<void> {
-  if (isCurrent(bundle.folder)) return;
+  if (isCurrent(bundle.folder)) return updateTimes(bundle);
   const folder = fileURLToPath(bundle.folder);
   const previous = await filesOf(bundle);
   await rm(join(folder, "sources.json"), { force: true });
@@ -33,6 +35,14 @@ export async function updateBundle(bundle: Bundle): Promise<void> {
   }
   const sources = [...read].sort();
   await writeFile(join(folder, "sources.json"), JSON.stringify({ sources, times: timesOf(sources), digest: digestOf(sources), files }));
+}
+
+/** Records the times of sources that were copied or rewritten without a change. Each start would otherwise read all sources. */
+async function updateTimes({ folder }: Bundle): Promise<void> {
+  const file = new URL("sources.json", folder);
+  const record = JSON.parse(await readFile(file, "utf8"));
+  const times = timesOf(record.sources);
+  if (times !== record.times) await writeFile(file, JSON.stringify({ ...record, times }));
 }
 
 /** Returns the files of a bundle, relative to its folder; none if it is not built. */
@@ -87,13 +97,17 @@ async function combine(
   const transform = (code: string, id: string) => {
     // The files of a package change only with its version.
     if (id.startsWith(ROOT)) read.add(relative(ROOT, PACKAGE.exec(id)?.[0].concat("package.json") ?? id));
+    // The router would compile a function for each shorter part of a path, which takes 5% of the start.
+    if (id.endsWith("/find-my-way/lib/node.js")) return { code: code.replace(/(?<=LONG_PREFIX_MIN_LENGTH = )16/, " 2"), map: null };
     return code.includes("import.meta.url") ? { code: relocate(code, id, dir, [bundle]), map: null } : null;
   };
   const { output } = await build({
     input: paths.map((path) => join(ROOT, path)),
     platform: "node",
     external: (name, importer = "") =>
-      EXTERNAL.includes(name) || (/^[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
+      EXTERNAL.includes(name) ||
+      UNUSED.includes(name) ||
+      (/^[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
     plugins: [{ name: "sources", transform, renderChunk: (code) => ({ code: requireBuiltins(code), map: null }) }],
     checks: { pluginTimings: false, ineffectiveDynamicImport: false },
     output: {

@@ -1,7 +1,7 @@
 // The entry of every storage thread. It is no TypeScript: a thread whose modules are in the compile cache then starts without
 // loading what strips types.
-import { enableCompileCache } from "node:module";
-import { workerData } from "node:worker_threads";
+const { enableCompileCache } = process.getBuiltinModule("node:module");
+const { workerData } = process.getBuiltinModule("node:worker_threads");
 
 // A thread does not share the compiled code of the one that started it, but can keep its own.
 enableCompileCache();
