@@ -3,6 +3,8 @@ name: diminuendo
 
 x-gateway: &gateway
   image: ${IMAGE:-diminuendo}
+  # The image is in no public registry, so one of this name there is not ours.
+  pull_policy: never
   restart: unless-stopped
   # Stopping or replacing a container drains its gateway. The period is longer than DRAIN_TIME and the shutdown.
   stop_signal: SIGQUIT

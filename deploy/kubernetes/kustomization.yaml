@@ -5,8 +5,9 @@ kind: Kustomization
 resources: [deployment.yaml, service.yaml, files.yaml, disruption-budget.yaml, network-policy.yaml]
 
 images:
-  # Add newName and newTag of the image that you have pushed.
+  # Replace newName by the image that you have pushed, and add its newTag. The image is in no public registry.
   - name: diminuendo
+    newName: registry.invalid/diminuendo
 
 configMapGenerator:
   - name: diminuendo

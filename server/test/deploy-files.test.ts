@@ -36,3 +36,10 @@ test("in Kubernetes, memory is limited, each rule names ports and peers, and gat
   expect(ingress).toMatchObject([{ ports: http }, { ports: peer, from: [{ podSelector }] }]);
   expect(egress).toContainEqual({ ports: peer, to: [{ podSelector }] });
 });
+
+test("neither Compose nor Kubernetes pulls our image from a public registry", () => {
+  const services = Object.values<{ image: string }>(read("compose/compose.yaml").services);
+  expect(services.filter(({ image }) => image.includes("diminuendo"))).toMatchObject(Array(3).fill({ pull_policy: "never" }));
+  const [{ image }] = read("kubernetes/deployment.yaml").spec.template.spec.containers;
+  expect(read("kubernetes/kustomization.yaml").images).toEqual([{ name: image, newName: expect.stringMatching(/^\w+\.invalid\//) }]);
+});
