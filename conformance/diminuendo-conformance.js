@@ -30,7 +30,7 @@ if (major > NEEDED[0] || (major === NEEDED[0] && minor >= NEEDED[1])) {
   });
 } else {
   const needed = NEEDED[1] === 0 ? NEEDED[0] : NEEDED.join(".");
-  const remedy = IS_CHECKOUT ? "npm ci in its folder installs one." : "npm install node@24 beside it installs one for npx.";
+  const remedy = IS_CHECKOUT ? "npm ci in its folder installs one." : "Put a newer one first in your PATH.";
   console.error(`diminuendo-conformance needs Node.js ${needed} or newer, and this is ${process.version}. ${remedy}`);
   process.exitCode = 1;
 }

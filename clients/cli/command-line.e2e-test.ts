@@ -71,7 +71,7 @@ test("the first help fits a screen, and names the first word of every command", 
   const lines = overview().split("\n");
   expect(lines.length).toBeLessThanOrEqual(24);
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
-  const named = lines.slice(1, -4).flatMap((line) => (line.startsWith("    ") ? line.match(/[\w-]+/g) : line.match(/(?<=^ {2})\S+/)) ?? []);
+  const named = lines.slice(1, -5).flatMap((line) => (line.startsWith("    ") ? line.match(/[\w-]+/g) : line.match(/(?<=^ {2})\S+/)) ?? []);
   expect(new Set(named)).toEqual(new Set(COMMANDS.map(({ name }) => name.split(" ")[0])));
 });
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { spawn } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import module from "node:module";
 import { fileURLToPath } from "node:url";
 
@@ -20,8 +20,11 @@ const GATEWAY = "server/main";
 const ROOT = new URL("../../", import.meta.url);
 /** A checkout runs the TypeScript sources. A package runs compiled files, as Node.js runs no TypeScript below node_modules. */
 const IS_CHECKOUT = existsSync(new URL("clients/cli/chat.ts", ROOT));
+const [MAJOR, MINOR] = process.versions.node.split(".").map(Number);
+/** Earlier versions lack `process.threadCpuUsage`, `process.execve`, or Node-API 10, without which SQLite crashes the process. */
+const NEEDED_BY_PACKAGE = MAJOR === 23 ? [23, 11] : [22, 19];
 /** The minimum Node.js version, as major and minor number. */
-const NEEDED = IS_CHECKOUT ? [24, 0] : [22, 13];
+const NEEDED = IS_CHECKOUT ? [24, 0] : NEEDED_BY_PACKAGE;
 const OWN_NODE = fileURLToPath(new URL("node_modules/node/bin/node", ROOT));
 const PASSED_ON = ["SIGINT", "SIGTERM", "SIGHUP", "SIGUSR2"];
 const EXIT_FAILURE = 1;
@@ -29,7 +32,8 @@ const EXIT_FAILURE = 1;
 const words = process.argv.slice(2);
 const [name, ...args] = words;
 
-if (isTooOld()) runElsewhere();
+if (name === "--version") console.log(JSON.parse(readFileSync(new URL("package.json", ROOT), "utf8")).version);
+else if (isTooOld()) runElsewhere();
 // Without the code of the other commands, the gateway starts faster and takes less memory.
 else if (name === "start" && args.length === 0) await run(GATEWAY);
 else if (PROGRAMS.has(name)) await run(PROGRAMS.get(name), args);
@@ -41,8 +45,7 @@ async function runCommand() {
 }
 
 function isTooOld() {
-  const [major, minor] = process.versions.node.split(".").map(Number);
-  return major < NEEDED[0] || (major === NEEDED[0] && minor < NEEDED[1]);
+  return MAJOR < NEEDED[0] || (MAJOR === NEEDED[0] && MINOR < NEEDED[1]);
 }
 
 async function run(program, args = []) {
@@ -55,7 +58,7 @@ async function run(program, args = []) {
 function runElsewhere() {
   if (!IS_CHECKOUT || !existsSync(OWN_NODE)) {
     const needed = NEEDED[1] === 0 ? NEEDED[0] : NEEDED.join(".");
-    const remedy = IS_CHECKOUT ? "npm ci in its folder installs one." : "npm install node@24 beside it installs one for npx.";
+    const remedy = IS_CHECKOUT ? "npm ci in its folder installs one." : "Put a newer one first in your PATH.";
     console.error(`diminuendo needs Node.js ${needed} or newer, and this is ${process.version}. ${remedy}`);
     process.exitCode = EXIT_FAILURE;
     return;

@@ -29,6 +29,7 @@ export function overview(columns = OVERVIEW_COLUMNS): string {
     ["diminuendo", "in a git repository: open it in the web console"],
     ["diminuendo help COMMAND", "options of a command, with an example"],
     ["diminuendo --help --all", "all commands, and the exit codes"],
+    ["diminuendo --version", "the installed version"],
   ] as const;
   return `Usage: diminuendo COMMAND [options]
 

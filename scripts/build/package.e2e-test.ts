@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { afterAll, expect, test } from "vitest";
 import { oldNode } from "../../clients/cli/testing/old-node.ts";
+import { ownVersion } from "../../server/core/util/own-version.ts";
 import { InstalledPackage } from "./testing/installed-package.ts";
 import { expectUsable } from "./testing/use-package.ts";
 
@@ -22,5 +23,22 @@ test("start explains its options, and rejects others", () => {
 test.skipIf(OLD === null).each(["diminuendo", "diminuendo-conformance"])("%s explains in one line that Node.js is too old", (name) => {
   const { status, stdout, stderr } = spawnSync(OLD ?? "", [installed.command(name), "chat"], { encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 1, stdout: "" });
-  expect(stderr).toMatch(/^\S+ needs Node\.js 22\.13 or newer, and this is v\d+\.\d+\.\d+\. npm install node@24 .*\n$/);
+  expect(stderr).toMatch(/^\S+ needs Node\.js 22\.\d+ or newer, and this is v\d+\.\d+\.\d+\. Put a newer one .*\n$/);
+});
+
+test.each([
+  ["22.13.1", "22.19"],
+  ["22.18.0", "22.19"],
+  ["22.19.0", undefined],
+  ["23.5.0", "23.11"],
+  ["23.11.0", undefined],
+])("on Node.js %s, the command asks for version %s", (version, needed) => {
+  const pretend = `--import=data:text/javascript,Object.defineProperty(process.versions,"node",{value:"${version}"})`;
+  const { status, stderr } = spawnSync(process.execPath, [pretend, installed.command("diminuendo"), "--help"], { encoding: "utf8" });
+  expect([status, /needs Node\.js (\S+)/.exec(stderr)?.[1]]).toEqual([needed === undefined ? 0 : 1, needed]);
+});
+
+test("--version prints the version", () => {
+  const result = spawnSync(process.execPath, [installed.command("diminuendo"), "--version"], { encoding: "utf8" });
+  expect(result).toMatchObject({ status: 0, stdout: `${ownVersion()}\n` });
 });
