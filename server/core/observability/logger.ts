@@ -1,6 +1,5 @@
-import { Socket } from "node:net";
 import pino from "pino";
-import { type BackgroundStream, fileOutput, pipeOutput } from "../../../packages/text-files/log-output.ts";
+import { fileOutput } from "../../../packages/text-files/log-output.ts";
 import { mayContainSecrets, redactSecrets } from "../security/secrets.ts";
 
 /** Structured logger. Lines about a request, tenant or session contain its ID. Never log tokens. */
@@ -40,11 +39,7 @@ export function standardOutputAnd(sink: pino.DestinationStream): pino.Destinatio
 }
 
 function standardOutput(): pino.DestinationStream {
-  // Opening `process.stdout` makes a pipe or socket non-blocking, except on Windows.
-  const isNonBlocking = process.stdout instanceof Socket && !process.stdout.isTTY && process.platform !== "win32";
-  if (!isNonBlocking) return fileOutput(1) ?? pino.destination(1);
-  // The types of pino lack the `write` of this mode.
-  return pipeOutput(1, pino.destination({ dest: 1, sync: false, contentMode: "buffer" }) as unknown as BackgroundStream);
+  return fileOutput(1) ?? pino.destination(1);
 }
 
 /** Redacts secrets in a line of the log. This is a safety net: callers must not log secrets in the first place. */
