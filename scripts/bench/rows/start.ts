@@ -23,7 +23,7 @@ report({
       { key: "elapsed", name: "the same, elapsed time", unit: "ms" },
     ]),
     ...compare(idles, [
-      { key: "startCpu", name: "with the 15 s after it, CPU time", unit: "ms" },
+      { key: "startCpu", name: "with the 30 s after it, CPU time", unit: "ms" },
       { key: "memory", name: "idle: memory", unit: "MiB", maxRatio: 0.75 },
       { key: "cpu", name: "idle: CPU time", unit: "ms/s", maxRatio: 0.15 },
       { key: "wakeUps", name: "idle: wake-ups", unit: "/s" },
@@ -42,7 +42,7 @@ async function idle({ pid, port }: MeasuredGateway): Promise<Sample<"startCpu" |
   await sleep(size(7000, 0));
   const { residentMiB } = await usageOf(pid);
   // Work that happens once, such as closing databases and shrinking heaps, belongs to the start.
-  await sleep(size(8000, 0));
+  await sleep(size(23_000, 0));
   const before = await usageOf(pid);
   await sleep(size(10_000, 50));
   const after = await usageOf(pid);
