@@ -86,8 +86,8 @@ test("a follower ignores appends while its log is full and its disk is behind th
   const { log } = lab.start("a", withLog(1, 1));
   const appendCommitted = () => {
     const index = log.lastIndex + 1;
-    const entries = [{ index, term: 1, kind: "command", payload: LARGE }];
-    const request = { kind: "append_request", prevIndex: index - 1, prevTerm: 1, entries, commit: index };
+    const entries = [{ index, term: 1, kind: "command", payload: LARGE }] as const;
+    const request = { kind: "append_request", prevIndex: index - 1, prevTerm: 1, entries, commit: index } as const;
     lab.input("a", { kind: "message", message: { cluster: "lab", from: "b", to: "a", term: 1, ...request } });
   };
   for (let count = 0; count < 30; count += 1) appendCommitted();
