@@ -15,6 +15,12 @@ test.each([
   expect(outcomeOf(agent, { check, failure, seconds: 0 }, LIST).status).toBe(status);
 });
 
+test("a race stays a known fault when its check passes", () => {
+  const races = LIST.map((entry) => ({ ...entry, isRace: true }));
+  const passed = { check: "creates a file", failure: null, seconds: 0 };
+  expect(outcomeOf("gemini", passed, races)).toEqual({ status: "expected", detail: "A known fault." });
+});
+
 test("every expected failure names a check, and each agent once", () => {
   expect(EXPECTED_FAILURES.filter(({ check }) => !Object.hasOwn(ALL_CHECKS, check))).toEqual([]);
   const pairs = EXPECTED_FAILURES.flatMap(({ check, agents }) => agents.map((agent) => `${agent}: ${check}`));

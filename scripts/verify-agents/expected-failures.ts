@@ -17,6 +17,8 @@ export interface ExpectedFailure {
   readonly cause: string;
   /** Whether the check passes in a sandbox. */
   readonly isWithoutSandbox?: boolean;
+  /** Whether the fault is a race in the agent, so that a check that passes does not show that it is fixed. */
+  readonly isRace?: boolean;
 }
 
 /** Known faults. Remove an entry together with its cause: a listed check that passes fails the run. */
@@ -39,6 +41,7 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     failure: /only the later output/,
     cause:
       "Codex streams output only after a command's first 150 ms, and `codex-acp` omits the whole output at the end if any was streamed. It sends it only in a replay of the entire session.",
+    isRace: true,
   },
   {
     check: "shows which sub-agent made a call",
@@ -71,5 +74,6 @@ export function outcomeOf(target: Target, { check, failure }: CheckResult, list:
   if (failure !== null)
     return expected?.failure.test(failure) ? { status: "expected", detail: expected.cause } : { status: "FAILED", detail: failure };
   if (expected === undefined) return { status: "ok", detail: null };
+  if (expected.isRace) return { status: "expected", detail: expected.cause };
   return { status: "FAILED", detail: "The check passes. Remove it from scripts/verify-agents/expected-failures.ts." };
 }
