@@ -43,6 +43,11 @@ export class Thread<C extends ThreadContract> {
     });
   }
 
+  /** Whether `close` was called. Earlier calls are still answered afterwards. */
+  get isClosing(): boolean {
+    return this.#closing;
+  }
+
   /** Sends a message. No-op after a failure of the thread. */
   send(message: C["message"]): void {
     this.#post(["message", message]);

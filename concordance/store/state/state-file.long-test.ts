@@ -33,6 +33,14 @@ test("the state of a checkpoint is restored with its log position", async () => 
   expect(after.machine.nextExpiry()).toBe(99);
 });
 
+test("a checkpoint that ends during a shutdown is durable, and its clean-up does not fail", async () => {
+  const folder = await temporaryFolder();
+  const before = await openTestState(folder);
+  before.apply(...writes(1, 20));
+  await Promise.all([before.checkpoint().then(() => before.file.keep([])), before.close()]);
+  expect((await openTestState(folder)).saved?.index).toBe(20);
+});
+
 test("changes after the last checkpoint are lost and applied again from the log", async () => {
   const folder = await temporaryFolder();
   const before = await openTestState(folder);

@@ -105,9 +105,9 @@ export class StateFile {
     return chunk && { data: Buffer.from(chunk.data.buffer, chunk.data.byteOffset, chunk.data.length), done: chunk.done };
   }
 
-  /** Deletes all snapshots except those at the given indexes and that of the last checkpoint. */
+  /** Deletes all snapshots except those at the given indexes and that of the last checkpoint. No-op after `close`. */
   keep(indexes: Iterable<number>): void {
-    this.#thread.send(["keep", [...indexes]]);
+    if (!this.#thread.isClosing) this.#thread.send(["keep", [...indexes]]);
   }
 
   /**
