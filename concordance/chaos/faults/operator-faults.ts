@@ -1,5 +1,6 @@
 import { cp, rm } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
+import { ERROR_CODES } from "../../../generated/concordance/error-codes.ts";
 import type { ClusterStatus } from "../../../generated/concordance/types.ts";
 import { freePort } from "../../../scripts/test/free-port.ts";
 import { rest } from "../../testing/rest.ts";
@@ -133,10 +134,12 @@ async function replace(context: FaultContext, node: ChaosNode): Promise<void> {
   await readmission(context, node);
 }
 
+/** Waits until the removal is committed. The leader's list of members shows it earlier. */
 async function remove(context: FaultContext, node: ChaosNode): Promise<void> {
   const isRemoved = async () => {
-    await change(context, node, "remove", { nodeId: node.name });
-    return (await statusOfLeader(context))?.members.every(({ nodeId }) => nodeId !== node.name) === true;
+    const body = { nodeId: node.name };
+    const answer = await rest(otherThan(context, node).address, "POST", "/api/v1/cluster/remove", { body }).catch(() => null);
+    return answer?.status === 200 || answer?.status === ERROR_CODES.UNKNOWN_MEMBER.httpStatus;
   };
   if (!(await holds(isRemoved))) context.problems.push(`${node.name} could not be removed.`);
 }
