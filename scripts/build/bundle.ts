@@ -9,8 +9,6 @@ import { type Bundle, fileOf, ROOT, relocate } from "./bundles.ts";
 
 /** Native modules, and optional ones that are not installed. */
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
-/** Parts of Fastify that it loads only for schemas and `inject`, which the gateway does not use. */
-const UNUSED = ["@fastify/ajv-compiler", "@fastify/fast-json-stringify-compiler", "light-my-request"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
 const TRACES = "packages/bundle/stack-traces.js";
 const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts", "scripts/build/cached-script.ts"];
@@ -117,9 +115,7 @@ async function combine(
     input: paths.map((path) => join(ROOT, path)),
     platform: "node",
     external: (name, importer = "") =>
-      EXTERNAL.includes(name) ||
-      UNUSED.includes(name) ||
-      (/^[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
+      EXTERNAL.includes(name) || (/^[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
     plugins: [{ name: "sources", transform, renderChunk: (code) => ({ code: requireBuiltins(code), map: null }) }],
     checks: { pluginTimings: false, ineffectiveDynamicImport: false },
     output: {
