@@ -33,6 +33,10 @@ export interface EventLogOptions {
 const RETRY_MS = 500;
 /** Maximum time for which events wait for those that `defer` announces, in ms. */
 const DEFER_MS = 10;
+/** Duration from which publishing a commit counts as expensive, in ms. It takes a system call for each client, whatever its size. */
+const EXPENSIVE_MS = 2;
+/** Time after such a commit in which the next one waits as long as each tick adds events, in ms. */
+const GATHER_MS = 2;
 
 interface Waiter {
   resolve: () => void;
@@ -69,6 +73,9 @@ export class EventLog {
   /** Logs of the current batch whose events start no commit. */
   readonly #deferred = new Set<Log>();
   #scheduled = false;
+  /** Whether events were appended since the commit was last postponed. */
+  #hasGrown = false;
+  #gatherUntil = Number.NEGATIVE_INFINITY;
   #committing = false;
   #stalled = false;
   #idle: (() => void)[] = [];
@@ -91,6 +98,7 @@ export class EventLog {
   /** Called by `Log` only. */
   append(log: Log, seq: number, json: string): void {
     const draft = this.#current.events.get(log);
+    this.#hasGrown = true;
     if (draft !== undefined) {
       draft.texts.push(json);
     } else {
@@ -146,8 +154,11 @@ export class EventLog {
     if (this.#scheduled || this.#committing) return;
     this.#scheduled = true;
     setImmediate(() => {
+      const isGathering = this.#hasGrown && performance.now() < this.#gatherUntil;
       this.#scheduled = false;
-      void this.#commit();
+      this.#hasGrown = false;
+      if (isGathering) this.#schedule();
+      else void this.#commit();
     });
   }
 
@@ -184,7 +195,10 @@ export class EventLog {
       const frames = payloads[batch.recorded.length + index] as Buffer;
       return { logId: log.id, firstSeq: draft.firstSeq, lastSeq: draft.firstSeq + draft.texts.length - 1, frames };
     });
+    const start = performance.now();
     this.#options.publish(committed);
+    const end = performance.now();
+    if (end - start >= EXPENSIVE_MS) this.#gatherUntil = end + GATHER_MS;
     for (const [index, log] of logs.entries()) log.onCommitted(committed[index]?.lastSeq ?? 0);
   }
 
