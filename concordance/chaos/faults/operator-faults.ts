@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ERROR_CODES } from "../../../generated/concordance/error-codes.ts";
 import type { ClusterStatus } from "../../../generated/concordance/types.ts";
 import { freePort } from "../../../scripts/test/free-port.ts";
-import { rest } from "../../testing/rest.ts";
+import { type RestAnswer, rest } from "../../testing/rest.ts";
 import type { ChaosNode } from "../cluster/chaos-node.ts";
 import { flood } from "../load/flood.ts";
 import { readmission } from "./cluster-faults.ts";
@@ -83,15 +83,14 @@ export async function mistypeAddress(context: FaultContext, node: ChaosNode): Pr
     const wrong = `127.0.0.1:${await freePort()}`;
     const join = (nodeId: string, address: string) => change(context, node, "join", { nodeId, address });
     for (const address of [wrong, otherThan(context, node).proxy.address]) {
-      if ((await join(node.name, address))?.members.some((member) => member.nodeId === node.name && member.address === address))
+      const answer = await join(node.name, address);
+      const members = answer?.status === 200 ? (answer.body as ClusterStatus).members : [];
+      if (members.some((member) => member.nodeId === node.name && member.address === address))
         context.problems.push(`The cluster accepted ${address} as the address of ${node.name}.`);
     }
     await join(ABSENT, wrong);
     await context.waitDuration();
-    const isAbsent = (status: ClusterStatus | null) => status?.members.every(({ nodeId }) => nodeId !== ABSENT) === true;
-    const isRemoved = async () =>
-      isAbsent(await change(context, node, "remove", { nodeId: ABSENT })) || isAbsent(await statusOfLeader(context));
-    if (!(await holds(isRemoved))) context.problems.push("A node with a wrong address could not be removed.");
+    await remove(context, node, ABSENT);
   });
 }
 
@@ -135,19 +134,17 @@ async function replace(context: FaultContext, node: ChaosNode): Promise<void> {
 }
 
 /** Waits until the removal is committed. The leader's list of members shows it earlier. */
-async function remove(context: FaultContext, node: ChaosNode): Promise<void> {
+async function remove(context: FaultContext, node: ChaosNode, nodeId = node.name): Promise<void> {
   const isRemoved = async () => {
-    const body = { nodeId: node.name };
-    const answer = await rest(otherThan(context, node).address, "POST", "/api/v1/cluster/remove", { body }).catch(() => null);
+    const answer = await change(context, node, "remove", { nodeId });
     return answer?.status === 200 || answer?.status === ERROR_CODES.UNKNOWN_MEMBER.httpStatus;
   };
-  if (!(await holds(isRemoved))) context.problems.push(`${node.name} could not be removed.`);
+  if (!(await holds(isRemoved))) context.problems.push(`${nodeId} could not be removed.`);
 }
 
-/** Requests a membership change from another node. Returns null if it fails. */
-async function change(context: FaultContext, node: ChaosNode, what: "join" | "remove", body: object): Promise<ClusterStatus | null> {
-  const answer = await rest(otherThan(context, node).address, "POST", `/api/v1/cluster/${what}`, { body }).catch(() => null);
-  return answer?.status === 200 ? (answer.body as ClusterStatus) : null;
+/** Requests a membership change from another node. Returns null if it does not respond. */
+function change(context: FaultContext, node: ChaosNode, what: "join" | "remove", body: object): Promise<RestAnswer | null> {
+  return rest(otherThan(context, node).address, "POST", `/api/v1/cluster/${what}`, { body }).catch(() => null);
 }
 
 async function statusOfLeader({ cluster }: FaultContext): Promise<ClusterStatus | null> {
