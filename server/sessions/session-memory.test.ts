@@ -20,7 +20,9 @@ test("the sessions in memory return to their limit after more were busy, and are
   expect(await memory.list()).toHaveLength(count);
   expect(visits).toBeLessThan(2 * count);
   isBusy = false;
+  await memory.find("acme", "2", () => expect.unreachable());
   await add(2 * SWEEP_SESSIONS);
   expect(await memory.list()).toHaveLength(MAX_CACHED_SESSIONS);
-  expect(["0", "1"].filter((id) => memory.get("acme", id) !== undefined)).toEqual(["0"]);
+  const kept = ["0", "1", "2"].filter((id) => memory.get("acme", id) !== undefined);
+  expect(kept, "The watched one and the one that was just used").toEqual(["0", "2"]);
 });

@@ -4,8 +4,8 @@ import type { Logger } from "../core/observability/logger.ts";
 import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 
-/** Number of sessions kept in memory. Beyond it, idle sessions are dropped. */
-export const MAX_CACHED_SESSIONS = 10_000;
+/** Number of sessions kept in memory. Beyond it, idle sessions are dropped. Each takes about 14 KiB, which every full collection visits. */
+export const MAX_CACHED_SESSIONS = 1000;
 /** Number of further sessions after which that is done, because it visits all busy ones. */
 export const SWEEP_SESSIONS = 250;
 /** Interval of checks whether a session that is handed over has committed everything, in ms. */
@@ -26,6 +26,7 @@ export interface SessionMemoryOptions {
 export class SessionMemory {
   readonly #options: SessionMemoryOptions;
   readonly #keepers: ((sessionId: string) => boolean)[];
+  /** Least recently used first. */
   readonly #sessions = new Map<string, Promise<SessionRuntime>>();
   /** In a cluster: sessions that are being created, handed over or released. Requests for them wait. */
   readonly #changing = new Map<string, Promise<unknown>>();
@@ -49,7 +50,11 @@ export class SessionMemory {
       this.#usedAt.set(key, performance.now());
     }
     const known = this.#sessions.get(key);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      this.#sessions.delete(key);
+      this.#sessions.set(key, known);
+      return known;
+    }
     const loading = load();
     this.add(tenantId, sessionId, loading);
     loading.catch(() => this.release(tenantId, sessionId));
@@ -146,10 +151,10 @@ export class SessionMemory {
     return session.canUnload && !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(keyOf(tenantId, id));
   }
 
-  /** Drops the sessions beyond the limit that were loaded first, of those without activity and subscribers. */
+  /** Drops the least recently used sessions beyond the limit, of those without activity and subscribers. */
   async #dropIdleSessions(): Promise<void> {
     this.#added = 0;
-    // The latest ones may not have reached the requests that load them.
+    // The latest ones may not have reached the requests that have found them.
     for (const [key, loading] of [...this.#sessions].slice(0, -SWEEP_SESSIONS)) {
       const session = await loading.catch(() => undefined);
       if (this.#sessions.size <= MAX_CACHED_SESSIONS) return;
