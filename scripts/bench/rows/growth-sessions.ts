@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { GatewayClient } from "../gateway-client.ts";
 import { CHECKOUT } from "../gateway-process.ts";
 import { report } from "../result.ts";
@@ -40,6 +41,8 @@ async function measure(gateway: MeasuredGateway, sessions: number): Promise<Samp
     await times(CLIENTS, (index) => createGroup(gateway.port, created + index * GROUP));
   }
   await settle(gateway.pid, size(120_000, 0));
+  // V8 shrinks its heaps some time after a load, which would count for the few turns that are measured.
+  await sleep(size(30_000, 0));
   return { turn: await pacedTurnCpu(gateway), list: await listingCpu(gateway) };
 }
 
