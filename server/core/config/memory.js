@@ -2,10 +2,9 @@ import { withoutPipes } from "./env-files.js";
 
 /**
  * Flags of Node.js for the gateway and its agent host. By default each thread accumulates up to 128 MiB of short-lived objects
- * before a collection, and its other objects grow fourfold. With as little garbage as here, several threads take longer to collect
- * it than one.
+ * before a collection. With as little garbage as here, several threads take longer to collect it than one.
  */
-export const HEAP_FLAGS = ["--max-semi-space-size=4", "--no-parallel-scavenge", "--heap-growing-percent=50"];
+export const HEAP_FLAGS = ["--max-semi-space-size=4", "--no-parallel-scavenge"];
 
 /** Variables that make the allocator of glibc share its arenas between threads, and return freed memory. Others ignore them. */
 const ALLOCATOR = { MALLOC_ARENA_MAX: "2", MALLOC_MMAP_THRESHOLD_: "1048576", MALLOC_TRIM_THRESHOLD_: "1048576" };

@@ -41,3 +41,9 @@ test("the new process does not read a pipe again, but knows its path", async () 
   expect(next.execArgv).toEqual(kept);
   expect(envFilesOf(withoutPipes(next))).toEqual([process.execPath, pipe, `${pipe}-deleted`]);
 });
+
+test("the heap flags keep the precompiled modules of Node.js valid, without which each thread starts more slowly", () => {
+  const tagOf = (flags: readonly string[]) => execFileSync(process.execPath, [...flags, "-p", "v8.cachedDataVersionTag()"]).toString();
+  expect(tagOf(HEAP_FLAGS)).toBe(tagOf([]));
+  expect(tagOf(["--heap-growing-percent=50"])).not.toBe(tagOf([]));
+});
