@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
+import { resetSocket } from "../test/reset-socket.ts";
 
 /** A relay to a server whose connections can be terminated. */
 export class Relay {
@@ -33,7 +34,7 @@ export class Relay {
 
   /** Terminates all connections. New ones are accepted. */
   cut(): void {
-    for (const socket of this.#sockets) socket.resetAndDestroy();
+    for (const socket of this.#sockets) resetSocket(socket);
   }
 
   end(): void {

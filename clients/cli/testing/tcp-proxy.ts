@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { onTestFinished } from "vitest";
+import { resetSocket } from "../../../scripts/test/reset-socket.ts";
 
 /** A proxy between a client and a server that can simulate network failures. */
 export class TcpProxy {
@@ -22,7 +23,7 @@ export class TcpProxy {
     const server = createServer();
     const proxy = new TcpProxy(server);
     server.on("connection", (near) => {
-      if (proxy.#isDown) near.resetAndDestroy();
+      if (proxy.#isDown) resetSocket(near);
       else proxy.#join(near, connect(Number(port), hostname));
     });
     server.listen(0, "127.0.0.1");
@@ -41,7 +42,7 @@ export class TcpProxy {
   /** Terminates all connections, and rejects new ones until `mend` is called. */
   cut(): void {
     this.#isDown = true;
-    for (const socket of this.#sockets) socket.resetAndDestroy();
+    for (const socket of this.#sockets) resetSocket(socket);
   }
 
   mend(): void {

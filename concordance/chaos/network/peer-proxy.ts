@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
+import { resetSocket } from "../../../scripts/test/reset-socket.ts";
 import type { Links } from "./links.ts";
 import { Pipe } from "./pipe.ts";
 
@@ -117,8 +118,8 @@ class Connection {
 
   /** Resets both sides, like a router that reports an unreachable host. */
   end(): void {
-    this.#options.socket.resetAndDestroy();
-    this.#inner.resetAndDestroy();
+    resetSocket(this.#options.socket);
+    resetSocket(this.#inner);
   }
 }
 
