@@ -10,7 +10,7 @@ import { checkLog } from "./checks/check-log.ts";
 import { checkWrites } from "./checks/check-writes.ts";
 import { compareStreams } from "./checks/compare-streams.ts";
 import { compareBackups, compareEntries } from "./checks/end-state.ts";
-import { expiriesOf, expiryName } from "./checks/expiries.ts";
+import { awaitsExpiry, expiriesOf, expiryName } from "./checks/expiries.ts";
 import { checkRestored } from "./checks/restored.ts";
 import { ChaosCluster } from "./cluster/chaos-cluster.ts";
 import { FaultContext } from "./faults/context.ts";
@@ -41,9 +41,7 @@ export interface ChaosOptions {
 
 /** Time for which clients continue after the last fault, in ms. */
 const CALM_MS = 1_000;
-/** Longer than the lifetime of any expiring entry. */
-const MAX_LIFETIME_MS = 1_500;
-/** Number of checks whether all watchers are up to date, and the pause between them in ms. */
+/** Number of checks whether all entries have expired or all watchers are up to date, and the pause between them in ms. */
 const ATTEMPTS = 300;
 const PAUSE_MS = 100;
 const CHECK_MS = 300_000;
@@ -112,7 +110,7 @@ class Run {
     await delay(CALM_MS);
     this.#loadOver.abort();
     await Promise.all([working, following]);
-    await delay(MAX_LIFETIME_MS);
+    await this.#entriesExpire();
     await writeMarkers(this.#cluster, this.#history);
     await readEverything(this.#cluster, this.#history);
     const leader = await this.#settledLeader();
@@ -149,6 +147,16 @@ class Run {
     const leader = await this.#cluster.leader();
     if (leader === undefined) throw new Error("The healthy cluster has no leader.");
     return leader.address;
+  }
+
+  /** Waits for the last expiry. After many faults, the time of the store may be seconds behind the clock of the clients. */
+  async #entriesExpire(): Promise<void> {
+    for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
+      await this.#log.readFrom(await this.#settledLeader());
+      if (!awaitsExpiry(this.#history, this.#log.changes)) return;
+      await delay(PAUSE_MS);
+    }
+    throw new Error("Some entries did not expire.");
   }
 
   /** Waits for all watchers. Those that remain behind are reported when their streams are compared. */

@@ -1,5 +1,6 @@
 import type { Change } from "../../../generated/concordance/types.ts";
 import type { Entry, History } from "../load/history.ts";
+import { entriesAfter } from "./check-log.ts";
 
 /**
  * Returns the expiries done by the store as operations of the history. Each starts at the entry's `expiresAt`, from which on
@@ -22,6 +23,12 @@ export function expiriesOf(history: History, log: readonly Change[], seen: Reado
     entries.push({ process: history.newProcess(), op, namespace, key, args: {}, result: { version }, start, end });
   }
   return entries;
+}
+
+/** Returns whether an entry that results from the changes has yet to expire. */
+export function awaitsExpiry(history: History, log: readonly Change[]): boolean {
+  const ends = new Map(history.operations.flatMap(expiresOf));
+  return [...entriesAfter(log).values()].some(({ value }) => ends.has(JSON.stringify(value)));
 }
 
 export function expiryName({ namespace, key, version }: Pick<Change, "namespace" | "key" | "version">): string {
