@@ -37,6 +37,6 @@ test("after an expensive commit, a burst is committed as a whole as soon as it e
   expect(await commitsOfBurst({ publishMs: 10 })).toEqual([1, 99]);
 });
 
-test("a burst that goes on is gathered for at most 2 ms", async () => {
+test("a burst that continues is gathered for at most 2 ms", async () => {
   expect(await commitsOfBurst({ publishMs: 10, tickMs: 1 / 16 })).toEqual([1, 32, 32, 32, 3]);
 });
