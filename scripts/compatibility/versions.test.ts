@@ -1,0 +1,19 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { releasesWith } from "./releases.ts";
+
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+const { version, workspaces } = JSON.parse(read("package.json"));
+
+test("all packages have the version of the gateway", () => {
+  const { packages } = JSON.parse(read("package-lock.json"));
+  for (const folder of workspaces) expect(JSON.parse(read(`${folder}/package.json`)).version, folder).toBe(version);
+  for (const folder of ["", ...workspaces]) expect(packages[folder].version, `"${folder}" in package-lock.json`).toBe(version);
+  expect(read("clients/python/pyproject.toml")).toContain(`\nversion = "${version}"\n`);
+});
+
+test("the changelog begins with this version, and each of its releases is recorded", async () => {
+  const releases = [...read("CHANGELOG.md").matchAll(/^## (\d\S+) \(/gm)].map(([, release]) => release);
+  expect(releases[0]).toBe(version);
+  expect((await releasesWith("surface.json")).toSorted()).toEqual(releases.toSorted());
+});
