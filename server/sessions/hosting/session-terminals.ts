@@ -164,6 +164,11 @@ export class SessionTerminals {
   /** Shows a notice on the running processes. The agent, if there is one, shows it in its turn like those of its own commands. */
   #report(event: AgentEvent): void {
     this.sharing.report(event);
+    // A command already runs while its start is in progress.
+    void this.#changes.run("", async () => this.#addNotice(event));
+  }
+
+  #addNotice(event: AgentEvent): void {
     let hasChanged = false;
     for (const terminal of this.#running) {
       const shown = terminal.hosts.filter(event);
