@@ -8,6 +8,7 @@ import { startTestCluster } from "../../server/cluster/testing/test-cluster.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { postgresPrograms } from "../cluster/postgres.ts";
 import { expectData } from "./expect-data.ts";
+import { clockOffset, recordedValues } from "./recorded-values.ts";
 import { RELEASED, releasesWith } from "./releases.ts";
 
 test("the data folder of the first release moves into a cluster whole, and its sessions continue", async () => {
@@ -15,7 +16,7 @@ test("the data folder of the first release moves into a cluster whole, and its s
   await cp(new URL("0.1.0/folder/", RELEASED), dataDir, { recursive: true });
   const cluster = await startTestCluster();
   await importFolder({ ...cluster, dataDir, report: () => undefined });
-  await expectData((await cluster.start()).url, "0.1.0");
+  await expectData((await cluster.start()).url, await recordedValues("0.1.0"));
 });
 
 test.each(await releasesWith("database.sql.gz"))("the database of %s opens whole, and its sessions continue", async (version) => {
@@ -23,5 +24,7 @@ test.each(await releasesWith("database.sql.gz"))("the database of %s opens whole
   await cp(new URL(`${version}/files/`, RELEASED), cluster.filesDir, { recursive: true });
   const input = gunzipSync(await readFile(new URL(`${version}/database.sql.gz`, RELEASED)));
   execFileSync(join(postgresPrograms(), "psql"), ["--quiet", "--no-psqlrc", "--set", "ON_ERROR_STOP=1", cluster.databaseUrl], { input });
-  await expectData((await cluster.start()).url, version, "expected-values.json");
+  const expected = await recordedValues(version, "expected-values.json");
+  const offset = clockOffset(expected);
+  await expectData((await cluster.start({ now: () => Date.now() + offset })).url, expected);
 });

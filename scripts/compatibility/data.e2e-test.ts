@@ -1,8 +1,10 @@
 import { cp } from "node:fs/promises";
 import { test } from "vitest";
+import { SettableClock } from "../../concordance/testing/settable-clock.ts";
 import { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { expectData } from "./expect-data.ts";
+import { clockOffset, recordedValues } from "./recorded-values.ts";
 import { RELEASED, releasesWith } from "./releases.ts";
 
 /*
@@ -12,6 +14,15 @@ import { RELEASED, releasesWith } from "./releases.ts";
 test.each(await releasesWith("expected.json"))("the data of %s opens whole, and its sessions continue", async (version) => {
   const dataDir = await temporaryFolder();
   await cp(new URL(`${version}/folder/`, RELEASED), dataDir, { recursive: true });
-  const gateway = await GatewayProcess.start({ dataDir });
-  await expectData(gateway.url, version);
+  const expected = await recordedValues(version);
+  const clock = new SettableClock(await temporaryFolder(), "gateway");
+  clock.set(clockOffset(expected));
+  const gateway = await GatewayProcess.start({ dataDir, env: clock.env });
+  await expectData(gateway.url, expected);
+});
+
+test("uploads from before files could expire are still there today", async () => {
+  const dataDir = await temporaryFolder();
+  await cp(new URL("registry-6/folder/", RELEASED), dataDir, { recursive: true });
+  await expectData((await GatewayProcess.start({ dataDir })).url, await recordedValues("registry-6"));
 });

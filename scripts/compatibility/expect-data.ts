@@ -1,13 +1,10 @@
-import { readFile } from "node:fs/promises";
 import { expect, onTestFinished } from "vitest";
 import type { Identity } from "../../generated/gateway/types.ts";
 import { readData, type TenantData } from "./read-data.ts";
-import { RELEASED } from "./releases.ts";
 import { User } from "./user.ts";
 
 /** Checks that a gateway has the values that were recorded with a version, and continues its sessions. */
-export async function expectData(url: string, version: string, file = "expected.json"): Promise<void> {
-  const expected = JSON.parse(await readFile(new URL(`${version}/${file}`, RELEASED), "utf8")) as TenantData;
+export async function expectData(url: string, expected: TenantData): Promise<void> {
   const found = await readData(url);
   for (const [id, { events = [] }] of Object.entries(expected.sessions)) {
     const session = found.sessions[id];

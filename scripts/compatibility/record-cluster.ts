@@ -9,7 +9,7 @@ import { Postgres, postgresPrograms } from "../cluster/postgres.ts";
 import { CHECKOUT, startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { RELEASED } from "./releases.ts";
-import { User } from "./user.ts";
+import { ask, User } from "./user.ts";
 
 /*
  * Records the database and the shared folder of a cluster, which later versions must open. Run it for each new format:
@@ -31,6 +31,10 @@ for (const id of Object.keys((await readData(gateway.url)).sessions)) {
   if (session?.archived === false) await user.run(id, "In the cluster");
 }
 user.close();
+// The upload of the imported folder expires.
+const form = new FormData();
+form.append("file", new Blob(["In the cluster"]), "cluster.txt");
+await ask(gateway.url, "/files", form);
 const values = await readData(gateway.url);
 await gateway.end("SIGTERM");
 const dump = execFileSync(join(postgresPrograms(), "pg_dump"), ["--no-owner", postgres.url()], { maxBuffer: 2 ** 28 });
