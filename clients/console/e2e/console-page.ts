@@ -19,7 +19,10 @@ export async function openConsole(browser: Browser, url: string, options: Browse
   const page = await context.newPage();
   const complaints: string[] = [];
   page.on("console", (message) => {
-    if (message.type() === "error" || message.type() === "warning") complaints.push(message.text());
+    if (message.type() !== "error" && message.type() !== "warning") return;
+    // Without digits, which tests would mistake for a status.
+    const place = message.location().url.replace(/\d+/g, "#");
+    complaints.push(`${message.text()} ${place}`);
   });
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("requestfailed", (request) => {
