@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
+import { NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { SessionTerminals } from "./session-terminals.ts";
@@ -23,9 +24,9 @@ test("a process shows a host that was rejected before its terminal had opened", 
   await terminals.start({
     tenantId: "main",
     process: { id: "process", command: "true", createdBy: "ada", createdAt: 1 },
-    entry: { runtime: "echo" },
+    entry: { runtime: "acp", command: "true" },
     workspace: await temporaryFolder(),
-    provisions: { secrets: [] },
+    provisions: NO_PROVISIONS,
     columns: 80,
     rows: 24,
   });
