@@ -49,8 +49,7 @@ export class PendingRequests<Answer> {
     for (const id of [...this.#requests.keys()]) this.#take(id)?.resolve(answer);
   }
 
-  /**
-   */ rejectAll(error: () => Error): void {
+  rejectAll(error: () => Error): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     for (const id of [...this.#requests.keys()]) this.#take(id)?.reject(error());
