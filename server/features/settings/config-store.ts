@@ -6,6 +6,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { CallGate } from "./call-gate.ts";
 import type { ChangeRecorder } from "./change-recorder.ts";
 import { inTime, unavailable } from "./config-errors.ts";
 import { tenantNamespace } from "./namespaces.ts";
@@ -41,8 +42,7 @@ export class ConfigStore {
   #opening: Promise<OpenStore> | null = null;
   #open: OpenStore | null = null;
   #own: OwnConcordance | null = null;
-  /** Resolves when the embedded Concordance serves again after a purge; null while it is not stopped for one. */
-  #pause: Promise<unknown> | null = null;
+  readonly #gate = new CallGate();
   #isClosed = false;
 
   constructor(options: ConfigStoreOptions) {
@@ -52,7 +52,7 @@ export class ConfigStore {
   /** Returns the configuration of a tenant. @throws GatewayError CONFIG_UNAVAILABLE, SHUTTING_DOWN */
   async tenant(tenantId: string): Promise<TenantConfiguration> {
     if (this.#isClosed) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
-    if (this.#pause !== null) await this.#pause;
+    if (this.#gate.pause !== null) await this.#gate.pause;
     const open = this.#open ?? (await inTime(this.#opened(), this.#startLimit));
     return open.tenant(tenantId);
   }
@@ -73,15 +73,15 @@ export class ConfigStore {
     if (!(await this.mayHaveEntries())) return;
     const open = await inTime(this.#opened(), this.#startLimit);
     open.release(tenantId);
-    if (this.#own === null) return open.deleteAll(tenantId, temporary);
-    const erasing = this.#own.erase(tenantNamespace(tenantId));
-    // After a failure, or after the time limit, requests report themselves that the store is unavailable.
-    this.#pause = inTime(
-      erasing.then(() => open.check()),
-      OWN_START_MS,
-    ).catch(() => undefined);
-    await this.#pause;
-    this.#pause = null;
+    const own = this.#own;
+    if (own === null) return open.deleteAll(tenantId, temporary);
+    let erasing = Promise.resolve();
+    await this.#gate.whilePaused(() => {
+      erasing = own.erase(tenantNamespace(tenantId));
+      const serving = erasing.then(() => open.check());
+      // After a failure, or after the time limit, requests report themselves that the store is unavailable.
+      return inTime(serving, OWN_START_MS).catch(() => undefined);
+    });
     await erasing;
   }
 
@@ -136,7 +136,7 @@ export class ConfigStore {
     const { config, clusterStore } = this.#options;
     if (config.concordance === null && clusterStore) return clusterStore();
     const { concordanceAt } = await import("./concordance-connection.ts");
-    return concordanceAt(config.concordance ?? (await this.#startOwn()));
+    return config.concordance === null ? this.#gate.guard(concordanceAt(await this.#startOwn())) : concordanceAt(config.concordance);
   }
 
   async #startOwn(): Promise<{ addresses: readonly string[]; apiKey: string }> {
