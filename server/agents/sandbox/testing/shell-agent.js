@@ -19,7 +19,10 @@ function ask(method, params) {
 }
 
 async function run(text) {
-  if (!text.startsWith("terminal ")) return new Promise((resolve) => exec(text, (_, stdout, stderr) => resolve(stdout + stderr)));
+  if (!text.startsWith("terminal ")) {
+    // A prompt in prose can happen to start a program that reads its input.
+    return new Promise((resolve) => exec(text, (_, stdout, stderr) => resolve(stdout + stderr)).stdin.end());
+  }
   const terminal = await ask("terminal/create", { command: text.slice("terminal ".length) });
   await ask("terminal/wait_for_exit", terminal);
   return (await ask("terminal/output", terminal))?.output;
