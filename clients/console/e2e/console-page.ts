@@ -1,4 +1,4 @@
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Page, Request } from "playwright-core";
 import { expect } from "vitest";
 
 /** Widths of a desk and of a phone. */
@@ -18,12 +18,14 @@ export async function openConsole(browser: Browser, url: string, options: Browse
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();
   const complaints: string[] = [];
+  // Without the digits of the URL, which tests would mistake for a status.
+  const complain = (text: string, place: string) => complaints.push(`${text} ${place.replace(/\d+/g, "#")}`);
   page.on("console", (message) => {
     if (message.type() !== "error" && message.type() !== "warning") return;
-    // Without digits, which tests would mistake for a status.
-    const place = message.location().url.replace(/\d+/g, "#");
-    complaints.push(`${message.text()} ${place}`);
+    // This message does not say which request it is about, so `onConflict` reports it.
+    if (!message.text().includes("responded with a status of 409")) complain(message.text(), message.location().url);
   });
+  onConflict(page, (request) => complain(`409 for ${request.method()}`, request.url()));
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("requestfailed", (request) => {
     const reason = request.failure()?.errorText;
@@ -32,6 +34,24 @@ export async function openConsole(browser: Browser, url: string, options: Browse
   });
   await page.goto(url);
   return { page, complaints };
+}
+
+/** Reports requests that get the status 409. Omits the SDK's repetitions of a slow request, which get it until that one is answered. */
+function onConflict(page: Page, report: (request: Request) => void): void {
+  const pending = new Set<Request>();
+  const repetitions = new WeakSet<Request>();
+  const keyOf = (request: Request) => request.headers()["idempotency-key"];
+  page.on("request", (request) => {
+    if (keyOf(request) === undefined) return;
+    if ([...pending].some((first) => keyOf(first) === keyOf(request))) repetitions.add(request);
+    else pending.add(request);
+  });
+  page.on("requestfailed", (request) => pending.delete(request));
+  page.on("response", (response) => {
+    const request = response.request();
+    pending.delete(request);
+    if (response.status() === 409 && !repetitions.has(request)) report(request);
+  });
 }
 
 /** Waits until requests that are shown can be answered. The page counts the time itself, so that a busy machine does not shorten it. */
