@@ -1,9 +1,9 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import { defaultExclude, defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from "vitest/config";
 import { memoryFolder } from "./scripts/test/memory-folder.ts";
-import { slowestFirst } from "./scripts/test/slowest-first.ts";
+import { type Suite, suiteOf, testFiles } from "./scripts/test/suites.ts";
 
 /* The name of a test file decides its project; docs/internals/contributing.md has the table. */
 
@@ -16,24 +16,6 @@ process.env["TMPDIR"] ??= memoryFolder() ?? tmpdir();
 /** `JITTER=1` provokes races. */
 const JITTER = process.env["JITTER"] === "1" ? [`--import=${new URL("scripts/test/jitter.js", import.meta.url)}`] : [];
 const START_POSTGRES = "server/cluster/testing/start-postgres.ts";
-const WORKERS = 2;
-const FOLDERS = "{server,concordance,spec,scripts,clients,conformance,packages,examples}";
-/** `conformance/documents` is a package with its own tools and configuration. */
-const EXCLUDED = [...defaultExclude, "conformance/documents/**"];
-const END_TO_END = [`${FOLDERS}/**/e2e/**/*.test.ts`, "server/test/**/*.test.ts", `${FOLDERS}/**/*.e2e-test.ts`];
-
-/** These start first, so that none of them runs alone at the end. */
-const SLOWEST = [
-  "concordance/e2e/membership.long-test.ts",
-  "concordance/e2e/durability.long-test.ts",
-  "concordance/differential/differential.long-test.ts",
-  "server/cluster/faults.cluster-test.ts",
-  "server/cluster/guard/one-agent.cluster-test.ts",
-  "server/cluster/relay/messages.cluster-test.ts",
-  "scripts/cluster/conformance/sample.cluster-test.ts",
-  "scripts/cluster/local-cluster.cluster-test.ts",
-  "server/cluster/identity/identity.cluster-test.ts",
-];
 
 /**
  * Options of files that run one after the other in a worker, which loads each module once. Node.js loads them as it loads the product,
@@ -56,48 +38,59 @@ const SHARED_PROCESS: Options = {
 const NEEDS_OWN_PROCESS =
   /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString|limitFiles\(process\.pid|\.tsx";/;
 
-/** Returns the project `name`, and `name-isolated` for those of its files that need their own process. */
-function withIsolated(name: string, include: string[], exclude: string[], options: Options = {}): Options[] {
-  const isolated = globSync(include, { exclude }).filter((path) => NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8")));
-  return [
-    { ...SHARED_PROCESS, name, include, exclude: [...exclude, ...isolated], ...options },
-    { name: `${name}-isolated`, include: isolated, exclude, ...options },
-  ];
+const FILES = Map.groupBy(testFiles(), suiteOf);
+
+/** Returns the project of a suite. */
+function project(suite: Suite, options: Options = {}): Options {
+  return { ...SHARED_PROCESS, name: suite, include: FILES.get(suite) ?? [], ...options };
 }
 
-/** Returns the project of the files `*.NAME-test.ts`. */
-function suite(name: string, options: Options = {}): Options {
-  return { ...SHARED_PROCESS, name, include: [`${FOLDERS}/**/*.${name}-test.ts`], exclude: EXCLUDED, ...options };
+/** Returns the project of a suite, and `SUITE-isolated` for those of its files that need their own process. */
+function withIsolated(suite: Suite): Options[] {
+  const isolated = (FILES.get(suite) ?? []).filter((path) => NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8")));
+  return [project(suite, { exclude: isolated }), { name: `${suite}-isolated`, include: isolated }];
 }
+
+/** Makes each file of pytest a test file, so that all tests share one queue and one table of costs. */
+const pytestFiles: Plugin = {
+  name: "pytest-files",
+  load: (id) =>
+    id.endsWith(".py") ? `import { testWithPytest } from "/scripts/test/pytest.ts"; testWithPytest(${JSON.stringify(id)});` : null,
+};
 
 const PROJECTS: Options[] = [
-  // One worker more than cores, because tests of retries and timeouts wait.
-  ...withIsolated("unit", [`${FOLDERS}/**/*.test.ts`], [...EXCLUDED, ...END_TO_END], {
-    maxWorkers: Math.min(availableParallelism(), 8) + 1,
+  ...withIsolated("unit"),
+  ...withIsolated("e2e"),
+  project("long", { testTimeout: 600_000, hookTimeout: 600_000 }),
+  project("s3"),
+  project("sandbox"),
+  project("browser"),
+  project("conformance"),
+  project("cluster", { globalSetup: START_POSTGRES }),
+  project("runtime", { testTimeout: 600_000, hookTimeout: 600_000 }),
+  project("agent"),
+  project("documents", {
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+    execArgv: ["--import", new URL("conformance/documents/testing/quick-ajv.js", import.meta.url).href],
   }),
-  ...withIsolated("e2e", END_TO_END, EXCLUDED),
-  suite("long", { testTimeout: 600_000, hookTimeout: 600_000 }),
-  suite("s3"),
-  suite("sandbox"),
-  suite("browser", { maxWorkers: 1 }),
-  // Each file starts servers and runs many checks at a time.
-  suite("conformance", { maxWorkers: 1 }),
-  // The tests wait for heartbeats, takeovers and timeouts for about half of their time.
-  suite("cluster", { maxWorkers: 4, globalSetup: START_POSTGRES }),
+  { name: "python", include: FILES.get("python") ?? [] },
 ];
 
 export default defineConfig({
+  plugins: [pytestFiles],
   test: {
     pool: "forks",
     execArgv: JITTER,
+    setupFiles: ["./scripts/test/measure.ts"],
     globalSetup: ["scripts/test/run-folder.ts", ...(process.env["ON_POSTGRES"] === "1" ? [START_POSTGRES] : [])],
-    maxWorkers: WORKERS,
+    // One worker more than cores, because tests wait for processes, retries and heartbeats.
+    maxWorkers: Math.min(availableParallelism(), 8) + 1,
     // Tests wait for events, so these limits only end a test that hangs.
     testTimeout: 300_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 100_000 } },
-    sequence: { sequencer: slowestFirst(SLOWEST) },
-    // Only projects with the same number of workers can run together.
-    projects: PROJECTS.map((test) => ({ extends: true, test: { ...test, sequence: { groupOrder: Number(test.maxWorkers ?? WORKERS) } } })),
+    reporters: ["default", "./scripts/test/results-reporter.ts"],
+    projects: PROJECTS.map((test) => ({ extends: true, test })),
   },
 });

@@ -15,7 +15,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Tests may import whatever they test with. */
-const TESTS = String.raw`\.(test|[a-z0-9]+-test)\.ts$|/testing/|^server/test/`;
+const TESTS = String.raw`\.test\.ts$|/testing/|^server/test/`;
 
 /** The SQL of a migration is in the folder of its feature, and the threads of storage import it. Biome checks that it imports nothing. */
 const MIGRATIONS = String.raw`^server/.+-migration\.ts$`;

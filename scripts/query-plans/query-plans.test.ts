@@ -37,7 +37,7 @@ test("without a reason, no statement for SQLite reads more rows as the data grow
   const code = readSources();
   const statements = findStatements(code);
   const problems = statements.flatMap((statement) => sqliteProblems(statement, schemasOf(statement.path)));
-  // The code of clusters has statements for both, and `query-plans.cluster-test.ts` checks the others.
+  // The code of clusters has statements for both, and `query-plans.cluster.test.ts` checks the others.
   const forSqlite = problems.filter(({ statement, fault }) => !isForPostgres(statement) || fault.startsWith("scans"));
   expect(statements.length).toBeGreaterThan(500);
   expect([...report(forSqlite, SQLITE_EXCEPTIONS), ...ownershipProblems(statements, code, schemasOf)]).toEqual([]);

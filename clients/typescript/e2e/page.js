@@ -1,4 +1,4 @@
-// Runs in the page of browser.browser-test.ts: the SDK without a build, and the functions that the test calls.
+// Runs in the page of browser.browser.test.ts: the SDK without a build, and the functions that the test calls.
 import { ConfigClient, DiminuendoClient } from "/sdk/index.ts";
 
 const items = [];

@@ -54,7 +54,7 @@ test("no method of the client hides the one of a message", () => {
 test("the runtime imports nothing from outside the package, so that it runs wherever a browser does", () => {
   const folder = new URL("./", import.meta.url);
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
-    (name) => name.endsWith(".ts") && !/[.-]test\.ts$/.test(name) && !/(^|\/)testing\//.test(name),
+    (name) => name.endsWith(".ts") && !/\.test\.ts$/.test(name) && !/(^|\/)testing\//.test(name),
   );
   expect(files.length).toBeGreaterThan(20);
   for (const name of files) {

@@ -41,7 +41,7 @@ export function testIsolation(changes: Partial<Isolation> = {}): Isolation {
   };
 }
 
-/** Creates a sandbox that is closed when the test ends. It needs bubblewrap, so name the test `*.sandbox-test.ts`. */
+/** Creates a sandbox that is closed when the test ends. It needs bubblewrap, so name the test `*.sandbox.test.ts`. */
 export async function testSandbox({ entry, parts, ...given }: TestSandboxOptions = {}): Promise<TestSandbox> {
   const workspace = given.workspace ?? (await temporaryFolder());
   const isolation = testIsolation(given.isolation);

@@ -15,7 +15,7 @@ const SOURCE = /`((?:server|concordance|clients|conformance|spec|scripts|package
 const CREATED = new Set(["spec/examples/CountFiles/", "scripts/compatibility/released/NAME"]);
 
 const files: string[] = [];
-for await (const path of glob("**/*.{md,test.ts,*-test.ts}", { cwd: ROOT, exclude: (name) => EXCLUDED.test(name) })) files.push(path);
+for await (const path of glob("**/*.{md,test.ts}", { cwd: ROOT, exclude: (name) => EXCLUDED.test(name) })) files.push(path);
 const texts = files.filter((path) => path.endsWith(".md")).map(async (path) => [path, await readFile(join(ROOT, path), "utf8")] as const);
 const pages = new Map(await Promise.all(texts));
 

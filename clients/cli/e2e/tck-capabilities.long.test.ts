@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Message } from "../testing/bridge-process.ts";
 import { Agent, BARE, busy, CWD, type Fields, shareAgents, shareStrictGateway } from "../testing/tck-agent.ts";
 
-/* The requirements of the kit that depend on a capability; see `tck.long-test.ts`. */
+/* The requirements of the kit that depend on a capability; see `tck.long.test.ts`. */
 
 const start = shareAgents();
 const strictGateway = shareStrictGateway();

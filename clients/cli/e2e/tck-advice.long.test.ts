@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { BARE, busy, CWD, shareAgents, shareStrictGateway } from "../testing/tck-agent.ts";
 
-/* The advisory and informational requirements of the kit; see `tck.long-test.ts`. */
+/* The advisory and informational requirements of the kit; see `tck.long.test.ts`. */
 
 const start = shareAgents();
 const strictGateway = shareStrictGateway();

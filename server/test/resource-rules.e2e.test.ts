@@ -21,7 +21,7 @@ import type { TestTenant } from "./endpoints/test-tenant.ts";
 import { readRows } from "./fixtures/disk-state.ts";
 
 /*
- * The rules that all resources share, checked on each endpoint of the spec that they apply to. `isolation-resources.test.ts` checks in the
+ * The rules that all resources share, checked on each endpoint of the spec that they apply to. `isolation-resources.e2e.test.ts` checks in the
  * same way that the ID of another tenant's resource is treated as an unknown one.
  */
 
