@@ -14,11 +14,9 @@ test.each(LOCKFILES)("%s needs no mending: otherwise run npm run lockfile", (pat
   expect(mend(text) === text).toBe(true);
 });
 
-test.each(LOCKFILES)("%s names no registry: whoever installs uses their own", (path) => {
-  const text = read(path);
-  expect(text).not.toMatch(/"resolved": "https?:/);
-  const addresses = [...text.matchAll(/"(https?:\/\/[^"]+\.tgz[^"]*)"/g)].map((match) => match[1]);
-  expect(addresses).toEqual([]);
+test.each(LOCKFILES)("%s names only npm's default registry, which npm maps to the configured one", (path) => {
+  const hosts = [...read(path).matchAll(/"resolved": "\S+?:\/\/([^/]+)/g)].map((match) => match[1]);
+  expect(new Set(hosts)).toEqual(new Set(["registry.npmjs.org"]));
 });
 
 test.each(LOCKFILES)("%s has the optional packages of every platform", (path) => {
@@ -36,21 +34,26 @@ test.each(LOCKFILES)("every package in %s that comes from a registry has a check
   expect(installed.filter(([, { integrity }]) => !integrity?.startsWith("sha512-")).map(([path]) => path)).toEqual([]);
 });
 
-test("mending takes addresses of registries away and leaves links alone", () => {
+test.each([
+  ["node_modules/ws", {}, "ws/-/ws-1.0.0.tgz"],
+  ["node_modules/ws", { resolved: "http://registry.example/npm/ws.tgz" }, "ws/-/ws-1.0.0.tgz"],
+  ["clients/typescript/node_modules/a/node_modules/@types/ws", {}, "@types/ws/-/ws-1.0.0.tgz"],
+  ["node_modules/alias", { name: "@types/ws" }, "@types/ws/-/ws-1.0.0.tgz"],
+])("mending gives %s with %j its default address", (path, fields, address) => {
+  const locked = { version: "1.0.0", integrity: "sha512-ws", ...fields };
+  const { packages } = JSON.parse(mend(lockfile({ [path]: locked }))) as { packages: unknown };
+  expect(packages).toEqual({ [path]: { ...locked, resolved: `https://registry.npmjs.org/${address}` } });
+});
+
+test("mending leaves packages alone that come from no registry", () => {
   const before = lockfile({
     "": { name: "diminuendo" },
-    "node_modules/ws": { version: "8.0.0", resolved: "https://registry.example/ws.tgz", integrity: "sha512-ws" },
-    "node_modules/old": { version: "1.0.0", resolved: "http://registry.example/old.tgz" },
+    "clients/typescript": { name: "@diminuendo/sdk", version: "1.0.0" },
     "node_modules/@diminuendo/sdk": { resolved: "clients/typescript", link: true },
+    "node_modules/a/node_modules/bundled": { version: "1.0.0", inBundle: true },
+    "node_modules/cloned": { version: "1.0.0", resolved: "git+https://git.example/cloned.git#1234567" },
   });
-  expect(mend(before)).toBe(
-    lockfile({
-      "": { name: "diminuendo" },
-      "node_modules/ws": { version: "8.0.0", integrity: "sha512-ws" },
-      "node_modules/old": { version: "1.0.0" },
-      "node_modules/@diminuendo/sdk": { resolved: "clients/typescript", link: true },
-    }),
-  );
+  expect(mend(before)).toBe(before);
 });
 
 test("mending tells npm wherever better-sqlite3 stands that it is not to be compiled", () => {

@@ -1,4 +1,5 @@
 import { readFile, writeFile } from "node:fs/promises";
+import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /*
@@ -6,7 +7,8 @@ import { fileURLToPath } from "node:url";
  *
  * - Adds `gypfile: false` to better-sqlite3, which ships its binaries. Without it, npm 10 tries to compile the package, which
  *   requires Python and a compiler.
- * - Removes the addresses of registries, so that each installation uses its own.
+ * - Gives each package its address in npm's default registry, which npm maps to the configured one. Without an address, npm first
+ *   downloads the metadata of all versions of the package.
  */
 
 /** Lock files of the root and of the packages that are installed separately, relative to the root. */
@@ -18,11 +20,15 @@ export const LOCKFILES = [
 ];
 /** Packages with a `binding.gyp` that must not be compiled. */
 const PREBUILT = ["better-sqlite3"];
+const DEFAULT_REGISTRY = "https://registry.npmjs.org";
 
 interface LockedPackage {
+  /** Name in the registry, if the package is installed under another one. */
+  name?: string;
+  version?: string;
   resolved?: string;
   gypfile?: boolean;
-  link?: boolean;
+  inBundle?: boolean;
   [field: string]: unknown;
 }
 
@@ -34,10 +40,20 @@ interface Lockfile {
 export function mend(text: string): string {
   const lockfile = JSON.parse(text) as Lockfile;
   for (const [path, locked] of Object.entries(lockfile.packages)) {
-    if (locked.resolved?.startsWith("http")) delete locked.resolved;
     if (PREBUILT.some((name) => path.endsWith(`node_modules/${name}`))) locked.gypfile = false;
+    if (isFromRegistry(path, locked)) lockfile.packages[path] = withDefaultAddress(path, locked);
   }
   return `${JSON.stringify(lockfile, null, 2)}\n`;
+}
+
+function isFromRegistry(path: string, { resolved, inBundle }: LockedPackage): boolean {
+  return path.includes("node_modules/") && inBundle !== true && (resolved === undefined || /^https?:/.test(resolved));
+}
+
+/** Keeps npm's order of fields, so that `npm install` does not move them. */
+function withDefaultAddress(path: string, { name, version, resolved: _resolved, ...fields }: LockedPackage): Record<string, unknown> {
+  const published = name ?? path.replace(/^.*node_modules\//, "");
+  return { name, version, resolved: `${DEFAULT_REGISTRY}/${published}/-/${basename(published)}-${version}.tgz`, ...fields };
 }
 
 /** Returns optional packages for other platforms that the lock file lacks. `npm ci` would fail without them. */
