@@ -3,8 +3,9 @@
 FROM node:24-bookworm-slim AS build
 WORKDIR /source
 COPY . .
-# Also compiles the gateway and the console to dist/.
 RUN npm ci
+# Compiles the gateway and the console to dist/.
+RUN npm run build
 # Keep only the packages that the gateway runs with, in the versions of the lock file. Of the optional ones, it needs those for the vector search
 # and for terminals.
 RUN mv node_modules/sqlite-vec-linux-* node_modules/@lydell/node-pty-linux-* . \

@@ -55,7 +55,10 @@ export const TEST_PROGRAMS: Bundle = {
   packages: GATEWAY.packages,
 };
 
-export const BUNDLES = [GATEWAY, CONCORDANCE, TEST_PROGRAMS];
+/** Bundles that checkouts and packages run. */
+export const PRODUCTS = [GATEWAY, CONCORDANCE];
+
+export const BUNDLES = [...PRODUCTS, TEST_PROGRAMS];
 
 const RELATIVE_URL = /new URL\("(\.[^"]{2,})", import\.meta\.url\)/g;
 

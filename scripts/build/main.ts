@@ -3,7 +3,7 @@ import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { PACKAGE_PAGES } from "../../packages/docs-page/manual-files.ts";
 import { filesOf, updateBundle } from "./bundle.ts";
-import { CONCORDANCE, GATEWAY, ROOT } from "./bundles.ts";
+import { PRODUCTS, ROOT } from "./bundles.ts";
 import { compile, copyInto, nameCompiledFiles } from "./compile.ts";
 
 /*
@@ -12,11 +12,9 @@ import { compile, copyInto, nameCompiledFiles } from "./compile.ts";
  */
 
 const DIST = join(ROOT, "dist");
-/** Also used by the checkout, unless their sources have changed. */
-const BUNDLES = [GATEWAY, CONCORDANCE];
 
 await rm(DIST, { recursive: true, force: true });
-await Promise.all(BUNDLES.map(updateBundle));
+await Promise.all(PRODUCTS.map(updateBundle));
 await Promise.all([
   compile("scripts/build/tsconfig.build.json"),
   copyInto(DIST, "generated"),
@@ -30,7 +28,7 @@ await Promise.all([
 for (const path of ["docs", "generated/reference", ...Object.values(PACKAGE_PAGES)]) {
   await cp(join(ROOT, path), join(DIST, path), { recursive: true });
 }
-for (const bundle of BUNDLES) {
+for (const bundle of PRODUCTS) {
   const folder = relative(ROOT, fileURLToPath(bundle.folder));
   for (const file of await filesOf(bundle)) await cp(join(ROOT, folder, file), join(DIST, folder, file));
   // A package has no sources that could change.

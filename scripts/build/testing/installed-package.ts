@@ -75,7 +75,6 @@ async function pack(path: string, destination: string): Promise<void> {
   const lock = new Database(join(LOCKS, `build-${hash("sha1", cwd)}.lock`), { timeout: MAX_BUILD_MS });
   try {
     lock.exec("BEGIN EXCLUSIVE");
-    // `prepare` of the root package would also build the client packages, which other tests pack at the same time.
     if (path !== "" || !isRootBuilt()) await run("npm", ["run", "--silent", "build"], { cwd });
     await run("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", destination], { cwd });
   } finally {
@@ -83,7 +82,7 @@ async function pack(path: string, destination: string): Promise<void> {
   }
 }
 
-/** Tells whether the file that a build writes last is newer than all sources, as it is after `npm ci`. */
+/** Tells whether the file that a build writes last is newer than all sources. */
 function isRootBuilt(): boolean {
   const timeOf = (path: string) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const built = timeOf("dist/package.json");
