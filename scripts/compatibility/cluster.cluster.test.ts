@@ -20,7 +20,7 @@ test("the data folder of the first release moves into a cluster whole, and its s
 });
 
 test.each(await releasesWith("database.sql.gz"))("the database of %s opens whole, and its sessions continue", async (version) => {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasTables: false });
   await cp(new URL(`${version}/files/`, RELEASED), cluster.filesDir, { recursive: true });
   const input = gunzipSync(await readFile(new URL(`${version}/database.sql.gz`, RELEASED)));
   execFileSync(join(postgresPrograms(), "psql"), ["--quiet", "--no-psqlrc", "--set", "ON_ERROR_STOP=1", cluster.databaseUrl], { input });

@@ -34,7 +34,7 @@ test(
   async () => {
     const primary = await Postgres.start({ isDurable: false });
     onTestFinished(() => primary.stop());
-    const cluster = await startTestCluster(primary.url());
+    const cluster = await startTestCluster({ serverUrl: primary.url() });
     const standby = await primary.startStandby();
     onTestFinished(() => standby.stop());
     const agents = join(await temporaryFolder(), "agents.json");

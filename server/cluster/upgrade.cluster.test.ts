@@ -32,7 +32,6 @@ test("a gateway works on the tables of the next version and starts again beside 
 
 test("a migration does not keep the gateways waiting while a backup reads the tables", async () => {
   const database = connect((await startTestCluster()).databaseUrl);
-  await migrate(database);
   await database.transaction(async (backup) => {
     await backup("LOCK TABLE changes IN ACCESS SHARE MODE");
     await expect(migrate(database, { migrations: NEXT, attempts: 1 })).rejects.toThrow("pg_dump");

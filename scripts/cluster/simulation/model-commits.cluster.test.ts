@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { Random } from "../../../concordance/simulation/random.ts";
 import { Database } from "../../../server/cluster/database/database.ts";
-import { migrate } from "../../../server/cluster/database/schema.ts";
 import { StatementCalls } from "../../../server/cluster/registries/statement-calls.ts";
 import { startTestCluster } from "../../../server/cluster/testing/test-cluster.ts";
 import { randomParts } from "./commit-simulation.ts";
@@ -15,7 +14,6 @@ test("the model of the simulation answers new, repeated and late commits as Post
   const cluster = await startTestCluster();
   const database = new Database({ url: cluster.databaseUrl, name: "test", connections: 1 });
   onTestFinished(() => database.close());
-  await migrate(database);
   const [{ first } = { first: 0 }] = await database.query<{ first: number }>("SELECT max(number) AS first FROM changes");
   const [model, random, gateways] = [new ModelCommits(), new Random(1), [randomUUID(), randomUUID()]];
   for (let step = 1; step <= 150; step++) {

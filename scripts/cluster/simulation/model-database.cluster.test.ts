@@ -4,7 +4,6 @@ import { Random } from "../../../concordance/simulation/random.ts";
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { CLAIM, type ClaimRow, RELEASE } from "../../../server/cluster/claims/claims.ts";
 import { Database, violates } from "../../../server/cluster/database/database.ts";
-import { migrate } from "../../../server/cluster/database/schema.ts";
 import { joinPayloads, writeTick } from "../../../server/cluster/logs/log-table.ts";
 import type { Heartbeat } from "../../../server/cluster/membership/failure-detector.ts";
 import { DECLARE_GONE, HEARTBEAT, JOIN, SUCCEED } from "../../../server/cluster/membership/statements.ts";
@@ -14,7 +13,6 @@ import { ModelDatabase } from "./model-database.ts";
 test("the model of the simulation answers random statements as PostgreSQL does", async () => {
   const database = new Database({ url: (await startTestCluster()).databaseUrl, name: "test", connections: 1 });
   onTestFinished(() => database.close());
-  await migrate(database);
   const { query } = database;
   const model = new ModelDatabase();
   const random = new Random(1);

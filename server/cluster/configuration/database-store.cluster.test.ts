@@ -12,7 +12,6 @@ import { NO_RECORDER, refusal, testCaller } from "../../features/settings/testin
 import { ConcordanceCluster, until } from "../../test/fixtures/concordance-process.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { Database } from "../database/database.ts";
-import { migrate } from "../database/schema.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { type DatabaseStoreOptions, databaseStore } from "./database-store.ts";
@@ -27,7 +26,6 @@ const MIB = "x".repeat(LIMITS.valueBytes - 2);
 async function storeAt(url: string, options: Partial<DatabaseStoreOptions> = {}) {
   const database = new Database({ url, name: "test", connections: 4 });
   onTestFinished(() => database.close());
-  await migrate(database);
   return databaseStore({ database, gateways: ALONE, log, ...options });
 }
 
@@ -115,7 +113,6 @@ test("the database answers random calls, and calls at each limit, as Concordance
 test("no read is so costly that PostgreSQL compiles it, which takes longer than the read", async () => {
   const database = new Database({ url: (await startTestCluster()).databaseUrl, name: "test", connections: 1 });
   onTestFinished(() => database.close());
-  await migrate(database);
   const costs: number[] = [];
   const once: Database["once"] = async (sql, params) => {
     const [row] = await database.query<{ "QUERY PLAN": [{ Plan: { "Total Cost": number } }] }>(`EXPLAIN (FORMAT JSON) ${sql}`, params);

@@ -21,7 +21,7 @@ afterAll(() => server.stop());
 
 /** Creates a database and its owner, whose password is in a file. */
 async function startWithRole() {
-  const cluster = await startTestCluster(server.url());
+  const cluster = await startTestCluster({ serverUrl: server.url(), hasTables: false });
   const role = new URL(cluster.databaseUrl).pathname.slice(1);
   await server.query(`CREATE ROLE ${role} LOGIN PASSWORD 'one'; ALTER DATABASE ${role} OWNER TO ${role}`);
   const file = join(await temporaryFolder(), "password");

@@ -6,7 +6,7 @@ import { startTestCluster } from "../testing/test-cluster.ts";
 import { Database, leftCluster } from "./database.ts";
 
 test("statements that were given up while they waited for a lock keep no connection of PostgreSQL", async () => {
-  const { databaseUrl, query } = await startTestCluster();
+  const { databaseUrl, query } = await startTestCluster({ hasTables: false });
   const holder = new pg.Client(databaseUrl);
   await holder.connect();
   onTestFinished(() => holder.end());
@@ -19,7 +19,7 @@ test("statements that were given up while they waited for a lock keep no connect
 });
 
 test("an error within a function does not quote the values of its statement", async () => {
-  const database = new Database({ url: (await startTestCluster()).databaseUrl, name: "failing", connections: 1 });
+  const database = new Database({ url: (await startTestCluster({ hasTables: false })).databaseUrl, name: "failing", connections: 1 });
   onTestFinished(() => database.close());
   const sql = "DO $$ BEGIN EXECUTE 'SELECT ''zqsecret'', 1 / 0'; END $$";
   const error = await database.once(sql).catch((error: unknown) => error);
@@ -39,7 +39,7 @@ function burst(database: Database, sql: string): Promise<{ pid: number }[]>[] {
 }
 
 test("a burst larger than the pool waits for longer than the time limit of connecting", async () => {
-  const database = connect((await startTestCluster()).databaseUrl, 2, 1000);
+  const database = connect((await startTestCluster({ hasTables: false })).databaseUrl, 2, 1000);
   const answers = await Promise.all(burst(database, "SELECT pg_backend_pid() AS pid, pg_sleep(0.05)"));
   expect(new Set(answers.flat().map(({ pid }) => pid)).size).toBe(2);
 });
@@ -54,7 +54,7 @@ test("a burst fails with the first attempt to connect to a server that does not 
 });
 
 test("a statement stops waiting when all connections hang, and a transaction when the database is closed", async () => {
-  const database = connect((await startTestCluster()).databaseUrl, 1, 1000);
+  const database = connect((await startTestCluster({ hasTables: false })).databaseUrl, 1, 1000);
   await database.transaction(async () => {
     await expect(database.once("SELECT")).rejects.toThrow("no connection has become free");
     expect(await database.once("SELECT 1 AS one")).toEqual([{ one: 1 }]);

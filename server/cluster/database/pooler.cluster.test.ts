@@ -8,8 +8,9 @@ import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
 import { type Answer, Person } from "../../test/fixtures/identity-gateway.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { OWNER } from "../testing/create-database.ts";
 import { startPooler } from "../testing/pooler.ts";
-import { OWNER, startTestCluster, type TestCluster } from "../testing/test-cluster.ts";
+import { startTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 import { Database } from "./database.ts";
 
 const DIMINUENDO = fileURLToPath(new URL("../../../clients/cli/diminuendo.js", import.meta.url));
@@ -17,7 +18,7 @@ const SETTINGS = `SELECT current_schema() AS schema, current_setting('transactio
 
 /** Creates a database in which the role may only use the schemas `one` and `two`, and whose defaults do not suit gateways. */
 async function startStrictCluster(): Promise<TestCluster> {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasTables: false });
   const name = new URL(cluster.databaseUrl).pathname.slice(1);
   await cluster.query(`
     ALTER DATABASE ${name} OWNER TO current_user; REVOKE TEMPORARY ON DATABASE ${name} FROM PUBLIC;
@@ -53,7 +54,7 @@ test.each([false, true])("statements have the gateway's settings, and leave none
 });
 
 test("the search path that pg_dump leaves in a pooler does not apply", async () => {
-  const url = await startPooler((await startTestCluster()).databaseUrl, { default_pool_size: 1 });
+  const url = await startPooler((await startTestCluster({ hasTables: false })).databaseUrl, { default_pool_size: 1 });
   await queryOnce(url, "SELECT set_config('search_path', '', false)");
   const database = new Database({ url, name: "test", connections: 1 });
   onTestFinished(() => database.close());

@@ -43,7 +43,7 @@ const statusesOf = (gateways: readonly GatewayProcess[], token: string) =>
 const linkOf = ({ output }: GatewayProcess) => output.flatMap((line) => /\/join#(\S+)/.exec(line)?.[1] ?? [])[0] ?? "";
 
 test("people sign in across gateways that started together, and an ended session is over on all, also on a later one", async () => {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasTables: false });
   const services = await SocialServices.start();
   const start = async () => {
     const gateway = await cluster.spawn({ ...ENV, ...services.env });

@@ -9,15 +9,16 @@ import { PostgresAccounts } from "../../identity/provider/store/postgres-account
 import { deviceOf, PASSWORD } from "../../test/fixtures/identity-gateway.ts";
 import { IdentityProcess } from "../../test/fixtures/identity-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { OWNER } from "../testing/create-database.ts";
 import { movePart } from "../testing/move-part.ts";
 import { startPooler } from "../testing/pooler.ts";
-import { OWNER, startTestCluster } from "../testing/test-cluster.ts";
+import { startTestCluster } from "../testing/test-cluster.ts";
 import { ACCOUNTS_PART } from "./move-accounts.ts";
 
 const EMAIL = "ada@example.com";
 
 test("passwords, second factors, sessions and keys work after a move into a cluster, and after the move back", async () => {
-  const [cluster, before, after] = await Promise.all([startTestCluster(), temporaryFolder(), temporaryFolder()]);
+  const [cluster, before, after] = await Promise.all([startTestCluster({ hasTables: false }), temporaryFolder(), temporaryFolder()]);
   // In the schema of the other tables, which the move must leave alone.
   await cluster.query(`CREATE SCHEMA app AUTHORIZATION ${OWNER}`);
   cluster.databaseUrl = `${await startPooler(cluster.databaseUrl)}?${SCHEMA_PARAMETER}=app`;

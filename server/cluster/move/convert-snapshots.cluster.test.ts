@@ -38,7 +38,7 @@ const change = (tenantId: string, ...statements: Statement[]): SnapshotEntry => 
 
 /** Returns a database of version 2: a snapshot in two parts with more than one page of rows, and changes before and after it. */
 async function storedCluster() {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasTables: false });
   const connect = (name = "test") => {
     const database = new Database({ url: cluster.databaseUrl, name, connections: 1 });
     onTestFinished(() => database.close());

@@ -38,7 +38,7 @@ test("a data folder goes into a cluster and back with its events, epochs, turns,
   await writeFile(join(workspace, "session.db"), "mine");
   await symlink("../outside", join(workspace, "link"));
 
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasTables: false });
   expect(await diminuendo(["cluster", "import", "--data-dir", alone.dataDir], cluster.env)).toMatchObject({
     code: 0,
     stdout: "Imported 1 session of 2 tenants. Start the gateways with DATABASE_URL and FILES_DIR.\n",

@@ -10,7 +10,8 @@ import { countsOf, TransferClient } from "../../features/import-export/testing/t
 import { ADA, apiOf, GIL } from "../../features/tenants/testing/test-tenants.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
-import { OWNER, startTestCluster } from "../testing/test-cluster.ts";
+import { OWNER } from "../testing/create-database.ts";
+import { startTestCluster } from "../testing/test-cluster.ts";
 
 const CLI = fileURLToPath(new URL("../../../clients/cli/diminuendo.js", import.meta.url));
 
@@ -27,7 +28,7 @@ async function runShell(script: string, cwd: string, variables: NodeJS.ProcessEn
 }
 
 test("the manual's commands query credits, back up a cluster, and restore one tenant or all, as the owner of the tables", async () => {
-  const [cluster, scratch, cwd] = [await startTestCluster(), await startTestCluster(), await temporaryFolder()];
+  const [cluster, scratch, cwd] = [await startTestCluster(), await startTestCluster({ hasTables: false }), await temporaryFolder()];
   const shell = (script: string, SQL = "") => runShell(script, cwd, { ...cluster.env, SCRATCH_URL: scratch.databaseUrl, SQL });
   const credits = async (index: number) =>
     shell('echo "$SQL" | psql -XqAt "$DATABASE_URL"', await printed("cluster.md", "Query credits with psql", index));
@@ -66,7 +67,7 @@ test("the manual's commands query credits, back up a cluster, and restore one te
 });
 
 test("a role that only owns DATABASE_SCHEMA backs up, restores and exports its cluster", async () => {
-  const [cluster, cwd] = [await startTestCluster(), await temporaryFolder()];
+  const [cluster, cwd] = [await startTestCluster({ hasTables: false }), await temporaryFolder()];
   await cluster.query(`
     ALTER DATABASE ${new URL(cluster.databaseUrl).pathname.slice(1)} OWNER TO current_user;
     CREATE SCHEMA "team-1" AUTHORIZATION ${OWNER}; CREATE TABLE public.orders ()`);

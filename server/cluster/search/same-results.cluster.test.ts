@@ -13,7 +13,6 @@ import { FOUND } from "../../features/search/testing/found-texts.ts";
 import { fileOf, indexTexts, REQUEST } from "../../features/search/testing/indexed-texts.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { Database } from "../database/database.ts";
-import { migrate } from "../database/schema.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { type LastIds, PostgresWriter } from "./document-writer.ts";
 import { indexSql, inTenant, purgeIndex } from "./index-tables.ts";
@@ -30,7 +29,6 @@ const SESSION = randomUUID();
 async function indexTwice(url: string, texts: Texts) {
   const database = new Database({ url, name: "test", connections: 1 });
   onTestFinished(() => database.close());
-  await migrate(database);
   const write = (tenantId: string, next: Texts) =>
     inTenant(database, tenantId, async (query) => {
       await query("INSERT INTO search_progress (format, last_document, last_word) VALUES (0, 8000, 4000) ON CONFLICT DO NOTHING");
@@ -139,7 +137,7 @@ test("the same texts are found by their meaning, and a query without a tenant re
 test.skipIf(!WITH_PGVECTOR)("pgvector is used where it is installed, and finds the same", async () => {
   const server = await Postgres.start({ isDurable: false, programs: WITH_PGVECTOR ?? "" });
   onTestFinished(() => server.stop());
-  const cluster = await startTestCluster(server.url());
+  const cluster = await startTestCluster({ serverUrl: server.url() });
   await cluster.query(`CREATE SCHEMA "Add-ons"; CREATE EXTENSION vector SCHEMA "Add-ons"; GRANT USAGE ON SCHEMA "Add-ons" TO PUBLIC;
     ALTER ROLE ALL SET track_functions = 'all'`);
   (await compareMeanings(cluster.databaseUrl)).close();

@@ -8,10 +8,7 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
 import type { Cluster } from "../cluster.ts";
 import { DECLARE_GONE } from "../membership/statements.ts";
-
-/** The role of gateways. */
-export const OWNER = "gateway";
-const CREATE_OWNER = `DO $$ BEGIN CREATE ROLE ${OWNER} LOGIN; EXCEPTION WHEN duplicate_object OR unique_violation THEN NULL; END $$`;
+import { createDatabase, ownerUrl } from "./create-database.ts";
 
 /** A gateway of a cluster in this process. */
 export type ClusterGateway = TestGateway & { cluster: Cluster };
@@ -37,13 +34,22 @@ export interface TestCluster {
   query<Row>(sql: string, params?: readonly unknown[]): Promise<Row[]>;
 }
 
-/** Creates an empty database. @param serverUrl another server than the one that all tests share */
-export async function startTestCluster(serverUrl = inject("postgresUrl")): Promise<TestCluster> {
+export interface TestClusterOptions {
+  /** Another server than the one that all tests share. */
+  serverUrl?: string;
+  /** Whether the database is migrated; true by default. */
+  hasTables?: boolean;
+}
+
+/** Creates a cluster without data or gateways. */
+export async function startTestCluster({
+  serverUrl = inject("postgresUrl"),
+  hasTables = true,
+}: TestClusterOptions = {}): Promise<TestCluster> {
   const name = `test_${randomUUID().replaceAll("-", "")}`;
-  await queryOnce(serverUrl, CREATE_OWNER);
-  await queryOnce(serverUrl, `CREATE DATABASE ${name} OWNER ${OWNER} STRATEGY FILE_COPY`);
+  await createDatabase(serverUrl, name, hasTables);
   const adminUrl = new URL(name, serverUrl).href;
-  const databaseUrl = Object.assign(new URL(adminUrl), { username: OWNER }).href;
+  const databaseUrl = ownerUrl(serverUrl, name);
   if (serverUrl === inject("postgresUrl")) onTestFinished(async () => void (await queryOnce(serverUrl, `DROP DATABASE ${name} (FORCE)`)));
   const filesDir = await temporaryFolder();
   // Long, so that a busy machine causes no takeover.

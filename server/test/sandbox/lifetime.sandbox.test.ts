@@ -64,7 +64,7 @@ test("a sandbox outlives a killed gateway in its agent host, and ends with the p
 test("the guard of a cluster holds, resumes and kills the processes in sandboxes", async () => {
   const postgres = await Postgres.start({ isDurable: false });
   onTestFinished(() => postgres.stop());
-  const cluster = await startTestCluster(postgres.url());
+  const cluster = await startTestCluster({ serverUrl: postgres.url() });
   const proxy = await startCuttingProxy(cluster.databaseUrl);
   onTestFinished(() => proxy.close());
   const gateway = await cluster.spawn({ ...(await variables()), DATABASE_URL: proxy.url, TAKEOVER_TIME: "2400" });

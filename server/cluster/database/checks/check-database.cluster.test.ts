@@ -2,8 +2,9 @@ import { expect, inject, onTestFinished, test } from "vitest";
 import { queryOnce } from "../../../../scripts/cluster/postgres.ts";
 import { checkCluster } from "../../../app/commands/doctor/check-cluster.ts";
 import { type ClusterConfig, readCluster } from "../../../core/config/cluster.ts";
+import { OWNER } from "../../testing/create-database.ts";
 import { startPooler } from "../../testing/pooler.ts";
-import { OWNER, startTestCluster, type TestCluster } from "../../testing/test-cluster.ts";
+import { startTestCluster, type TestCluster } from "../../testing/test-cluster.ts";
 import { CORE_TABLES } from "../tables/core.ts";
 
 type Env = Record<string, string>;
@@ -13,7 +14,7 @@ const STORED = `CREATE TABLE cluster AS SELECT 1 AS version; ${CORE_TABLES}`;
 const IN_IDENTITY = "CREATE SCHEMA identity CREATE TABLE sign_in_event ();";
 
 async function clusterAfter(sql: string): Promise<TestCluster> {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasTables: false });
   await cluster.query(sql.replaceAll("?", new URL(cluster.databaseUrl).pathname.slice(1)));
   return cluster;
 }
@@ -56,7 +57,7 @@ test.each([
 });
 
 test("doctor and a start reject addresses that cannot work", async () => {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasTables: false });
   const latin = `${cluster.databaseUrl}_latin`;
   const name = new URL(latin).pathname.slice(1);
   await cluster.query(`CREATE DATABASE ${name} OWNER ${OWNER} ENCODING 'LATIN1' TEMPLATE template0`);
