@@ -35,18 +35,17 @@ export class ServerRelay {
   /** @throws Rejection */
   async answer(git: GitRequest, target: Target): Promise<void> {
     const { action, request, response } = git;
-    const readOnly = new Rejection(403, target.readOnlyReason ?? "This repository can only be read.");
     if (action === "lfs-transfer") return this.#lfs.transfer(git);
     if (action === "lfs-batch") {
       const { isUpload, ...batch } = await this.#lfs.readBatch(git);
-      if (isUpload && target.checkPush === undefined) throw readOnly;
+      if (isUpload) requireWritable(target);
       const sent = addressed(batch, `${withoutEnding(target.location)}.git/${git.suffix}`, target);
       const answer = await this.#send(git, sent, target);
       return answer.statusCode === 200 ? this.#lfs.answerBatch(git, sent, answer) : relay(answer, response);
     }
     let passed = passedOn(git);
     if (action === "push-refs" || action === "push") {
-      if (target.checkPush === undefined) throw readOnly;
+      requireWritable(target);
       if (request.headers["content-encoding"] !== undefined) throw new Rejection(415, "A push must not be compressed.");
     }
     if (action === "push") {
@@ -85,6 +84,10 @@ export class ServerRelay {
     if (target.authorization === null) throw new Rejection(403, "The repository does not exist, or it needs a credential.");
     throw new Rejection(403, "The server rejects the token of the tenant, or it has no access to this repository.");
   }
+}
+
+function requireWritable({ checkPush, readOnlyReason }: Target): void {
+  if (checkPush === undefined) throw new Rejection(403, readOnlyReason ?? "This repository can only be read.");
 }
 
 function addressed(request: Omit<UpstreamRequest, "url">, url: string, { authorization }: Target): UpstreamRequest {
