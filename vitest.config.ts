@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from "vitest/config";
+import { recordDenials } from "./scripts/test/denials.ts";
 import { memoryFolder } from "./scripts/test/memory-folder.ts";
 import { type Suite, suiteOf, testFiles } from "./scripts/test/suites.ts";
 
@@ -58,6 +59,9 @@ const pytestFiles: Plugin = {
     id.endsWith(".py") ? `import { testWithPytest } from "/scripts/test/pytest.ts"; testWithPytest(${JSON.stringify(id)});` : null,
 };
 
+/** Does for the files that Vite loads what `use-bundle.ts` does for the others. */
+const denials: Plugin = { name: "denials", enforce: "pre", transform: (code, id) => ({ code: recordDenials(code, id), map: null }) };
+
 const PROJECTS: Options[] = [
   ...withIsolated("unit"),
   ...withIsolated("e2e"),
@@ -78,7 +82,7 @@ const PROJECTS: Options[] = [
 ];
 
 export default defineConfig({
-  plugins: [pytestFiles],
+  plugins: [pytestFiles, denials],
   test: {
     pool: "forks",
     execArgv: JITTER,

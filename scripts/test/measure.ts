@@ -1,15 +1,17 @@
 import type { ChildProcess } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { aroundAll } from "vitest";
+import { takeDenials } from "./denial-recorder.ts";
 import { cpuSeconds, KINDS_OF_START, kindOfStart, starts, type Usage } from "./usage.ts";
 
-/* Runs before each test file, and reports its cost to `results-reporter.ts`. */
+/* Runs before each test file, and reports its cost and its denials to `results-reporter.ts`. */
 
 declare module "vitest" {
   interface TaskMeta {
     usage?: Usage;
     /** CPU time in seconds of importing the file. It depends on the modules that the worker has loaded before. */
     loading?: number;
+    denials?: string[];
   }
 }
 
@@ -31,5 +33,5 @@ aroundAll(async (runFile, {}, file) => {
   unsubscribe("child_process", countStart);
   const usage = { ...starts, cpu: Math.max(0, cpuSeconds() - loaded) };
   for (const kind of KINDS_OF_START) usage[kind] -= before[kind];
-  Object.assign(file.meta, { usage, loading: loaded - before.cpu });
+  Object.assign(file.meta, { usage, loading: loaded - before.cpu, denials: takeDenials() });
 });

@@ -15,6 +15,8 @@ export interface FileResult {
   readonly usage: Usage;
   /** CPU time in seconds of importing the file. */
   readonly loading: number;
+  /** The access checks that have rejected, each as `path:line`. See `denials.ts`. */
+  readonly denials: string[];
   /** Elapsed time. */
   readonly seconds: number;
 }
@@ -42,7 +44,7 @@ export default class ResultsReporter implements Reporter {
 
 function resultOf(module: TestModule): FileResult {
   const tests = (state: "passed" | "failed" | "skipped") => [...module.children.allTests(state)];
-  const { usage = { cpu: 0, gateways: 0, hosts: 0, processes: 0 }, loading = 0 } = module.meta();
+  const { usage = { cpu: 0, gateways: 0, hosts: 0, processes: 0 }, loading = 0, denials = [] } = module.meta();
   // A file that cannot be loaded, or a hook that fails.
   const outside = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
   return {
@@ -52,6 +54,7 @@ function resultOf(module: TestModule): FileResult {
     skips: tests("skipped").map((test) => `${test.fullName}: ${(test.result() as { note?: string }).note ?? "skipped"}`),
     usage,
     loading,
+    denials,
     seconds: module.diagnostic().duration / 1000,
   };
 }
