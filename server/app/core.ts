@@ -15,7 +15,7 @@ import { TenantGate } from "../core/platform/tenant-gate.ts";
 import { EncryptionKeys } from "../core/security/encryption-keys.ts";
 import { SealedSecrets } from "../core/security/sealed-secrets.ts";
 import { Storage } from "../core/storage/storage.ts";
-import type { FaultListener } from "../core/storage/thread-client.ts";
+import type { FaultListener, StartThread } from "../core/storage/thread-client.ts";
 import { ALONE } from "../core/util/gateways.ts";
 import { loadClosedTenants } from "../features/tenants/closed-tenants.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
@@ -43,6 +43,8 @@ export interface CoreOptions {
   log: Logger;
   /** Returns the time in Unix milliseconds. */
   now: () => number;
+  /** Starts the storage threads. Default: as new worker threads. */
+  startThread?: StartThread | undefined;
 }
 
 /** Dependencies that every part of the gateway is built from. */
@@ -78,13 +80,14 @@ export async function openCore(options: CoreOptions): Promise<Core> {
   };
 }
 
-async function openStorage({ config, log }: CoreOptions): Promise<Storage> {
+async function openStorage({ config, log, startThread }: CoreOptions): Promise<Storage> {
   await mkdir(config.dataDir, { recursive: true });
   const { storage, unreadableBytes } = await Storage.open({
     root: config.dataDir,
     openDatabases: LIMITS.openDatabases,
     sync: config.dataSync,
     onFault: faultLogger(log),
+    startThread,
   });
   // Either a commit that was never acknowledged, or damage.
   if (unreadableBytes > 0) log.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the write-ahead log");
@@ -92,7 +95,12 @@ async function openStorage({ config, log }: CoreOptions): Promise<Storage> {
 }
 
 /** Joins the cluster of `DATABASE_URL`. Returns null without it, and loads none of its code. */
-export async function joinCluster({ config, version, log }: Pick<CoreOptions, "config" | "version" | "log">): Promise<Cluster | null> {
+export async function joinCluster({
+  config,
+  version,
+  log,
+  startThread,
+}: Pick<CoreOptions, "config" | "version" | "log" | "startThread">): Promise<Cluster | null> {
   if (config.cluster === null) return null;
   const { openCluster } = await import("../cluster/open-cluster.ts");
   return openCluster({
@@ -102,6 +110,7 @@ export async function joinCluster({ config, version, log }: Pick<CoreOptions, "c
     version,
     log,
     onFault: faultLogger(log),
+    startThread,
   });
 }
 

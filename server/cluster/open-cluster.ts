@@ -9,7 +9,7 @@ import { lockFolder } from "../core/storage/folder-lock.ts";
 import { Layout } from "../core/storage/layout.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
-import type { FaultListener } from "../core/storage/thread-client.ts";
+import type { FaultListener, StartThread } from "../core/storage/thread-client.ts";
 import { Cluster } from "./cluster.ts";
 import { prepareDatabase } from "./database/checks/check-database.ts";
 import { CONNECTIONS, Database } from "./database/database.ts";
@@ -31,6 +31,8 @@ export interface OpenClusterOptions {
   readonly version: string;
   readonly log: Logger;
   readonly onFault: FaultListener;
+  /** Starts the storage threads. Default: as new worker threads. */
+  readonly startThread?: StartThread | undefined;
 }
 
 /** Time for which a gateway that starts waits for PostgreSQL, in ms. */
@@ -41,7 +43,15 @@ const START_MS = 30_000;
  *
  * @throws StorageError if a folder cannot be used, or if PostgreSQL does not answer or rejects the gateway
  */
-export async function openCluster({ config, hasAccounts = false, dataDir, version, log, onFault }: OpenClusterOptions): Promise<Cluster> {
+export async function openCluster({
+  config,
+  hasAccounts = false,
+  dataDir,
+  version,
+  log,
+  onFault,
+  startThread,
+}: OpenClusterOptions): Promise<Cluster> {
   const id = randomUUID();
   const { databaseUrl, listenUrl, takeoverMs, filesDir } = config;
   const onAway = (error: unknown) => (error === null ? log.info("PostgreSQL answers again") : log.error({ error }, "PostgreSQL is away"));
@@ -81,7 +91,7 @@ export async function openCluster({ config, hasAccounts = false, dataDir, versio
     await emptyFolder(layout.root);
     // Older versions kept their search indexes there.
     await removeTree(join(dataDir, "search"));
-    const { parts } = await startStorage({ root: layout.folders, openDatabases: LIMITS.openDatabases, onFault });
+    const { parts } = await startStorage({ root: layout.folders, openDatabases: LIMITS.openDatabases, onFault, startThread });
     const storage = new SharedStorage(parts, { id, database, fence, log });
     undo.push(() => storage.close());
     undo.push(() => storage.changes.close());

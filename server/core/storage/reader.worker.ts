@@ -1,40 +1,6 @@
-import { existsSync } from "node:fs";
 import { workerData } from "node:worker_threads";
-import { DatabasePool, READER_IDLE_MS } from "./database-pool.ts";
-import { Layout } from "./layout.ts";
-import { readEvents } from "./read-events.ts";
-import type { EventRun, ReaderCalls, ThreadOptions } from "./requests.ts";
-import { selectRoomEvents } from "./room-database.ts";
+import { readerHandlers } from "./reader.ts";
+import type { ReaderCalls, ThreadOptions } from "./requests.ts";
 import { serveCalls } from "./thread.ts";
 
-const { root, databases } = workerData as ThreadOptions;
-const layout = new Layout(root);
-const pool = new DatabasePool({ layout, capacity: databases, readonly: true, idleMs: READER_IDLE_MS });
-
-serveCalls<ReaderCalls>({
-  query({ database, sql, params }: ReaderCalls["query"]["request"]) {
-    return pool.read(database, (opened) => opened.statement(sql).all(...params)) as ReaderCalls["query"]["result"];
-  },
-  events(request: ReaderCalls["events"]["request"]) {
-    return eventsOf(request);
-  },
-  roomEvents({ tenantId, selection }: ReaderCalls["roomEvents"]["request"]) {
-    return pool.read({ kind: "rooms", tenantId }, (opened) => selectRoomEvents(opened, selection));
-  },
-  ping: () => null,
-  release({ database }: ReaderCalls["release"]["request"]) {
-    pool.release(database);
-    return null;
-  },
-  close() {
-    pool.close();
-    return null;
-  },
-});
-
-function eventsOf(request: ReaderCalls["events"]["request"]): EventRun {
-  const { sessionId, afterSeq } = request;
-  // The database does not exist until the first events of the session have been applied.
-  if (!existsSync(layout.sessionDatabase(sessionId))) return { frames: new Uint8Array(0), count: 0, lastSeq: afterSeq };
-  return pool.read({ kind: "session", sessionId }, (opened) => readEvents(opened, request));
-}
+serveCalls<ReaderCalls>(readerHandlers(workerData as ThreadOptions));

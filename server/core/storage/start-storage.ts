@@ -5,7 +5,7 @@ import { syncFault } from "./fault.ts";
 import { type Folders, Layout } from "./layout.ts";
 import { OpenLogs } from "./open-logs.ts";
 import type { ReaderCalls, WriterCalls } from "./requests.ts";
-import { type FaultListener, ThreadClient } from "./thread-client.ts";
+import { type FaultListener, type StartThread, ThreadClient } from "./thread-client.ts";
 import { WriteAheadLog } from "./write-ahead-log.ts";
 
 /** Share of the open databases available to the writer thread. The reader thread gets the rest. */
@@ -18,6 +18,8 @@ export interface StorageOptions {
   /** Default: `interval`. The copies of a cluster are never synced. */
   sync?: DataSync;
   onFault: FaultListener;
+  /** Starts the writer and the reader. Default: as new worker threads. */
+  startThread?: StartThread | undefined;
 }
 
 /** Called with a tenant whose journal has new entries, and with whether this gateway has added any of them. */
@@ -41,6 +43,7 @@ export async function startStorage({
   openDatabases,
   sync = "interval",
   onFault,
+  startThread,
 }: StorageOptions): Promise<{ parts: StorageParts; unreadableBytes: number }> {
   const layout = new Layout(root);
   if (existsSync(layout.unfinishedRestore)) {
@@ -55,11 +58,14 @@ export async function startStorage({
     (tenantIds) => {
       for (const listener of entryListeners) for (const tenantId of tenantIds) listener(tenantId, true);
     },
+    startThread,
   );
   const reader = new ThreadClient<ReaderCalls>(
     new URL("./reader.worker.ts", import.meta.url),
     { root, databases: openDatabases - writers },
     onFault,
+    undefined,
+    startThread,
   );
   try {
     const { nextSegment, unreadableBytes } = await writer.call("recover", { sync });

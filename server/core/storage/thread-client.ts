@@ -1,3 +1,4 @@
+import type { EventEmitter } from "node:events";
 import { type MessagePort, Worker } from "node:worker_threads";
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
@@ -12,11 +13,22 @@ export type FaultListener = (fault: { sessionId: string; tenantId: string; error
 /** Request and result types of the functions of a thread. */
 export type Calls<T> = { [Name in keyof T]: { request: unknown; result: unknown } };
 
+/** The part of a `Worker` that a `ThreadClient` uses. */
+export type Thread = Pick<EventEmitter, "on"> & Pick<Worker, "postMessage" | "terminate">;
+
+/** Starts a thread that runs a module. */
+export type StartThread = (options: ThreadOptions) => Thread;
+
+/** Starts a new worker thread. */
+export function startWorker(options: Pick<ThreadOptions, "module">): Worker {
+  return new Worker(ENTRY, { workerData: options });
+}
+
 /** Calls functions in a worker thread. */
 export class ThreadClient<C extends Calls<C>> {
   /** Called with the error of each call that fails, and of each fault. */
   onError: (error: TransferredError) => void = () => undefined;
-  readonly #worker: Worker;
+  readonly #worker: Thread;
   readonly #pending = new PendingCalls();
   #ended: Error | undefined;
 
@@ -26,8 +38,9 @@ export class ThreadClient<C extends Calls<C>> {
     options: Omit<ThreadOptions, "module">,
     onFault: FaultListener,
     onRecorded: (tenantIds: readonly string[]) => void = () => undefined,
+    start: StartThread = startWorker,
   ) {
-    this.#worker = new Worker(ENTRY, { workerData: { ...options, module: module.href } satisfies ThreadOptions });
+    this.#worker = start({ ...options, module: module.href });
     this.#worker.on("message", (message: ThreadMessage) => {
       if ("error" in message) this.onError(message.error);
       if ("fault" in message) {
@@ -37,8 +50,8 @@ export class ThreadClient<C extends Calls<C>> {
       else if ("error" in message) this.#pending.take(message.id)?.reject(new StorageError(message.error.failure, message.error.message));
       else this.#pending.take(message.id)?.resolve(message.result);
     });
-    this.#worker.on("error", (error) => this.#end(error));
-    this.#worker.on("exit", (code) => this.#end(new StorageError("failed", `A storage thread exited with code ${code}.`)));
+    this.#worker.on("error", (error: Error) => this.#end(error));
+    this.#worker.on("exit", (code: number) => this.#end(new StorageError("failed", `A storage thread exited with code ${code}.`)));
   }
 
   /** Whether the thread has exited or failed. */

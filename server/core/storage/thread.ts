@@ -2,7 +2,8 @@ import { parentPort } from "node:worker_threads";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { CallMessage, ThreadMessage } from "./requests.ts";
 
-type Handlers<Calls> = { [Name in keyof Calls]: (request: never) => unknown };
+/** The functions of a thread. */
+export type Handlers<Calls> = { [Name in keyof Calls]: (request: never) => unknown };
 
 /** Handles calls in a worker thread, one at a time and in order, except while a handler awaits something. `after` runs after each call. */
 export function serveCalls<Calls>(handlers: Handlers<Calls>, after: () => void = () => undefined): void {

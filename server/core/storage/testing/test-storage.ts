@@ -8,6 +8,7 @@ import { onPostgres } from "../../../test/fixtures/engine.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Storage } from "../storage.ts";
 import type { FaultListener } from "../thread-client.ts";
+import { reuseThread } from "./reused-threads.ts";
 
 export interface TestStorage {
   root: string;
@@ -24,7 +25,7 @@ export async function openTestStorage(root?: string, openDatabases = 20): Promis
   const faults: TestStorage["faults"] = [];
   const onFault: FaultListener = (fault) => faults.push(fault);
   const cluster = await (await onPostgres())?.openClusterOf(folder, onFault);
-  const { storage } = cluster ?? (await Storage.open({ root: folder, openDatabases, onFault }));
+  const { storage } = cluster ?? (await Storage.open({ root: folder, openDatabases, onFault, startThread: reuseThread }));
   const published: Committed[] = [];
   const log = new EventLog({
     target: storage,

@@ -1,0 +1,40 @@
+import { existsSync } from "node:fs";
+import { DatabasePool, READER_IDLE_MS } from "./database-pool.ts";
+import { Layout } from "./layout.ts";
+import { readEvents } from "./read-events.ts";
+import type { EventRun, ReaderCalls, ThreadOptions } from "./requests.ts";
+import { selectRoomEvents } from "./room-database.ts";
+import type { Handlers } from "./thread.ts";
+
+/** Returns the functions of the reader thread. */
+export function readerHandlers({ root, databases }: ThreadOptions): Handlers<ReaderCalls> {
+  const layout = new Layout(root);
+  const pool = new DatabasePool({ layout, capacity: databases, readonly: true, idleMs: READER_IDLE_MS });
+  return {
+    query({ database, sql, params }: ReaderCalls["query"]["request"]) {
+      return pool.read(database, (opened) => opened.statement(sql).all(...params)) as ReaderCalls["query"]["result"];
+    },
+    events(request: ReaderCalls["events"]["request"]) {
+      return eventsOf(pool, layout, request);
+    },
+    roomEvents({ tenantId, selection }: ReaderCalls["roomEvents"]["request"]) {
+      return pool.read({ kind: "rooms", tenantId }, (opened) => selectRoomEvents(opened, selection));
+    },
+    ping: () => null,
+    release({ database }: ReaderCalls["release"]["request"]) {
+      pool.release(database);
+      return null;
+    },
+    close() {
+      pool.close();
+      return null;
+    },
+  };
+}
+
+function eventsOf(pool: DatabasePool, layout: Layout, request: ReaderCalls["events"]["request"]): EventRun {
+  const { sessionId, afterSeq } = request;
+  // The database does not exist until the first events of the session have been applied.
+  if (!existsSync(layout.sessionDatabase(sessionId))) return { frames: new Uint8Array(0), count: 0, lastSeq: afterSeq };
+  return pool.read({ kind: "session", sessionId }, (opened) => readEvents(opened, request));
+}
