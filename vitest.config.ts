@@ -33,11 +33,10 @@ const SHARED_PROCESS: Options = {
 };
 
 /**
- * A file gets its own process if it changes that process (by mocks, fake timers, environment variables, handlers, flags or limits),
- * measures its memory, or imports JSX, which only Vite can load.
+ * A file gets its own process if it measures or limits that process, or needs Vite, which mocks modules and loads JSX. Other files may use
+ * `vi`: `setup.ts` restores timers, spies and variables after each test.
  */
-const NEEDS_OWN_PROCESS =
-  /\bvi\.|process\.env\[[^\]]+\] = |process\.(on|memoryUsage)\(|setFlagsFromString|limitFiles\(process\.pid|\.tsx";/;
+const NEEDS_OWN_PROCESS = /\bvi\.(mock|resetModules)\(|process\.memoryUsage\(|getHeapSpaceStatistics|limitFiles\(process\.pid|\.tsx";/;
 
 const FILES = Map.groupBy(testFiles(), suiteOf);
 

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import { startTestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
@@ -82,8 +82,7 @@ test("80 turns that fail or are stopped leave no unhandled rejection, and no tra
   const note = (reason: unknown) => unhandled.push(reason);
   process.on("unhandledRejection", note);
   onTestFinished(() => void process.off("unhandledRejection", note));
-  process.env["TEST_MODEL_KEY"] = "marker-77ab01";
-  onTestFinished(() => void delete process.env["TEST_MODEL_KEY"]);
+  vi.stubEnv("TEST_MODEL_KEY", "marker-77ab01");
   const replies: readonly Reply[] = [
     { status: 401, body: '{"error":{"message":"marker-77ab01"}}' },
     { status: 400, body: '{"error":{"message":"marker-77ab01"}}' },

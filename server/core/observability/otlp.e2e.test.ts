@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../test/fixtures/test-client.ts";
@@ -92,9 +92,9 @@ test.each<[Record<string, string>, string[]]>([
   const { otlp, serviceName } = readTelemetry(all, problems);
   expect(problems).toEqual([]);
   if (otlp === null) throw new Error("Nothing is sent.");
-  process.env["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"] = collector.url;
+  vi.stubEnv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", collector.url);
   const { tracing } = await openOtlp({ config: otlp, serviceName, version: "1", metrics: new Metrics() });
-  delete process.env["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"];
+  vi.unstubAllEnvs();
   const [traceId, spanId] = ["a".repeat(32), "b".repeat(16)];
   const headersOf = (flag: string) =>
     env["OTEL_PROPAGATORS"] === "b3" ? { b3: `${traceId}-${spanId}-${flag}` } : { traceparent: `00-${traceId}-${spanId}-0${flag}` };

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { groupOf } from "../../process/process-table.ts";
 import { testHost } from "../../testing/test-host.ts";
 import { testTools } from "../testing/test-tools.ts";
@@ -10,7 +10,7 @@ const node = (script: string) => `${JSON.stringify(process.execPath)} -e ${JSON.
 test("a command runs in the workspace, and people see its output", async () => {
   const { root, output, call } = await testTools({ mode: "auto", environment: { TOKEN_OF_TENANT: "from the tenant" } });
   await writeFile(join(root, "f"), "");
-  process.env["GATEWAY_ONLY"] = "secret";
+  vi.stubEnv("GATEWAY_ONLY", "secret");
   const command = "ls; echo $TOKEN_OF_TENANT; echo [$GATEWAY_ONLY]; exit 3";
   expect(await call("run_command", { command })).toEqual({ text: "f\nfrom the tenant\n[]\n\n[Exit code 3.]", images: [], isError: false });
   delete process.env["GATEWAY_ONLY"];
