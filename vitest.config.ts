@@ -10,12 +10,14 @@ import { type Suite, suiteOf, testFiles } from "./scripts/test/suites.ts";
 
 type Options = NonNullable<TestProjectInlineConfiguration["test"]>;
 
-const NODE_COMPILE_CACHE = process.env["NODE_COMPILE_CACHE"] ?? join(tmpdir(), "node-compile-cache");
+/** One for each user, who cannot write to a folder that another one has created. */
+const NODE_COMPILE_CACHE = process.env["NODE_COMPILE_CACHE"] ?? join(tmpdir(), `node-compile-cache-${process.getuid?.() ?? "user"}`);
 // Workers inherit it. Set `TMPDIR` to test on a disk.
 process.env["TMPDIR"] ??= memoryFolder() ?? tmpdir();
 
 /** `JITTER=1` provokes races. */
 const JITTER = process.env["JITTER"] === "1" ? [`--import=${new URL("scripts/test/jitter.js", import.meta.url)}`] : [];
+const SETUP = "./scripts/test/setup.ts";
 const START_POSTGRES = "server/cluster/testing/start-postgres.ts";
 
 /**
@@ -25,7 +27,7 @@ const START_POSTGRES = "server/cluster/testing/start-postgres.ts";
 const SHARED_PROCESS: Options = {
   isolate: false,
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  setupFiles: ["./scripts/test/setup.ts"],
+  setupFiles: [SETUP],
   // Programs that tests start then strip the types of a module only once.
   env: { NODE_COMPILE_CACHE },
   // A larger young generation saves collections.
@@ -46,9 +48,10 @@ function project(suite: Suite, options: Options = {}): Options {
 }
 
 /** Returns the project of a suite, and `SUITE-isolated` for those of its files that need their own process. */
-function withIsolated(suite: Suite): Options[] {
+function withIsolated(suite: Suite, setupFiles: string[] = []): Options[] {
   const isolated = (FILES.get(suite) ?? []).filter((path) => NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8")));
-  return [project(suite, { exclude: isolated }), { name: `${suite}-isolated`, include: isolated }];
+  const shared = project(suite, { exclude: isolated, setupFiles: [SETUP, ...setupFiles] });
+  return [shared, { name: `${suite}-isolated`, include: isolated, setupFiles }];
 }
 
 /** Makes each file of pytest a test file, so that all tests share one queue and one table of costs. */
@@ -62,7 +65,7 @@ const pytestFiles: Plugin = {
 const denials: Plugin = { name: "denials", enforce: "pre", transform: (code, id) => ({ code: recordDenials(code, id), map: null }) };
 
 const PROJECTS: Options[] = [
-  ...withIsolated("unit"),
+  ...withIsolated("unit", ["./scripts/test/plain-user.ts"]),
   ...withIsolated("e2e"),
   project("long", { testTimeout: 600_000, hookTimeout: 600_000 }),
   project("s3"),

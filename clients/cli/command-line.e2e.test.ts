@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { testWith } from "../../scripts/test/needs.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { checkUrl, UsageError } from "./arguments.ts";
 import { type CommandLine, readCommandLine } from "./command-line.ts";
@@ -92,7 +93,7 @@ test("the advice after an invalid command line names every option of the command
   }
 });
 
-test("the example of each command is a valid command line of it", async () => {
+testWith("bash")("the example of each command is a valid command line of it", async () => {
   // An example may write a file.
   const cwd = await temporaryFolder();
   const program = `diminuendo() { printf '%s\\n' "$@"; }; source() { cat "$1"; }; ID=${ID}`;

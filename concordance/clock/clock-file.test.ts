@@ -1,12 +1,13 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { testWith } from "../../scripts/test/needs.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { ClockFile } from "./clock-file.ts";
 
 const TIME = 1_700_000_000_000;
 
-test.runIf(process.platform === "linux")("the time is known after a restart of the node, but not after one of the machine", async () => {
+testWith("Linux")("the time is known after a restart of the node, but not after one of the machine", async () => {
   const folder = await temporaryFolder();
   let elapsed = 1_000;
   const clocks = { elapsed: () => elapsed, wall: () => 0 };

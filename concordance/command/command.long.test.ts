@@ -4,6 +4,7 @@ import { createInterface } from "node:readline";
 import { expect, onTestFinished, test } from "vitest";
 import { WebSocketServer } from "ws";
 import { freePort } from "../../scripts/test/free-port.ts";
+import { testWith } from "../../scripts/test/needs.ts";
 import { runCommand, startCommand } from "../testing/command.ts";
 import { sharedCluster } from "../testing/suite.ts";
 
@@ -106,7 +107,7 @@ test("prints the cluster status as a table or as JSON", async () => {
   expect(view.leader).toMatch(/^n\d$/);
 });
 
-test("uses colors only on terminals and not with NO_COLOR", async () => {
+testWith("Linux", "script")("uses colors only on terminals and not with NO_COLOR", async () => {
   expect((await run(["status"])).stdout).not.toContain("\u001b[");
   const coloured = (env: Record<string, string>) =>
     new Promise<string>((resolve) => {

@@ -2,12 +2,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 import { freePort } from "../../scripts/test/free-port.ts";
+import { has, testWith } from "../../scripts/test/needs.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { Cluster } from "../testing/cluster.ts";
 import { ConcordanceDriver, type Transport } from "./concordance-driver.ts";
-import { Etcd, hasEtcd } from "./etcd.ts";
+import { Etcd } from "./etcd.ts";
 import { EtcdDriver } from "./etcd-driver.ts";
 import type { Outcome } from "./outcome.ts";
 import { FEWEST_STEPS, type Step, sequence } from "./sequence.ts";
@@ -28,8 +29,7 @@ const PATIENCE_MS = 600_000;
 /** Long timeouts, so that a slow machine causes no elections. */
 const PATIENT = ["--election-ms", "2000", "--heartbeat-ms", "100"];
 
-/** CI installs etcd. Skip the tests where it is missing. */
-const withEtcd = test.runIf(hasEtcd());
+const withEtcd = testWith("etcd");
 
 let folder: string;
 let etcd: Etcd;
@@ -38,7 +38,7 @@ let three: Cluster;
 let stream: Transport & { end(): void };
 
 beforeAll(async () => {
-  if (!hasEtcd()) return;
+  if (!has("etcd")) return;
   folder = await mkdtemp(join(tmpdir(), "concordance-differential-"));
   etcd = await Etcd.start(join(folder, "etcd"), [await freePort(), await freePort()]);
   alone = await Cluster.start({ folder: join(folder, "alone"), nodes: 1 });
@@ -49,7 +49,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  if (!hasEtcd()) return;
+  if (!has("etcd")) return;
   stream?.end();
   await Promise.all([etcd?.end(), alone?.end(), three?.end()]);
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });

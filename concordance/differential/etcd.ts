@@ -1,15 +1,10 @@
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { request } from "node:http";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 
 const PATIENCE_MS = 30_000;
-
-/** Whether etcd is installed. */
-export function hasEtcd(): boolean {
-  return spawnSync("etcd", ["--version"], { stdio: "ignore" }).status === 0;
-}
 
 export interface EtcdEntry {
   readonly key: string;

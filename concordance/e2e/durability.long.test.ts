@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../generated/concordance/limits.ts";
+import { testWith } from "../../scripts/test/needs.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { Cluster, statusOf, until } from "../testing/cluster.ts";
 import { NodeProcess } from "../testing/node-process.ts";
@@ -84,39 +85,45 @@ test("a node that was down beyond the end of the log installs the leader's snaps
   for (const { bytes } of backups) expect(bytes.equals(backups[0]?.bytes as Buffer)).toBe(true);
 });
 
-test("a node with a full disk stops serving and reports it; the others continue, and it recovers after a restart with free space", async () => {
-  const cluster = await Cluster.start({ folder: await temporaryFolder(), nodes: 3, patient: true });
-  onTestFinished(() => cluster.end());
-  const leader = await cluster.leader();
-  const { nodeId } = (await statusOf(leader)) as { nodeId: string };
-  const before = await writeAll(leader.address, 100, "t/before");
-  expect(before).toHaveLength(100);
-  // Limit files to one page, which looks like a full disk to the process.
-  execFileSync("prlimit", ["--pid", String(leader.pid), "--fsize=4096:"]);
-  const stream = await Stream.open(leader.address);
-  const answer = await stream.call("kv/set", { namespace: "t", key: "k", value: "lost or kept" });
-  // The write succeeds if the other nodes have stored it before this one fails.
-  expect([undefined, "STORAGE_FAILED", "PROPOSAL_TIMEOUT"]).toContain(answer.error?.data.code);
-  await until("it says so", async () => (await rest(leader.address, "GET", "/api/v1/ready")).status === 503);
-  for (const [method, path, body] of [
-    ["GET", kv("t/before"), undefined],
-    ["PUT", kv("t", "k"), { value: 1 }],
-  ] as const) {
-    expect(await rest(leader.address, method, path, { body })).toMatchObject({ status: 503, body: { error: { code: "STORAGE_FAILED" } } });
-  }
-  expect((await statusOf(leader))?.problem).toContain("The disk of this node is full");
-  expect((await rest(leader.address, "GET", "/api/v1/health")).status).toBe(200);
-  const others = cluster.nodes.filter((node) => node !== leader);
-  await until("another leads", async () => {
-    const status = await statusOf(others[0] as NodeProcess);
-    return status !== null && status.leader !== null && status.leader !== nodeId;
-  });
-  expect((await rest((others[0] as NodeProcess).address, "PUT", kv("t/after", "k"), { body: { value: 1 } })).status).toBe(200);
-  await leader.kill();
-  await leader.start();
-  await until("it has caught up", async () => (await rest(leader.address, "GET", kv("t/after", "k"))).status === 200);
-  expect((await keysOf(leader.address, "t/before")).size).toBe(100);
-});
+testWith("prlimit")(
+  "a node with a full disk stops serving and reports it; the others continue, and it recovers after a restart with free space",
+  async () => {
+    const cluster = await Cluster.start({ folder: await temporaryFolder(), nodes: 3, patient: true });
+    onTestFinished(() => cluster.end());
+    const leader = await cluster.leader();
+    const { nodeId } = (await statusOf(leader)) as { nodeId: string };
+    const before = await writeAll(leader.address, 100, "t/before");
+    expect(before).toHaveLength(100);
+    // Limit files to one page, which looks like a full disk to the process.
+    execFileSync("prlimit", ["--pid", String(leader.pid), "--fsize=4096:"]);
+    const stream = await Stream.open(leader.address);
+    const answer = await stream.call("kv/set", { namespace: "t", key: "k", value: "lost or kept" });
+    // The write succeeds if the other nodes have stored it before this one fails.
+    expect([undefined, "STORAGE_FAILED", "PROPOSAL_TIMEOUT"]).toContain(answer.error?.data.code);
+    await until("it says so", async () => (await rest(leader.address, "GET", "/api/v1/ready")).status === 503);
+    for (const [method, path, body] of [
+      ["GET", kv("t/before"), undefined],
+      ["PUT", kv("t", "k"), { value: 1 }],
+    ] as const) {
+      expect(await rest(leader.address, method, path, { body })).toMatchObject({
+        status: 503,
+        body: { error: { code: "STORAGE_FAILED" } },
+      });
+    }
+    expect((await statusOf(leader))?.problem).toContain("The disk of this node is full");
+    expect((await rest(leader.address, "GET", "/api/v1/health")).status).toBe(200);
+    const others = cluster.nodes.filter((node) => node !== leader);
+    await until("another leads", async () => {
+      const status = await statusOf(others[0] as NodeProcess);
+      return status !== null && status.leader !== null && status.leader !== nodeId;
+    });
+    expect((await rest((others[0] as NodeProcess).address, "PUT", kv("t/after", "k"), { body: { value: 1 } })).status).toBe(200);
+    await leader.kill();
+    await leader.start();
+    await until("it has caught up", async () => (await rest(leader.address, "GET", kv("t/after", "k"))).status === 200);
+    expect((await keysOf(leader.address, "t/before")).size).toBe(100);
+  },
+);
 
 test("a damaged log is rejected at startup with the reason, and stays unchanged", async () => {
   const dataDir = join(await temporaryFolder(), "n1");

@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
+import { testWith } from "../../scripts/test/needs.ts";
 import { statusOf, until } from "../testing/cluster.ts";
 import { NodeProcess } from "../testing/node-process.ts";
 import { kv, rest } from "../testing/rest.ts";
@@ -13,9 +14,7 @@ const onSmallDisk = (folder: string) => [
   ...["sh", "-c", `mount -t tmpfs -o size=24m tmpfs '${folder}' && exec "$@"`, "sh"],
 ];
 
-const canMount = spawnSync("unshare", ["--user", "--map-root-user", "--mount", "mount", "-t", "tmpfs", "tmpfs", "/tmp"]).status === 0;
-
-test.runIf(canMount)("a node whose disk is full says so, and continues by itself when there is room", async () => {
+testWith("user namespaces")("a node whose disk is full says so, and continues by itself when there is room", async () => {
   const disk = join(await temporaryFolder(), "disk");
   await mkdir(disk);
   const args = ["--bootstrap", "--log-level", "warn"];
@@ -37,7 +36,7 @@ test.runIf(canMount)("a node whose disk is full says so, and continues by itself
 const limitFiles = (pid: number, bytes: number | null) =>
   spawnSync("prlimit", ["--pid", `${pid}`, `--fsize=${bytes ?? "unlimited"}:`]).status;
 
-test.runIf(process.platform === "linux")("a node that may not write more says so, and continues by itself when it may", async () => {
+testWith("prlimit")("a node that may not write more says so, and continues by itself when it may", async () => {
   const node = await NodeProcess.start({ dataDir: join(await temporaryFolder(), "n1"), args: ["--bootstrap", "--log-level", "warn"] });
   onTestFinished(() => node.kill());
   const put = (value: string) => rest(node.address, "PUT", kv("t", "k"), { body: { value } });
@@ -50,7 +49,7 @@ test.runIf(process.platform === "linux")("a node that may not write more says so
   expect((await rest(node.address, "GET", kv("t", "k"))).body).toMatchObject({ value: "more" });
 });
 
-test.runIf(process.platform === "linux")("a node does not start on a full disk, and starts once there is room", async () => {
+testWith("prlimit")("a node does not start on a full disk, and starts once there is room", async () => {
   const dataDir = join(await temporaryFolder(), "n1");
   const args = ["--bootstrap", "--log-level", "warn"];
   const onFullDisk = NodeProcess.start({ dataDir, args, wrapper: ["prlimit", `--fsize=${64 * 1024}:`] });

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
+import { testWith } from "../../scripts/test/needs.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { Random } from "../simulation/random.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
@@ -100,7 +101,7 @@ test.each(["exit", "throw"])("a process that ends without closing the log (%s) l
   }
 });
 
-test("a failed disk write is reported once, and earlier reported writes survive", async () => {
+testWith("bash")("a failed disk write is reported once, and earlier reported writes survive", async () => {
   const folder = await temporaryFolder();
   const before = await reopen(folder);
   // More than the size of a file that is allocated in advance.
@@ -115,7 +116,7 @@ test("a failed disk write is reported once, and earlier reported writes survive"
   expectAtLeast(await reopen(folder), 5, before, writer.lastReport());
 });
 
-test("a disk error while creating a log is reported to the caller", async () => {
+testWith("bash")("a disk error while creating a log is reported to the caller", async () => {
   const folder = await temporaryFolder();
   const writer = start([folder, "5"], 16);
   expect(await writer.ended).toMatch(/The log could not be written, because of an error of the disk or file system \(\w+\)/);

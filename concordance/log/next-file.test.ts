@@ -1,11 +1,12 @@
-import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { testWith } from "../../scripts/test/needs.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import { readFolder } from "./testing/read-folder.ts";
 import { commands, openTestLog, persist } from "./testing/test-log.ts";
 
-test.runIf(existsSync("/dev/full"))("a file that is no longer needed is kept until the next one has its first write", async () => {
+testWith("Linux")("a file that is no longer needed is kept until the next one has its first write", async () => {
   const folder = await temporaryFolder();
   const options = { segmentBytes: 10_000 };
   const before = await openTestLog(folder, options);

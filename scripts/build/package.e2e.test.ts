@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { afterAll, expect, test } from "vitest";
 import { oldNode } from "../../clients/cli/testing/old-node.ts";
 import { ownVersion } from "../../server/core/util/own-version.ts";
+import { testWith } from "../test/needs.ts";
 import { InstalledPackage } from "./testing/installed-package.ts";
 import { expectUsable } from "./testing/use-package.ts";
 
@@ -20,7 +21,7 @@ test("start explains its options, and rejects others", () => {
   expect(run("--prt", "0")).toMatchObject({ status: 2, stderr: expect.stringContaining("'--prt'") });
 });
 
-test.skipIf(OLD === null).each(["diminuendo", "diminuendo-conformance"])("%s explains in one line that Node.js is too old", (name) => {
+testWith("Node.js before 22").each(["diminuendo", "diminuendo-conformance"])("%s explains in one line that Node.js is too old", (name) => {
   const { status, stdout, stderr } = spawnSync(OLD ?? "", [installed.command(name), "chat"], { encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 1, stdout: "" });
   expect(stderr).toMatch(/^\S+ needs Node\.js 22\.\d+ or newer, and this is v\d+\.\d+\.\d+\. Put a newer one .*\n$/);

@@ -5,7 +5,8 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
+import { testWith } from "./needs.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const VITEST = join(dirname(createRequire(import.meta.url).resolve("vitest/package.json")), "vitest.mjs");
@@ -20,7 +21,7 @@ function servers(): Map<number, number | undefined> {
   return new Map(found.map(([id, parent]) => [id, parents.get(parent)]));
 }
 
-test.each(["SIGINT", "SIGTERM", "SIGKILL"] as const)("a test run that %s ends leaves no server behind", async (signal) => {
+testWith("ps").each(["SIGINT", "SIGTERM", "SIGKILL"] as const)("a test run that %s ends leaves no server behind", async (signal) => {
   const folder = await mkdtemp(join(tmpdir(), "stopped-run-"));
   const child = spawn(process.execPath, [VITEST, "run", "--config", CONFIG], {
     cwd: ROOT,

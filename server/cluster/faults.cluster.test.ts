@@ -1,9 +1,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import type { AgentsFile } from "../../generated/gateway/types.ts";
 import { Postgres } from "../../scripts/cluster/postgres.ts";
+import { testWith } from "../../scripts/test/needs.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import { until } from "../test/fixtures/concordance-process.ts";
@@ -29,7 +30,7 @@ interface Node {
   proxy: CuttingProxy;
 }
 
-test(
+testWith("prlimit")(
   "nothing acknowledged is lost, doubled or out of order, whichever way gateways and the primary fail",
   async () => {
     const primary = await Postgres.start({ isDurable: false });

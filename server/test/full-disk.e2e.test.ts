@@ -1,12 +1,13 @@
 import { readdir, readlink } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { limitFiles, onLinux } from "./fixtures/file-limit.ts";
+import { testWith } from "../../scripts/test/needs.ts";
+import { limitFiles } from "./fixtures/file-limit.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
 
-onLinux("without room every write is rejected and changes nothing, and with room everything continues", async () => {
+testWith("prlimit")("without room every write is rejected and changes nothing, and with room everything continues", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
   const client = await TestClient.connect(gateway.url);
   const sessionId = await client.createSession("echo", { name: "Before" });
@@ -39,7 +40,7 @@ onLinux("without room every write is rejected and changes nothing, and with room
   expect(seqs).toEqual(seqs.map((_, index) => index + 1));
 });
 
-onLinux("a disk that fills up in the middle of a turn holds the turn up, tells who watches, and loses nothing", async () => {
+testWith("prlimit")("a disk that fills up in the middle of a turn holds the turn up, tells who watches, and loses nothing", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
   const client = await TestClient.connect(gateway.url);
   const sessionId = await client.createSession("coding-agent");
@@ -94,7 +95,7 @@ onLinux("a disk that fills up in the middle of a turn holds the turn up, tells w
   expect(again.eventsOf(sessionId).slice(0, seqs.length)).toEqual(client.eventsOf(sessionId));
 });
 
-onLinux("without room everything is read that was said, of sessions in use and of those that rest", async () => {
+testWith("prlimit")("without room everything is read that was said, of sessions in use and of those that rest", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
   let client = await TestClient.connect(gateway.url);
   const talk = async (text: string) => {
@@ -137,7 +138,7 @@ onLinux("without room everything is read that was said, of sessions in use and o
   expect((await client.runTurn(resting, "Here, too")).type).toBe("turn_complete");
 });
 
-onLinux("an idle tenant holds no open files, and stays readable on a full disk", async () => {
+testWith("prlimit")("an idle tenant holds no open files, and stays readable on a full disk", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
   const client = await TestClient.connect(gateway.url);
   const sessionId = await client.createSession("echo", { name: "Before" });

@@ -3,8 +3,9 @@ import { randomUUID } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { testWith } from "../../scripts/test/needs.ts";
 import { registryPath, sessionPath } from "./fixtures/disk-state.ts";
-import { limitFiles, onLinux } from "./fixtures/file-limit.ts";
+import { limitFiles } from "./fixtures/file-limit.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
@@ -192,43 +193,46 @@ test("whatever happens is counted, once, as what it was", async () => {
 /** In `/ready`: nobody has needed it yet. */
 const NO_STORE = { name: "configuration store", status: "ok", required: false, latencyMs: expect.any(Number) };
 
-onLinux("a disk without room makes the gateway not ready, says so wherever one may look, and recovers when there is", async () => {
-  const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
-  const storage = { name: "storage", status: "ok", required: true, latencyMs: expect.any(Number) };
-  const ready = async () => {
-    const response = await fetch(`${gateway.url}/ready`);
-    return [response.status, await response.json()];
-  };
-  const stalled = async () => (await metricsOf(gateway.url)).get("diminuendo_storage_stalled")?.samples.get("diminuendo_storage_stalled");
-  expect(await ready()).toEqual([200, { status: "ok", checks: [storage, NO_STORE] }]);
-  const client = await TestClient.connect(gateway.url);
-  const sessionId = await client.createSession("coding-agent");
-  await client.join(sessionId);
-  await client.request({ type: "run_turn", sessionId, text: "Write a greeting" }, "ack");
-  const { requestId } = await client.next("permission_requested");
-  expect(await stalled()).toBe(0);
+testWith("prlimit")(
+  "a disk without room makes the gateway not ready, says so wherever one may look, and recovers when there is",
+  async () => {
+    const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });
+    const storage = { name: "storage", status: "ok", required: true, latencyMs: expect.any(Number) };
+    const ready = async () => {
+      const response = await fetch(`${gateway.url}/ready`);
+      return [response.status, await response.json()];
+    };
+    const stalled = async () => (await metricsOf(gateway.url)).get("diminuendo_storage_stalled")?.samples.get("diminuendo_storage_stalled");
+    expect(await ready()).toEqual([200, { status: "ok", checks: [storage, NO_STORE] }]);
+    const client = await TestClient.connect(gateway.url);
+    const sessionId = await client.createSession("coding-agent");
+    await client.join(sessionId);
+    await client.request({ type: "run_turn", sessionId, text: "Write a greeting" }, "ack");
+    const { requestId } = await client.next("permission_requested");
+    expect(await stalled()).toBe(0);
 
-  limitFiles(gateway.pid, 1);
-  client.send({ type: "answer_question", sessionId, requestId, dismissed: true });
-  await client.next("error");
-  expect(await ready()).toEqual([503, { status: "failed", checks: [{ ...storage, status: "failed" }, NO_STORE] }]);
-  expect(await stalled()).toBe(1);
-  expect((await fetch(`${gateway.url}/health`)).status).toBe(200);
+    limitFiles(gateway.pid, 1);
+    client.send({ type: "answer_question", sessionId, requestId, dismissed: true });
+    await client.next("error");
+    expect(await ready()).toEqual([503, { status: "failed", checks: [{ ...storage, status: "failed" }, NO_STORE] }]);
+    expect(await stalled()).toBe(1);
+    expect((await fetch(`${gateway.url}/health`)).status).toBe(200);
 
-  limitFiles(gateway.pid, "unlimited");
-  await client.next("approval_resolved");
-  expect(await ready()).toEqual([200, { status: "ok", checks: [storage, NO_STORE] }]);
-  expect(await stalled()).toBe(0);
-  await expect
-    .poll(() => logOf(gateway).map(({ level, msg, dependency }) => [level, msg, dependency]), { interval: 5 })
-    .toEqual(
-      expect.arrayContaining([
-        ["error", "disk full, events are delayed", undefined],
-        ["warn", "dependency check failed", "storage"],
-        ["info", "disk has space again", undefined],
-      ]),
-    );
-});
+    limitFiles(gateway.pid, "unlimited");
+    await client.next("approval_resolved");
+    expect(await ready()).toEqual([200, { status: "ok", checks: [storage, NO_STORE] }]);
+    expect(await stalled()).toBe(0);
+    await expect
+      .poll(() => logOf(gateway).map(({ level, msg, dependency }) => [level, msg, dependency]), { interval: 5 })
+      .toEqual(
+        expect.arrayContaining([
+          ["error", "disk full, events are delayed", undefined],
+          ["warn", "dependency check failed", "storage"],
+          ["info", "disk has space again", undefined],
+        ]),
+      );
+  },
+);
 
 test("a disk that does not answer makes the gateway not ready within seconds, and it lives all the while", async () => {
   const dataDir = await temporaryFolder();

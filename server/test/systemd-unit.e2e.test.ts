@@ -1,4 +1,4 @@
-import { type ChildProcessByStdio, execFile, spawn, spawnSync } from "node:child_process";
+import { type ChildProcessByStdio, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,6 +6,7 @@ import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
+import { testWith } from "../../scripts/test/needs.ts";
 import { testAgentEntry } from "../agents/acp/testing/start-test-agent.ts";
 import { readProcess } from "../app/gateway-process.ts";
 import { ROOT } from "./docs/page.ts";
@@ -15,7 +16,6 @@ import { TestIssuer } from "./fixtures/test-issuer.ts";
 
 const run = promisify(execFile);
 const UNIT = await readFile(join(ROOT, "deploy/diminuendo.service"), "utf8");
-const hasSystemd = spawnSync("systemd-analyze", ["--version"]).status === 0;
 
 /** Returns the unit with the paths of this checkout and of a data folder. */
 function installed(dataDir: string): string {
@@ -131,7 +131,7 @@ test("the unit starts, reloads and stops the gateway, rejects a reload with an i
   expect(await service.kill("SIGTERM")).toBe(0);
 });
 
-test.runIf(hasSystemd)("systemd accepts the unit without a warning", async () => {
+testWith("systemd-analyze")("systemd accepts the unit without a warning", async () => {
   const folder = await temporaryFolder();
   const file = join(folder, "diminuendo.service");
   await writeFile(file, installed(folder));

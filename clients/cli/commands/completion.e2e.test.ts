@@ -1,10 +1,10 @@
-import { execFileSync, spawnSync } from "node:child_process";
-import { expect, test } from "vitest";
+import { execFileSync } from "node:child_process";
+import { expect } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
 
 const SESSION_COMMANDS =
   "list create fork settings show export archive delete access invite uninvite rewind changes commit deliver push pull-request".split(" ");
-const HAS_SHELL = (shell: string) => spawnSync(shell, ["-c", "true"]).status === 0;
 
 function script(shell: string): string {
   return execFileSync(process.execPath, [UNBUNDLED_DIMINUENDO, "completion", shell], { encoding: "utf8" });
@@ -19,7 +19,7 @@ function offered(...words: string[]): string[] {
   return execFileSync("bash", ["--norc", "-c", program], { encoding: "utf8" }).trim().split("\n");
 }
 
-test.each([
+testWith("bash").each([
   [["c"], ["chat", "concordance", "completion", "compare", "config", "credentials", "cluster"]],
   [["sessions", ""], SESSION_COMMANDS],
   [["sessions", "export", "some-id", "--f"], ["--format"]],
@@ -35,7 +35,7 @@ test.each([
   expect(offered(...words)).toEqual(choices);
 });
 
-test.runIf(HAS_SHELL("zsh"))("zsh offers commands, and the values of options", () => {
+testWith("zsh")("zsh offers commands, and the values of options", () => {
   const ask = (...words: string[]) => {
     // `_describe` belongs to zsh's completion system, which needs a terminal.
     const system = `compdef() { }; _describe() { print -rl -- "\${(@P)2}" }`;
@@ -47,7 +47,7 @@ test.runIf(HAS_SHELL("zsh"))("zsh offers commands, and the values of options", (
   expect(ask("run")).toContain("--approve:grant all permissions that the agent requests (default: reject them)");
 });
 
-test.runIf(HAS_SHELL("fish"))("fish offers commands, options and their values", () => {
+testWith("fish")("fish offers commands, options and their values", () => {
   const ask = (line: string) =>
     execFileSync("fish", ["--no-config", "-c", `cat | source\ncomplete -C '${line}'`], { input: script("fish"), encoding: "utf8" })
       .trim()

@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import type { Session } from "#sdk";
 import { testClient } from "#sdk/testing/test-client";
 import { freePort } from "../../../scripts/test/free-port.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { testAgentEntry } from "../../../server/agents/acp/testing/start-test-agent.ts";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
@@ -139,7 +140,7 @@ test("configuration is set, read and watched", async () => {
   expect(missing).toMatchObject({ code: 1, output: "" });
 });
 
-test("a reader that closes the pipe ends the command quietly", async () => {
+testWith("bash")("a reader that closes the pipe ends the command quietly", async () => {
   const client = testClient((await gateway()).url);
   await client.connect();
   const { session } = await client.createSession({ agentType: "echo", name: "Piped" });

@@ -1,13 +1,14 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { BridgeProcess, UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
 import { oldNode } from "../testing/old-node.ts";
 import { ScriptedAcpGateway } from "../testing/scripted-acp-gateway.ts";
 
 const OLD = oldNode(24);
 
-test.skipIf(OLD === null)("an old Node.js hands over to the project's own, with pipes and exit code", async () => {
+testWith("Node.js before 24")("an old Node.js hands over to the project's own, with pipes and exit code", async () => {
   const gateway = await ScriptedAcpGateway.start();
   const bridge = new BridgeProcess(gateway.url, { node: OLD ?? "" });
   await Promise.all([gateway.open(), bridge.ask("initialize", { protocolVersion: 1 })]);
@@ -15,7 +16,7 @@ test.skipIf(OLD === null)("an old Node.js hands over to the project's own, with 
   expect(spawnSync(OLD ?? "", [UNBUNDLED_DIMINUENDO, "acp", "--nonsense"], { stdio: "ignore" }).status).toBe(2);
 });
 
-test.skipIf(OLD === null).each(["SIGTERM", "SIGINT", "SIGHUP"] as const)("an old Node.js that gets %s passes it on", async (signal) => {
+testWith("Node.js before 24").each(["SIGTERM", "SIGINT", "SIGHUP"] as const)("an old Node.js that gets %s passes it on", async (signal) => {
   const gateway = await ScriptedAcpGateway.start();
   const child = spawn(OLD ?? "", [UNBUNDLED_DIMINUENDO, "acp", "--url", gateway.url], { stdio: ["pipe", "ignore", "ignore"] });
   onTestFinished(() => {

@@ -4,13 +4,14 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { localGatewayUrl, userDataFolder } from "../local-gateway.ts";
 
 const COMMAND = fileURLToPath(new URL("../diminuendo.js", import.meta.url));
 const run = promisify(execFile);
 
-test.runIf(process.platform === "linux")(
+testWith("Linux", "script")(
   "two commands in terminals share one gateway and one registration, and leave the repository as it is",
   async () => {
     const home = await realpath(await mkdtemp(join(tmpdir(), "open-")));

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { range, useSample } from "../../../scripts/test/sample.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import { startProgram } from "./testing/program.ts";
@@ -28,7 +29,7 @@ test("a process killed during checkpoints leaves the last reported one or a late
   expect(reported).toBeGreaterThan(50);
 });
 
-test.each([40, 70, 110])("a full disk after %i KiB is reported once, and the last checkpoint is kept", async (blocks) => {
+testWith("bash").each([40, 70, 110])("a full disk after %i KiB is reported once, and the last checkpoint is kept", async (blocks) => {
   const folder = await temporaryFolder();
   const program = startProgram("checkpointing.ts", [folder, 3000, 50], blocks);
   await program.ended;
@@ -44,7 +45,7 @@ test.each([40, 70, 110])("a full disk after %i KiB is reported once, and the las
   expect(state.machine.digest()).toBe(digestAfter(state.index));
 });
 
-test("a full disk between checkpoints is reported, and the collected changes are discarded", async () => {
+testWith("bash")("a full disk between checkpoints is reported, and the collected changes are discarded", async () => {
   const folder = await temporaryFolder();
   const program = startProgram("checkpointing.ts", [folder, 400, 390, 30_000], 6000);
   await program.ended;

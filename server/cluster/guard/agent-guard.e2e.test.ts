@@ -2,7 +2,8 @@ import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { createInterface } from "node:readline";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import { ProcessGroup } from "../../agents/process/process-group.ts";
 import { installWorkGuard } from "../../core/util/work-guard.ts";
@@ -40,8 +41,8 @@ async function startFamily(): Promise<number[]> {
   return pids;
 }
 
-describe.runIf(process.platform === "linux")("the guard of agents", () => {
-  test("holds all processes of an agent and no other, lets them continue with the next heartbeat, and ends them", async () => {
+describe("the guard of agents", () => {
+  testWith("Linux")("holds all processes of an agent and no other, lets them continue with the next heartbeat, and ends them", async () => {
     const { guard, confirm } = install();
     const bystander = spawn("sleep", ["100"]);
     onTestFinished(() => void bystander.kill());
@@ -62,7 +63,7 @@ describe.runIf(process.platform === "linux")("the guard of agents", () => {
     expect(await stateOf(bystander.pid as number)).toBe("running");
   });
 
-  test("lets no program start and no file be written while work is held, and kills what is held for too long", async () => {
+  testWith("Linux")("lets no program start and no file be written while work is held, and kills what is held for too long", async () => {
     const { logged, confirm, expire } = install({ killAfterMs: 300 });
     const workspace = await temporaryFolder();
     const pids = await startFamily();
@@ -76,7 +77,7 @@ describe.runIf(process.platform === "linux")("the guard of agents", () => {
     expect((await readdir(workspace)).sort()).toEqual(["started", "written"]);
   });
 
-  test("is not needed to kill the processes below a marker, also one that has lost parent and environment", async () => {
+  testWith("Linux")("is not needed to kill the processes below a marker, also one that has lost parent and environment", async () => {
     const marker = randomUUID();
     const env = { ...minimalEnvironment(process.env), [MARKER]: `${marker}/agents` };
     const group = spawn("(env -i sleep 100 & echo $!); echo; exec sleep 100", { env, shell: true, detached: true });
@@ -89,7 +90,7 @@ describe.runIf(process.platform === "linux")("the guard of agents", () => {
     await untilAll(pids, "ended");
   });
 
-  test.each(["SIGKILL", "SIGSTOP"])("replaces its process after %s, and holds the agents meanwhile", async (signal) => {
+  testWith("Linux").each(["SIGKILL", "SIGSTOP"])("replaces its process after %s, and holds the agents meanwhile", async (signal) => {
     const errors = Promise.withResolvers<boolean>();
     const log = { info: () => undefined, warn: () => undefined, error: () => errors.resolve(guard.isHeld) };
     const { guard, confirm, expire } = install({ takeoverMs: 1000, killAfterMs: HOUR, log });

@@ -2,6 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { Podium } from "../../agents/podium/podium.ts";
 import { MOCK_KEY, MockCoordinator } from "../../agents/podium/testing/mock-coordinator.ts";
@@ -153,7 +154,7 @@ async function changesAcross(fault: Fault): Promise<number[]> {
   return ticks.map((lines) => lines.filter(({ agent }, index) => index > 0 && agent !== lines[index - 1]?.agent).length);
 }
 
-const onLinux = test.runIf(process.platform === "linux");
+const onLinux = testWith("Linux");
 
 onLinux("no agent writes after its successor has begun, whether its gateway is killed, frozen or cut off from the database", async () => {
   // At the same time, because most of it is waiting.

@@ -3,7 +3,8 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -12,7 +13,7 @@ import { startTestCluster } from "../testing/test-cluster.ts";
 
 const CLI = fileURLToPath(new URL("../../../clients/cli/diminuendo.js", import.meta.url));
 
-test.skipIf(process.platform !== "linux")("a power cut right after an import or an export loses nothing", async () => {
+testWith("Linux", "cc")("a power cut right after an import or an export loses nothing", async () => {
   const alone = await startTestGateway();
   const before = await alone.connect();
   const id = await before.createSession();

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { Postgres } from "../../../scripts/cluster/postgres.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import type { EmbeddedText, FindRequest, IndexCalls } from "../../features/search/index/calls.ts";
 import { type Document, type DocumentFilter, readerAudience, sessionAudience } from "../../features/search/index/document.ts";
 import { find } from "../../features/search/index/find.ts";
@@ -134,7 +135,7 @@ test("the same texts are found by their meaning, and a query without a tenant re
     expect(await database.query(`TABLE search_${name}`)).toEqual([]);
 });
 
-test.skipIf(!WITH_PGVECTOR)("pgvector is used where it is installed, and finds the same", async () => {
+testWith("POSTGRES_WITH_PGVECTOR")("pgvector is used where it is installed, and finds the same", async () => {
   const server = await Postgres.start({ isDurable: false, programs: WITH_PGVECTOR ?? "" });
   onTestFinished(() => server.stop());
   const cluster = await startTestCluster({ serverUrl: server.url() });

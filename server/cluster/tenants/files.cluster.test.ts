@@ -1,11 +1,10 @@
 import { expect, onTestFinished, test } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { readObjects } from "../../core/config/objects.ts";
 import { ADA, apiOf, formWith } from "../../features/tenants/testing/test-tenants.ts";
 import { beginAppending, FilesUser, hashOf } from "../../files/uploads/testing/files-gateway.ts";
 import { startS3Server } from "../../files/uploads/testing/s3-server.ts";
 import { startThreeGateways, statusesOf } from "./testing/three-gateways.ts";
-
-const STORES = process.env["SEAWEEDFS"] === undefined ? ["disk"] : ["disk", "S3"];
 
 async function newBucket() {
   const { newBucketUrl, stop } = await startS3Server();
@@ -13,7 +12,11 @@ async function newBucket() {
   return readObjects({ OBJECTS_URL: await newBucketUrl() }, []).bucket;
 }
 
-test.each(STORES)("%s: pieces of an upload may reach any gateway; shared content and the quota hold when gateways race", async (store) => {
+test("pieces of an upload may reach any gateway; shared content and the quota hold when gateways race", () => checkUploads("disk"));
+
+testWith("SEAWEEDFS")("the same holds for uploads on S3", () => checkUploads("S3"));
+
+async function checkUploads(store: "disk" | "S3"): Promise<void> {
   const { all } = await startThreeGateways({ config: { bucket: store === "S3" ? await newBucket() : null, maxFileQuota: 1000 } });
   const users = all.map(({ url }) => new FilesUser(url));
   const [a, b, c] = users as [FilesUser, FilesUser, FilesUser];
@@ -40,7 +43,7 @@ test.each(STORES)("%s: pieces of an upload may reach any gateway; shared content
   const racing = users.flatMap((user, at) => [user.post(`${at}`.repeat(400)), user.begin(400)]);
   expect(await statusesOf(racing)).toEqual([201, 201, 413, 413, 413, 413]);
   expect(await c.usage()).toMatchObject({ usedBytes: 815 });
-});
+}
 
 test("a skill is there at all gateways, and keeps its archive while it is deleted and added at once", async () => {
   const { all, a, b, c } = await startThreeGateways();

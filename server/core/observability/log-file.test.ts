@@ -3,7 +3,8 @@ import { once } from "node:events";
 import { open, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { limitFiles, onLinux } from "../../test/fixtures/file-limit.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
+import { limitFiles } from "../../test/fixtures/file-limit.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 
 const PROGRAM = `
@@ -15,7 +16,7 @@ const PROGRAM = `
     process.send("logged");
   });`;
 
-onLinux("a log on a full disk drops lines, counts them afterwards, and does not delay the exit", async () => {
+testWith("prlimit")("a log on a full disk drops lines, counts them afterwards, and does not delay the exit", async () => {
   const path = join(await temporaryFolder(), "gateway.log");
   await using file = await open(path, "a");
   const child = spawn(process.execPath, ["--input-type=module", "--eval", PROGRAM], { stdio: ["ignore", file.fd, "inherit", "ipc"] });

@@ -1,13 +1,14 @@
 import { stat } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished } from "vitest";
-import { limitFiles, onLinux } from "../../test/fixtures/file-limit.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
+import { limitFiles } from "../../test/fixtures/file-limit.ts";
 import { openTestStorage } from "./testing/test-storage.ts";
 
 const registry = { kind: "registry", tenantId: "acme" } as const;
 const MB = 1024 * 1024;
 
-onLinux("changes take effect, and say so, while their write-ahead log cannot be emptied because the disk is full", async () => {
+testWith("prlimit")("changes take effect, and say so, while their write-ahead log cannot be emptied because the disk is full", async () => {
   const { storage, faults } = await openTestStorage();
   const text = "x".repeat(MB);
   const add = (userId: string) =>

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { chmod, chown, mkdir, readdir, rename, symlink, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { expect, test, vi } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { removeTree } from "./remove-tree.ts";
 
@@ -58,7 +59,7 @@ test("removes folders nested deeper than a path can express", async () => {
   expect(await readdir(folder)).toEqual([]);
 });
 
-test.runIf(process.platform === "linux")("removes files and folders whose names are not UTF-8", async () => {
+testWith("Linux")("removes files and folders whose names are not UTF-8", async () => {
   const folder = await temporaryFolder();
   const inner = Buffer.concat([Buffer.from(join(folder, "root", "name")), Buffer.of(0xff)]);
   await mkdir(join(folder, "root"));
@@ -81,11 +82,10 @@ test("removes folders without read and write permission", async () => {
   // Permissions do not apply to root, so run as another user.
   const isRoot = process.getuid?.() === 0;
   if (isRoot) for (const path of [".", ...(await readdir(folder, { recursive: true }))]) await chown(join(folder, path), NOBODY, NOBODY);
-  const script = `import { removeTree } from ${JSON.stringify(REMOVE_TREE)}; await removeTree(process.argv[1]);`;
-  execFileSync(process.execPath, ["--input-type=module", "--eval", script, root], {
-    cwd: "/",
-    ...(isRoot ? { uid: NOBODY, gid: NOBODY } : {}),
-  });
+  // The user changes after the import, because a checkout in root's home is closed to others.
+  const changeUser = isRoot ? `process.setgid(${NOBODY}); process.setuid(${NOBODY});` : "";
+  const script = `import { removeTree } from ${JSON.stringify(REMOVE_TREE)}; ${changeUser} await removeTree(process.argv[1]);`;
+  execFileSync(process.execPath, ["--input-type=module", "--eval", script, root], { cwd: "/" });
   expect(await readdir(folder)).toEqual([]);
 });
 

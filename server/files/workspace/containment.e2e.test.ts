@@ -4,6 +4,7 @@ import { chmod, lstat, mkdir, open, readdir, readFile, realpath, symlink, trunca
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { storeAttachment } from "../../agents/runtime/store-attachment.ts";
 import { copyFiles } from "../../cluster/move/copy-files.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -108,8 +109,8 @@ const OPERATIONS: Record<string, (workspace: string, base: string, round: number
   },
 };
 
-describe.runIf(process.platform === "linux")("while another process replaces a folder by a link", () => {
-  test.each(Object.entries(OPERATIONS))("%s stays inside the workspace, and leaves nothing open", async (_name, operation) => {
+describe("while another process replaces a folder by a link", () => {
+  testWith("Linux").each(Object.entries(OPERATIONS))("%s stays inside the workspace, and leaves nothing open", async (_name, operation) => {
     const { base, workspace, outside } = await prepare();
     const before = await stateOf(outside);
     const stop = await startSwapper(join(workspace, FOLDER), join(workspace, "link"));
@@ -127,7 +128,7 @@ describe.runIf(process.platform === "linux")("while another process replaces a f
     expect(openBelow(base)).toEqual([]);
   });
 
-  test("moving the data folder to a cluster copies nothing else", async () => {
+  testWith("Linux")("moving the data folder to a cluster copies nothing else", async () => {
     const { base, workspace } = await prepare();
     await mkdir(join(base, "data"));
     await symlink(workspace, join(base, "data", "sessions"));
@@ -145,7 +146,7 @@ describe.runIf(process.platform === "linux")("while another process replaces a f
     expect(openBelow(base)).toEqual([]);
   });
 
-  test("removing the workspace removes nothing else", async () => {
+  testWith("Linux")("removing the workspace removes nothing else", async () => {
     const { base, workspace, outside } = await prepare();
     for (let count = 0; count < 200; count++) {
       for (const folder of [outside, join(workspace, FOLDER)]) await writeFile(join(folder, "inner", String(count)), "");

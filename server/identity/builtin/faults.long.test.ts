@@ -4,8 +4,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import Database from "better-sqlite3";
 import { TOTP } from "otpauth";
 import { expect, onTestFinished, test } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { useSample } from "../../../scripts/test/sample.ts";
-import { limitFiles, onLinux } from "../../test/fixtures/file-limit.ts";
+import { limitFiles } from "../../test/fixtures/file-limit.ts";
 import { PASSWORD, type Person } from "../../test/fixtures/identity-gateway.ts";
 import { IdentityProcess } from "../../test/fixtures/identity-process.ts";
 
@@ -51,7 +52,7 @@ test("a sign-up that waits for the gateway and fails holds nobody up, and undoes
   expect([await tokenStatus(laptop), await tokenStatus(ada)]).toEqual([401, 200]);
 });
 
-onLinux("without room on the disk people stay signed in, and nothing is reported as done that is not", async () => {
+testWith("prlimit")("without room on the disk people stay signed in, and nothing is reported as done that is not", async () => {
   const identity = await IdentityProcess.start();
   const ada = await signUp(identity.person(), "ada@example.com");
   const laptop = await signIn(identity.person(), "ada@example.com");

@@ -1,14 +1,14 @@
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { expect, onTestFinished, test } from "vitest";
 import { freePort } from "../../../scripts/test/free-port.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 import { Page, ROOT } from "./page.ts";
 
 const PAGE = await Page.read("docs/guides/webhooks.md");
 const WRITTEN_PORT = "3000";
-const hasPython = spawnSync("python3", ["--version"]).status === 0;
 
 /** Starts a receiver of the page on a port. It ends with the test. */
 async function startReceiver(language: "ts" | "python", port: string, secret: string): Promise<ChildProcess> {
@@ -21,11 +21,11 @@ async function startReceiver(language: "ts" | "python", port: string, secret: st
   return receiver;
 }
 
-test.each([
-  ["ts", true],
-  ["python", hasPython],
-] as const)("the receiver in %s accepts deliveries with its secret, and no others", async (language, isInstalled) => {
-  if (!isInstalled) return;
+test("the receiver in TypeScript accepts deliveries with its secret, and no others", () => checkReceiver("ts"));
+
+testWith("python3")("so does the receiver in Python", () => checkReceiver("python"));
+
+async function checkReceiver(language: "ts" | "python"): Promise<void> {
   const gateway = await startTestGateway({ config: { webhookNetworks: ["127.0.0.1"] } });
   const port = String(await freePort());
   const create = async () => {
@@ -43,4 +43,4 @@ test.each([
   await expect.poll(() => send(id)).toBe(204);
   expect(String((await printed)[0])).toMatch(new RegExp(`^webhook\\.tested webhooks/${id} [\\w-]{36}$`));
   expect(await send(other.id)).toBe(401);
-});
+}

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { RawClient } from "../../transports/acp/testing/raw-client.ts";
 import { type Answer, deviceOf, type IdentityGateway, PASSWORD, Person, shareIdentityGateway } from "../fixtures/identity-gateway.ts";
 import { SseClient } from "../fixtures/sse-client.ts";
@@ -93,7 +94,7 @@ test("so do a logout on the command line, and a refresh token that somebody else
   }
 });
 
-test("a session that ended while one of the processes was down stays ended, and what it had open is closed", async () => {
+testWith("ps")("a session that ended while one of the processes was down stays ended, and what it had open is closed", async () => {
   const gateway = await shared();
   const { process: running } = gateway;
   const end = (person: Person) => {

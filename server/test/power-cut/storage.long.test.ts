@@ -1,9 +1,10 @@
 import { cpSync, linkSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import { readBootId } from "../../../packages/event-log/boot-id.ts";
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { segmentName } from "../../core/storage/layout.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
@@ -36,8 +37,8 @@ async function start(sync: DataSync) {
   return { disk, work, session, room, write };
 }
 
-describe.skipIf(process.platform !== "linux")("a power cut", () => {
-  test("with `commit` loses nothing, also after a segment was removed", async () => {
+describe("a power cut", () => {
+  testWith("Linux", "cc")("with `commit` loses nothing, also after a segment was removed", async () => {
     const { work, write } = await start("commit");
     await write();
     await work.checkCut(NOTHING);
@@ -48,7 +49,7 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
     await work.checkCut(NOTHING);
   });
 
-  test("with `interval` keeps what was synced, and renews the epochs of the logs that were open", async () => {
+  testWith("Linux", "cc")("with `interval` keeps what was synced, and renews the epochs of the logs that were open", async () => {
     const { disk, work, session, room, write } = await start("interval");
     expect(disk.unsynced(/rooms\.db-wal$/)).toEqual([]);
     await work.append(session);
@@ -76,7 +77,7 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
     expect(await work.checkCut(NOTHING)).toEqual([]);
   });
 
-  test("after a restart keeps the commits of the killed process, and epochs that were renewed", async () => {
+  testWith("Linux", "cc")("after a restart keeps the commits of the killed process, and epochs that were renewed", async () => {
     const { disk, work, session, room, write } = await start("interval");
     const epochs = async () => [
       (await work.call("openRoomLog", "acme", { logId: room.logId, roomId: "", since: 0 })).epoch,
@@ -101,7 +102,7 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
     expect(disk.unsynced(/session\.db-wal$/)).toEqual([]);
   });
 
-  test("counts a turn once whose end has reached only the registry", async () => {
+  testWith("Linux", "cc")("counts a turn once whose end has reached only the registry", async () => {
     const { disk, work, session } = await start("interval");
     const { tenantId, logId } = session;
     const usage = { inputTokens: 10, outputTokens: 1 };
@@ -134,7 +135,7 @@ describe.skipIf(process.platform !== "linux")("a power cut", () => {
     expect(await counted()).toEqual([{ turns: 2, input_tokens: 20 }]);
   });
 
-  test.each(["interval", "commit"] as const)(
+  testWith("Linux", "cc").each(["interval", "commit"] as const)(
     "with `%s` may keep any part of what was not synced",
     { timeout: 60_000 + CUTS * 5000 },
     async (sync) => {

@@ -1,6 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
+import { testWith } from "../../../../scripts/test/needs.ts";
 import { groupOf } from "../../process/process-table.ts";
 import { testHost } from "../../testing/test-host.ts";
 import { testTools } from "../testing/test-tools.ts";
@@ -46,7 +47,7 @@ test("a command ends after its time limit, and with the turn", async () => {
   expect(await groupOf(shell)).toBeNull();
 });
 
-test("processes that a command leaves behind end with the agent at the latest", async () => {
+testWith("setsid")("processes that a command leaves behind end with the agent at the latest", async () => {
   const { tools, call } = await testTools({ mode: "auto" });
   const { text } = await call("run_command", { command: "setsid sleep 60 > /dev/null 2>&1 & echo $!" });
   await tools.close();

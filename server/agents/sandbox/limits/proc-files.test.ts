@@ -1,10 +1,11 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { testWith } from "../../../../scripts/test/needs.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { listProc, readProc } from "./proc-files.ts";
 
-test.runIf(process.platform === "linux")("files and folders whose size a program controls are read up to a bound", async () => {
+testWith("Linux")("files and folders whose size a program controls are read up to a bound", async () => {
   const folder = await temporaryFolder();
   await writeFile(join(folder, "long"), "x".repeat(2 ** 21));
   expect(readProc(`self/root${folder}/long`)).toHaveLength(2 ** 20);

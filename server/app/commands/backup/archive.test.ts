@@ -6,10 +6,10 @@ import { dirname, join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { testWith } from "../../../../scripts/test/needs.ts";
 import { lockFolder } from "../../../core/storage/folder-lock.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { Storage } from "../../../core/storage/storage.ts";
-import { onLinux } from "../../../test/fixtures/file-limit.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { folderItem, type Item, itemOf, writeArchive } from "./archive-writer.ts";
 import type { Manifest } from "./manifest.ts";
@@ -51,7 +51,7 @@ async function archiveOf(items: readonly Item[], manifest: Partial<Manifest> = {
   return file;
 }
 
-onLinux("a workspace returns with its links, modes, times and odd names, and tar reads the archive", async () => {
+testWith("Linux")("a workspace returns with its links, modes, times and odd names, and tar reads the archive", async () => {
   const long = `${"ü".repeat(100)}/${"b".repeat(200)}/c`;
   const names = ["run.sh", "locked/file", "session.db", "x.db-wal", "line\nbreak", long];
   const dataDir = await folderWith({
@@ -205,7 +205,7 @@ test("a damaged database is kept as it is and named, and a newer one fails the b
   await expect(backupOf(dataDir)).rejects.toThrow("Use the version of Diminuendo that the gateway runs");
 });
 
-onLinux("a sparse file does not fill the disk", async () => {
+testWith("Linux")("a sparse file does not fill the disk", async () => {
   const dataDir = await folderWith({ [`${WORKSPACE}/sparse`]: "x" });
   await truncate(join(dataDir, WORKSPACE, "sparse"), 20_000_000);
   const { size, blocks } = statSync(join((await restored((await backupOf(dataDir)).file)).dataDir, WORKSPACE, "sparse"));

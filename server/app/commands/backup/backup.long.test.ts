@@ -3,9 +3,9 @@ import { existsSync, readdirSync } from "node:fs";
 import { mkdir, rm, truncate, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { testWith } from "../../../../scripts/test/needs.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { joinRoom } from "../../../features/rooms/testing/rooms-gateway.ts";
-import { onLinux } from "../../../test/fixtures/file-limit.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { createRepository, git, registerRepository, runShell, shellAgents } from "../../../test/fixtures/git-repository.ts";
 import { IdentityGateway, Person } from "../../../test/fixtures/identity-gateway.ts";
@@ -163,7 +163,7 @@ test("a clone works in another folder, with the mirror from which it borrows", a
   for (const folder of [layout.workspace(sessionId), layout.checkpoints(sessionId)]) await git(folder, "fsck", "--no-dangling");
 });
 
-onLinux("a full disk or Ctrl-C leaves no part of an archive, and the data as it was", async () => {
+testWith("prlimit")("a full disk or Ctrl-C leaves no part of an archive, and the data as it was", async () => {
   const dataDir = await temporaryFolder();
   await mkdir(join(dataDir, "journal"));
   await writeFile(join(dataDir, "noise"), randomBytes(3_000_000));

@@ -1,7 +1,7 @@
-import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { CommitReceipt, DeliveryReceipt } from "../../../../generated/gateway/types.ts";
+import { testWith } from "../../../../scripts/test/needs.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { fingerprint } from "../clones/testing/test-clones.ts";
 import { sh, startReview } from "./testing/test-review.ts";
@@ -88,7 +88,7 @@ test("the first commit of an empty repository is reviewed and merged", async () 
   await expect.poll(journal).toMatch(/session\.delivered.*session\.committed/);
 });
 
-test.skipIf(spawnSync("git", ["lfs", "version"]).status !== 0)("files of LFS arrive with their content", async () => {
+testWith("git-lfs")("files of LFS arrive with their content", async () => {
   const folder = await createRepository({ ".gitattributes": "*.bin filter=lfs -text\n" });
   await sh(folder, "git lfs install --local --skip-repo; echo old > a.bin; git add .; git commit -qm Large");
   const { call, deliver, reviewed } = await startDeliveries(folder);

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { json, text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
+import { testWith } from "../../../../scripts/test/needs.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
@@ -97,7 +98,7 @@ test("a neighbour on the server is asked without the token, and transfers of LFS
   expect(server.arrived.at(-1)).toEqual({ path: "/content", authorization: `Basic ${login}` });
 });
 
-test("Git LFS uploads and downloads through the proxy", async () => {
+testWith("git-lfs")("Git LFS uploads and downloads through the proxy", async () => {
   const server = await GitServer.start({ password: TOKEN });
   const { origin, remotes, shell } = await prepared("gitlab", await server.add("acme/shop"));
   let stored = "";

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { ChangedFilePage, Job, NewRepository, Session, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import { testWith } from "../../../../scripts/test/needs.ts";
 import {
   commitFiles,
   createRepository,
@@ -16,9 +17,8 @@ import { watchDelay } from "./pull-request-watch.ts";
 import { MockHost, type TestHost } from "./testing/mock-hosts.ts";
 import { startGitea } from "./testing/real-gitea.ts";
 
-const GITEA = process.env["GITEA"];
-/** The binary of a real server, if there is one. */
-const REAL = GITEA ? [GITEA] : [];
+/** The binary of a real server. */
+const GITEA = process.env["GITEA"] ?? "";
 const TIME_LIMIT_MS = 180_000;
 
 /** Starts a gateway, and a session of a repository. @param host whose repository is registered with its token */
@@ -89,7 +89,7 @@ test.each(["github", "gitlab"] as const)(
   TIME_LIMIT_MS,
 );
 
-test.each(REAL)("so is a pull request at a real Gitea", async (binary) => lifeOfPullRequest(await startGitea(binary)), TIME_LIMIT_MS);
+testWith("GITEA")("so is a pull request at a real Gitea", async () => lifeOfPullRequest(await startGitea(GITEA)), TIME_LIMIT_MS);
 
 test(
   "Changes equals the pull request after merging main, a rewind and git replace",
@@ -153,10 +153,10 @@ test(
 
 const LFS = "git lfs install --local >/dev/null && git lfs track '*.bin' >/dev/null";
 
-test.each(REAL)(
+testWith("GITEA", "git-lfs")(
   "the content of LFS files reaches a real Gitea, and a push without it fails",
-  async (binary) => {
-    const host = await startGitea(binary);
+  async () => {
+    const host = await startGitea(GITEA);
     const { call, path, branch, commit } = await begin(host);
     expect(await call("POST", `${path}/push`, { commit: await commit(`${LFS} && ${add("a.bin")}`) })).toMatchObject({ branch });
     const media = `${new URL(host.location).origin}/api/v1/repos/acme/website/media/a.bin?ref=${encodeURIComponent(branch)}`;
