@@ -3,10 +3,11 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from "vitest/config";
 import { recordDenials } from "./scripts/test/denials.ts";
+import { CostliestFirst } from "./scripts/test/costliest-first.ts";
 import { memoryFolder } from "./scripts/test/memory-folder.ts";
 import { type Suite, suiteOf, testFiles } from "./scripts/test/suites.ts";
 
-/* The name of a test file decides its project; docs/internals/contributing.md has the table. */
+/* The name of a test file decides its project; docs/internals/testing.md has the table. */
 
 type Options = NonNullable<TestProjectInlineConfiguration["test"]>;
 
@@ -17,6 +18,7 @@ process.env["TMPDIR"] ??= memoryFolder() ?? tmpdir();
 
 /** `JITTER=1` provokes races. */
 const JITTER = process.env["JITTER"] === "1" ? [`--import=${new URL("scripts/test/jitter.js", import.meta.url)}`] : [];
+const QUICK_AJV = new URL("conformance/documents/testing/quick-ajv.js", import.meta.url);
 const SETUP = "./scripts/test/setup.ts";
 const START_POSTGRES = "server/cluster/testing/start-postgres.ts";
 
@@ -41,46 +43,34 @@ const SHARED_PROCESS: Options = {
 const NEEDS_OWN_PROCESS = /\bvi\.(mock|resetModules)\(|process\.memoryUsage\(|getHeapSpaceStatistics|limitFiles\(process\.pid|\.tsx";/;
 
 const FILES = Map.groupBy(testFiles(), suiteOf);
+const filesOf = (...suites: Suite[]) => suites.flatMap((suite) => FILES.get(suite) ?? []);
 
-/** Returns the project of a suite. */
-function project(suite: Suite, options: Options = {}): Options {
-  return { ...SHARED_PROCESS, name: suite, include: FILES.get(suite) ?? [], ...options };
+/** Returns the project `name`, and `name-isolated` for those of its files that need their own process. */
+function withIsolated(name: string, include: string[], setupFiles: string[] = []): Options[] {
+  const isolated = include.filter((path) => NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8")));
+  return [
+    { ...SHARED_PROCESS, name, include, exclude: isolated, setupFiles: [SETUP, ...setupFiles] },
+    { name: `${name}-isolated`, include: isolated, setupFiles },
+  ];
 }
 
-/** Returns the project of a suite, and `SUITE-isolated` for those of its files that need their own process. */
-function withIsolated(suite: Suite, setupFiles: string[] = []): Options[] {
-  const isolated = (FILES.get(suite) ?? []).filter((path) => NEEDS_OWN_PROCESS.test(readFileSync(path, "utf8")));
-  const shared = project(suite, { exclude: isolated, setupFiles: [SETUP, ...setupFiles] });
-  return [shared, { name: `${suite}-isolated`, include: isolated, setupFiles }];
-}
-
-/** Makes each file of pytest a test file, so that all tests share one queue and one table of costs. */
+/** Makes each file of pytest a test file. */
 const pytestFiles: Plugin = {
   name: "pytest-files",
   load: (id) =>
-    id.endsWith(".py") ? `import { testWithPytest } from "/scripts/test/pytest.ts"; testWithPytest(${JSON.stringify(id)});` : null,
+    id.endsWith(".py") ? `import { testWithPytest } from "/scripts/test/script.ts"; testWithPytest(${JSON.stringify(id)});` : null,
 };
 
 /** Does for the files that Vite loads what `use-bundle.ts` does for the others. */
 const denials: Plugin = { name: "denials", enforce: "pre", transform: (code, id) => ({ code: recordDenials(code, id), map: null }) };
 
+/** Each project has its own workers, which load the gateway again, so suites share one where they can. */
 const PROJECTS: Options[] = [
-  ...withIsolated("unit", ["./scripts/test/plain-user.ts"]),
-  ...withIsolated("e2e"),
-  project("long", { testTimeout: 600_000, hookTimeout: 600_000 }),
-  project("s3"),
-  project("sandbox"),
-  project("browser"),
-  project("conformance"),
-  project("cluster", { globalSetup: START_POSTGRES }),
-  project("runtime", { testTimeout: 600_000, hookTimeout: 600_000 }),
-  project("agent"),
-  project("documents", {
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
-    execArgv: ["--import", new URL("conformance/documents/testing/quick-ajv.js", import.meta.url).href],
-  }),
-  { name: "python", include: FILES.get("python") ?? [] },
+  ...withIsolated("unit", filesOf("unit"), ["./scripts/test/plain-user.ts"]),
+  ...withIsolated("slow", filesOf("e2e", "long", "conformance", "browser", "sandbox", "s3", "agent", "runtime")),
+  { ...SHARED_PROCESS, name: "cluster", include: filesOf("cluster"), globalSetup: START_POSTGRES },
+  { ...SHARED_PROCESS, name: "documents", include: filesOf("documents"), execArgv: [`--import=${QUICK_AJV}`] },
+  { name: "python", include: filesOf("python") },
 ];
 
 export default defineConfig({
@@ -88,14 +78,15 @@ export default defineConfig({
   test: {
     pool: "forks",
     execArgv: JITTER,
-    setupFiles: ["./scripts/test/measure.ts"],
+    setupFiles: ["./scripts/test/measure.ts", "./scripts/test/seed-properties.ts"],
     globalSetup: ["scripts/test/run-folder.ts", ...(process.env["ON_POSTGRES"] === "1" ? [START_POSTGRES] : [])],
     // One worker more than cores, because tests wait for processes, retries and heartbeats.
     maxWorkers: Math.min(availableParallelism(), 8) + 1,
     // Tests wait for events, so these limits only end a test that hangs.
-    testTimeout: 300_000,
-    hookTimeout: 300_000,
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
     expect: { poll: { timeout: 100_000 } },
+    sequence: { sequencer: CostliestFirst },
     reporters: ["default", "./scripts/test/results-reporter.ts"],
     projects: PROJECTS.map((test) => ({ extends: true, test })),
   },

@@ -1,38 +1,37 @@
-import { execFileSync } from "node:child_process";
+import fc from "fast-check";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
-import { range, Sample } from "./sample.ts";
+import { seedOf } from "../ci/plan.ts";
+import { currentSample, range, Sample } from "./sample.ts";
 
 const ITEMS = range(0, 23);
 
-test.each([1, 5, 23, 100])("consecutive seeds cover every item once, and no sample of one in %i is empty", (n) => {
-  const samples = range(1000, 1000 + Math.min(n, ITEMS.length)).map((seed) => new Sample({ SEED: String(seed) }).oneIn(n, ITEMS));
+const SLICED = { schedule: 3, cpu: 1, gateways: 0, hosts: 0, processes: 0 };
+
+test.each([
+  [1, "a.test.ts", 1],
+  [5, "a.test.ts", 1],
+  [6, "a.long.test.ts", 3],
+  [23, "a.long.test.ts", 3],
+  [100, "a.test.ts", 1],
+])("consecutive runs cover every item once, and no sample of one in %i is empty: %s", (n, path, turnsPerRun) => {
+  const costs = new Map([["a.long.test.ts", SLICED]]);
+  const turns = range(10, 10 + Math.min(n, ITEMS.length)).map((run) => run * turnsPerRun);
+  const samples = turns.map((turn) => new Sample({}, seedOf(turn, costs, path)).oneIn(n, ITEMS));
   expect(samples.flat().sort((a, b) => a - b)).toEqual(ITEMS);
   expect(samples).not.toContainEqual([]);
 });
 
 test("FULL=1 selects everything, and a named variable overrides the size", () => {
-  const full = new Sample({ SEED: "3", FULL: "1", KILLS: "7" });
+  const full = new Sample({ SEED: "3", FULL: "1", KILLS: "7" }, 1);
   expect(full.oneIn(5, ITEMS)).toEqual(ITEMS);
   expect([full.size(2, 50), full.size(2, 50, "KILLS"), full.size(2, 50, "ROUNDS")]).toEqual([50, 7, 50]);
-  expect(new Sample({ SEED: "3" }).runs(2, 50)).toEqual({ seed: 3, numRuns: 2 });
-});
-
-test("without git, the seed is the number of the day", () => {
-  const before = Math.floor(Date.now() / 86_400_000);
-  const { seed } = new Sample({ PATH: "/nowhere" });
-  expect([before, before + 1]).toContain(seed);
-});
-
-test("the seed comes from the commit hash", async () => {
-  const env = { PATH: process.env["PATH"], GIT_DIR: await temporaryFolder() };
-  const git = (...args: string[]) => execFileSync("git", args, { env, encoding: "utf8", input: "" }).trim();
-  git("init", "--bare", "--quiet");
-  const commit = git("-c", "user.name=Test", "-c", "user.email=test@example.com", "commit-tree", git("mktree"), "-m", "Empty");
-  git("update-ref", "HEAD", commit);
-  expect(new Sample(env).seed).toBe(Number.parseInt(commit.slice(0, 7), 16));
+  expect(new Sample({ SEED: "3" }, 1).runs(2, 50)).toEqual({ seed: 3, numRuns: 2 });
 });
 
 test("a variable that is not a whole number is rejected", () => {
-  expect(() => new Sample({ SEED: "abc" })).toThrow('SEED must be a whole number, but is "abc".');
+  expect(() => new Sample({ SEED: "abc" }, 1)).toThrow('SEED must be a whole number, but is "abc".');
+});
+
+test("property tests without a seed get that of the turn", () => {
+  expect(fc.readConfigureGlobal().seed).toBe(currentSample().seed);
 });

@@ -1,6 +1,9 @@
-import { spawnSync } from "node:child_process";
 import { relative } from "node:path";
-import { beforeAll, beforeEach } from "vitest";
+import { beforeAll, beforeEach, expect } from "vitest";
+import { ROOT } from "../build/bundles.ts";
+import { readCosts } from "../ci/costs.ts";
+import { seedOf } from "../ci/plan.ts";
+import { readTurn } from "../ci/turn.ts";
 
 /** The part of a statistical suite that one run covers. */
 export class Sample {
@@ -10,10 +13,10 @@ export class Sample {
   readonly isFull: boolean;
   readonly #env: NodeJS.ProcessEnv;
 
-  /** @param env `SEED` replaces the seed of the commit, and `FULL=1` selects the whole suite */
-  constructor(env: NodeJS.ProcessEnv) {
+  /** @param env `SEED` replaces the seed, and `FULL=1` selects the whole suite */
+  constructor(env: NodeJS.ProcessEnv, seed: number) {
     this.#env = env;
-    this.seed = wholeNumber(env, "SEED") ?? seedOfCommit(env);
+    this.seed = wholeNumber(env, "SEED") ?? seed;
     this.isFull = (wholeNumber(env, "FULL") ?? 0) > 0;
   }
 
@@ -22,7 +25,7 @@ export class Sample {
     return (variable === undefined ? null : wholeNumber(this.#env, variable)) ?? (this.isFull ? inFull : inSample);
   }
 
-  /** Returns every nth item, from an offset that the seed selects. Any `n` consecutive seeds cover all items. */
+  /** Returns every nth item, from an offset that the seed selects. The seeds of `n` consecutive runs cover all items. */
   oneIn<Item>(n: number, items: readonly Item[]): Item[] {
     const step = Math.min(n, items.length);
     return items.filter((_, index) => this.isFull || index % step === this.seed % step);
@@ -34,9 +37,16 @@ export class Sample {
   }
 }
 
+const [TURN, COSTS] = [readTurn(), readCosts()];
+
+/** Returns the sample of the test file that is running, in the turn of `.ci/turn`. */
+export function currentSample(): Sample {
+  return new Sample(process.env, seedOf(TURN.number, COSTS, relative(ROOT, expect.getState().testPath ?? "")));
+}
+
 /** Returns the sample of a test file. Prints its seed, and adds to each failure the command that repeats it. */
 export function useSample(): Sample {
-  const sample = new Sample(process.env);
+  const sample = currentSample();
   const variables = `SEED=${sample.seed}${sample.isFull ? " FULL=1" : ""}`;
   beforeAll(() => console.log(`Sample: ${variables}`));
   beforeEach(({ task, onTestFailed }) => {
@@ -49,12 +59,6 @@ export function useSample(): Sample {
 /** Returns the whole numbers from `start` up to, but not including, `end`. */
 export function range(start: number, end: number): number[] {
   return Array.from({ length: end - start }, (_, index) => start + index);
-}
-
-/** Returns the first digits of the commit hash as a number. Without git, the seed changes daily. */
-function seedOfCommit(env: NodeJS.ProcessEnv): number {
-  const { status, stdout } = spawnSync("git", ["rev-parse", "HEAD"], { cwd: import.meta.dirname, env, encoding: "utf8" });
-  return status === 0 ? Number.parseInt(stdout.slice(0, 7), 16) : Math.floor(Date.now() / 86_400_000);
 }
 
 function wholeNumber(env: NodeJS.ProcessEnv, name: string): number | null {

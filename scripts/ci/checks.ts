@@ -1,0 +1,41 @@
+import { join } from "node:path";
+import { installPrograms } from "./programs.ts";
+import { runStep, type Step } from "./steps.ts";
+
+/** Arguments of `npm run`, by the name of the check. */
+const OF_SOURCES = {
+  "the generated files match the spec": "generate -- --check",
+  "clients of the last release still work, or the protocol's version was raised": "spec:diff -- --last-release",
+  "the traces cover the whole spec": "conformance:coverage -- --check",
+  types: "types",
+  lint: "lint",
+};
+
+const OF_PYTHON = {
+  "types of the Python SDK":
+    "mypy --config-file clients/python/pyproject.toml clients/python/src clients/python/tests clients/python/conformance",
+  "lint of the Python SDK": "ruff check clients/python",
+  "format of the Python SDK": "ruff format --check clients/python",
+};
+
+/**
+ * Runs the static checks, and meanwhile installs the programs for some test files.
+ *
+ * @param files include one of the Python SDK, whose environment has its checkers
+ */
+export async function installAndCheck(files: readonly string[], folder: string): Promise<Step[]> {
+  const checkSources = async () => {
+    const steps: Step[] = [];
+    for (const [name, args] of Object.entries(OF_SOURCES)) steps.push(await runStep(name, ["npm", "run", "--silent", ...args.split(" ")]));
+    return steps;
+  };
+  const installAndCheckPython = async () => {
+    const steps = await installPrograms(files, folder);
+    for (const [name, line] of Object.entries(OF_PYTHON)) {
+      const [program = "", ...args] = line.split(" ");
+      steps.push(await runStep(name, [join(process.env["PYTHON_ENVIRONMENT"] ?? "", "bin", program), ...args]));
+    }
+    return steps;
+  };
+  return (await Promise.all([checkSources(), installAndCheckPython()])).flat();
+}

@@ -1,0 +1,83 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT } from "../build/bundles.ts";
+import { suiteOf } from "../test/suites.ts";
+import { runStep, type Step } from "./steps.ts";
+
+/* Installs what slow tests need besides Node.js, npm and git. */
+
+/** Debian packages, each with a command that succeeds if it is not needed. */
+const DEBIAN: Readonly<Record<string, string>> = {
+  bubblewrap: "command -v bwrap",
+  "build-essential": "command -v cc",
+  chromium: "command -v chromium",
+  "etcd-server": "command -v etcd",
+  fish: "command -v fish",
+  "git-lfs": "command -v git-lfs",
+  iproute2: "command -v ip",
+  "nats-server": "command -v nats-server",
+  pgbouncer: "command -v pgbouncer",
+  postgresql: "ls /usr/lib/postgresql/*/bin/initdb || command -v initdb",
+  "python3-venv": "python3 -c 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))'",
+  "util-linux": "command -v unshare",
+  zsh: "command -v zsh",
+};
+
+/** Programs that Debian lacks, by the variable that names them. They are installed if a test file mentions them. */
+const CONDA_FORGE = {
+  SEAWEEDFS: { packages: ["seaweedfs=4.18"], path: "bin/weed", mention: /seaweedfs|s3-server/i },
+  GITEA: { packages: ["gitea"], path: "bin/gitea", mention: /gitea/i },
+  POSTGRES_WITH_PGVECTOR: { packages: ["postgresql", "pgvector"], path: "bin", mention: /pgvector/i },
+};
+
+/** Packages with large tools that the root's `npm ci` leaves out, by the suite that uses them. */
+const PACKAGES = {
+  documents: ["conformance/documents"],
+  runtime: ["clients/typescript/runtimes"],
+  // Install scripts of the agents would run with a network.
+  agent: ["scripts/verify-agents/programs", "--ignore-scripts"],
+};
+
+function succeeds(command: string): boolean {
+  return spawnSync("/bin/sh", ["-c", command], { env: { ...process.env, PATH: `${process.env["PATH"]}:/usr/sbin` } }).status === 0;
+}
+
+/**
+ * Installs the programs that some test files need, and names them in the environment of this process. A test skips if its program
+ * cannot be installed, because the machine has no `apt-get` or no `micromamba`.
+ *
+ * @param folder receives the programs that are not installed for the machine or the checkout
+ */
+export async function installPrograms(files: readonly string[], folder: string): Promise<Step[]> {
+  const slow = files.filter((path) => suiteOf(path) !== "unit");
+  const suites = new Set<string>(slow.map(suiteOf));
+  const steps: Step[] = [];
+
+  const missing = Object.keys(DEBIAN).filter((name) => !succeeds(DEBIAN[name] ?? ""));
+  if (missing.length > 0 && succeeds("command -v apt-get")) {
+    const install = `apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends ${missing.join(" ")}`;
+    steps.push(await runStep("Debian packages", [...(process.getuid?.() === 0 ? [] : ["sudo"]), "sh", "-c", install]));
+  }
+
+  const sources = slow.map((path) => readFileSync(join(ROOT, path), "utf8"));
+  for (const [variable, { packages, path, mention }] of Object.entries(CONDA_FORGE)) {
+    if (variable in process.env || !sources.some((source) => mention.test(source)) || !succeeds("command -v micromamba")) continue;
+    const prefix = join(folder, variable.toLowerCase());
+    steps.push(await runStep(packages.join(" and "), ["micromamba", "create", "-y", "-q", "-p", prefix, "-c", "conda-forge", ...packages]));
+    process.env[variable] = join(prefix, path);
+  }
+
+  for (const [suite, args] of Object.entries(PACKAGES)) {
+    if (suites.has(suite)) steps.push(await runStep(`npm ci in ${args[0]}`, ["npm", "ci", "--prefix", ...args]));
+  }
+
+  if (suites.has("python") && !("PYTHON_ENVIRONMENT" in process.env)) {
+    process.env["PYTHON_ENVIRONMENT"] = join(folder, "python");
+    // The SDK is installed as its users install it.
+    const install =
+      'python3 -m venv "$0" && "$0/bin/pip" install -q --no-compile -c clients/python/constraints.txt "./clients/python[test]"';
+    steps.push(await runStep("the Python environment", ["sh", "-c", install, process.env["PYTHON_ENVIRONMENT"]]));
+  }
+  return steps;
+}
