@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from "vitest/config";
-import { recordDenials } from "./scripts/test/denials.ts";
 import { CostliestFirst } from "./scripts/test/costliest-first.ts";
+import { recordDenials } from "./scripts/test/denials.ts";
 import { memoryFolder } from "./scripts/test/memory-folder.ts";
 import { type Suite, suiteOf, testFiles } from "./scripts/test/suites.ts";
 
