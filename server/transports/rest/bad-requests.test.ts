@@ -28,34 +28,34 @@ async function refusal(gateway: TestGateway, method: string, url: string, option
   return { status: problem.status, code: problem.code, paths: (problem.details ?? []).map(({ path }) => path) };
 }
 
-test("a query parameter that breaks a rule, or comes twice, is 400 and named", async () => {
+/** Returns a query that breaks the rule of a parameter. Text without a rule can only be repeated. */
+function wrongQuery({ wireName, schema }: Endpoint["parameters"][number]): string {
+  const { type, enum: words } = resolved(schema);
+  return type === "string" && words === undefined ? `?${wireName}=1&${wireName}=1` : `?${wireName}=nonsense`;
+}
+
+// `spec/parameters.test.ts`, `spec/limits.test.ts` and `spec/examples.test.ts` break every rule of the validators.
+test("every endpoint validates its query, and names the wrong parameter", async () => {
   const gateway = await useGateway();
   let tried = 0;
   for (const operation of OPERATIONS) {
-    for (const { wireName, in: place, schema } of operation.parameters) {
-      if (place !== "query") continue;
-      const { type, minimum, maximum, minLength, maxLength, pattern } = resolved(schema);
-      const isEnum = resolved(schema).enum !== undefined;
-      const wrong: string[] = [];
-      if (type === "integer")
-        wrong.push("", "a", "1.5", "1e1", "0x1", " 1", "1 ", "+1", "--1", "1,2", "null", "true", "Infinity", "９", "9".repeat(400));
-      if (type === "boolean") wrong.push("", "1", "0", "yes", "TRUE", "null", "truefalse");
-      if (minimum !== undefined) wrong.push(String(minimum - 1));
-      if (maximum !== undefined) wrong.push(String(maximum + 1));
-      if (minLength !== undefined) wrong.push("a".repeat(minLength - 1));
-      if (maxLength !== undefined) wrong.push("a".repeat(maxLength + 1));
-      if (isEnum) wrong.push("non sense", "../x");
-      if (pattern !== undefined) wrong.push(...["non sense", "../x"].filter((text) => !new RegExp(pattern).test(text)));
-      const queries = wrong.map((value) => `?${wireName}=${encodeURIComponent(value)}`);
-      for (const query of [...queries, `?${wireName}=1&${wireName}=1`, `?${wireName}=1&${wireName}=2`]) {
-        tried++;
-        const { status, code, paths } = await refusal(gateway, operation.method, urlWith(operation, wireName, query));
-        expect({ status, code }, `${operation.key} ${query}`).toEqual({ status: 400, code: "INVALID_MESSAGE" });
-        expect(paths, `${operation.key} ${query}`).toContain(`/query/${wireName}`);
-      }
-    }
+    const parameter = operation.parameters.findLast((one) => one.in === "query");
+    if (parameter === undefined) continue;
+    tried++;
+    const refused = await refusal(gateway, operation.method, urlWith(operation, parameter.wireName, wrongQuery(parameter)));
+    expect(refused, operation.key).toMatchObject({ status: 400, code: "INVALID_MESSAGE" });
+    expect(refused.paths, operation.key).toContain(`/query/${parameter.wireName}`);
   }
-  expect(tried).toBeGreaterThan(100);
+  expect(tried).toBeGreaterThan(50);
+});
+
+test("a number in a query is written in decimal digits only", async () => {
+  const gateway = await useGateway();
+  for (const text of ["", "1.5", "1e1", "0x1", " 1", "1 ", "+1", "--1", "1,2", "Infinity", "９", "9".repeat(400)]) {
+    const refused = await refusal(gateway, "GET", `/api/v1/sessions?limit=${encodeURIComponent(text)}`);
+    expect(refused, text).toMatchObject({ status: 400, code: "INVALID_MESSAGE" });
+    expect(refused.paths, text).toContain("/query/limit");
+  }
 });
 
 test("a required query parameter that is missing is 400 and named; one that nobody knows is passed over", async () => {
@@ -95,7 +95,7 @@ test("an iteration in a path that is no number above zero is rejected", async ()
   }
 });
 
-test("a body that breaks a rule is 400 and names the field, and nothing changes", async () => {
+test("every endpoint validates its body, names the wrong field, and changes nothing", async () => {
   const gateway = await useGateway({ isPrivate: true });
   const client = await gateway.connect();
   const sessionId = await client.createSession();
@@ -104,11 +104,11 @@ test("a body that breaks a rule is 400 and names the field, and nothing changes"
   for (const operation of OPERATIONS) {
     if (operation.body === null) continue;
     const url = urlOf(exampleRequest(operation, { sessionId }));
-    for (const { name, pointer, value } of brokenValues(operation.body, FULL_EXAMPLES.get(refName(operation.body.$ref ?? "")))) {
-      const { status, code, paths } = await refusal(gateway, operation.method, url, { body: JSON.stringify(value) });
-      expect({ status, code }, `${operation.key} ${pointer} ${name}`).toEqual({ status: 400, code: "INVALID_MESSAGE" });
-      expect(paths, `${operation.key} ${pointer} ${name}`).toContain(`/body${pointer}`);
-    }
+    const broken = brokenValues(operation.body, FULL_EXAMPLES.get(refName(operation.body.$ref ?? "")));
+    const { name, pointer, value } = broken.at(-1) ?? expect.fail(`The body of ${operation.key} has no rule.`);
+    const { status, code, paths } = await refusal(gateway, operation.method, url, { body: JSON.stringify(value) });
+    expect({ status, code }, `${operation.key} ${pointer} ${name}`).toEqual({ status: 400, code: "INVALID_MESSAGE" });
+    expect(paths, `${operation.key} ${pointer} ${name}`).toContain(`/body${pointer}`);
   }
   await settle(client);
   expect(diskState(gateway.dataDir)).toEqual(before);
