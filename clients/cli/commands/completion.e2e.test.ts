@@ -1,10 +1,16 @@
 import { execFileSync } from "node:child_process";
 import { expect } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
+import { COMMANDS } from "../commands.ts";
 import { UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
 
-const SESSION_COMMANDS =
-  "list create fork settings show export archive delete access invite uninvite rewind changes commit deliver push pull-request".split(" ");
+/** Returns the words that follow a prefix in the names of commands. */
+function wordsAfter(prefix: string): string[] {
+  return [...new Set(COMMANDS.flatMap(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length).split(" ", 1) : [])))];
+}
+
+const commandNamed = (wanted: string) => COMMANDS.find(({ name }) => name === wanted);
+const SESSION_COMMANDS = wordsAfter("sessions ");
 
 function script(shell: string): string {
   return execFileSync(process.execPath, [UNBUNDLED_DIMINUENDO, "completion", shell], { encoding: "utf8" });
@@ -20,7 +26,7 @@ function offered(...words: string[]): string[] {
 }
 
 testWith("bash").each([
-  [["c"], ["chat", "concordance", "completion", "compare", "config", "credentials", "cluster"]],
+  [["c"], wordsAfter("").filter((word) => word.startsWith("c"))],
   [["sessions", ""], SESSION_COMMANDS],
   [["sessions", "export", "some-id", "--f"], ["--format"]],
   [
@@ -32,7 +38,7 @@ testWith("bash").each([
   [["run", "$(echo --ap >&2)", "--ap"], ["--approve"]],
   [["nothing", ""], [""]],
 ])("after %j bash offers %j", (words, choices) => {
-  expect(offered(...words)).toEqual(choices);
+  expect(offered(...words).toSorted()).toEqual(choices.toSorted());
 });
 
 testWith("zsh")("zsh offers commands, and the values of options", () => {
@@ -42,9 +48,9 @@ testWith("zsh")("zsh offers commands, and the values of options", () => {
     const program = `${system}\n${script("zsh")}\nwords=(diminuendo ${words.join(" ")} ""); CURRENT=$#words; _diminuendo`;
     return execFileSync("zsh", ["-f", "-c", program], { encoding: "utf8" }).trim().split("\n");
   };
-  expect(ask("sessions")).toContain("archive:archive a session: it accepts no turns and is hidden in lists");
+  expect(ask("sessions")).toContain(`archive:${commandNamed("sessions archive")?.about}`);
   expect(ask("sessions", "export", "x", "--format")).toEqual(["markdown", "jsonl"]);
-  expect(ask("run")).toContain("--approve:grant all permissions that the agent requests (default: reject them)");
+  expect(ask("run")).toContain(`--approve:${commandNamed("run")?.options["approve"]?.about}`);
 });
 
 testWith("fish")("fish offers commands, options and their values", () => {
