@@ -32,8 +32,9 @@ const SHARED_PROCESS: Options = {
   setupFiles: [SETUP],
   // Programs that tests start then strip the types of a module only once.
   env: { NODE_COMPILE_CACHE },
-  // A larger young generation saves collections.
-  execArgv: ["--min-semi-space-size=16"],
+  // A larger young generation saves collections. Without the second flag, V8 collects the whole heap again and again while a test
+  // allocates buffers.
+  execArgv: ["--min-semi-space-size=16", "--external-memory-accounted-in-global-limit"],
 };
 
 /**
