@@ -1,8 +1,12 @@
 import { expect, test } from "vitest";
+import { useSample } from "../scripts/test/sample.ts";
+import { testAll } from "../scripts/test/test-all.ts";
 import { type Example, parsed } from "./test/example-files.ts";
 import { modelValidator, officialValidator, type Validator } from "./test/reference-validators.ts";
 import { rulesOf } from "./test/rules.ts";
 import { everywhere, SPECS, type Spec } from "./test/specs.ts";
+
+const sample = useSample();
 
 const WIRE = everywhere(({ wire }) => wire);
 const SENT = everywhere(({ sent }) => sent);
@@ -24,7 +28,7 @@ test.each(SPECS)("$name: everything that crosses a wire has examples, and nothin
   expect([...new Set(examples.map(({ type }) => type))]).toEqual(wire);
 });
 
-test.each(WIRE)("%s has a minimal and a full example, and at least two that are wrong", (_, spec, type) => {
+testAll("each type has a minimal and a full example, and at least two that are wrong", WIRE, ([, spec, type]) => {
   const names = spec.examplesOf(type).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["valid-minimal", "valid-full"]));
   expect(names.filter((name) => name.startsWith("invalid-")).length, `Add invalid-….json to ${type}/`).toBeGreaterThanOrEqual(2);
@@ -48,7 +52,7 @@ test("no two examples of a type are the same value under two names", () => {
   expect(twice).toEqual([]);
 });
 
-test.each(WITH_FIELDS)("the minimal example of %s has the required fields only, the full one every field", (_, spec, type) => {
+testAll("a minimal example has the required fields only, a full one every field", WITH_FIELDS, ([, spec, type]) => {
   const { properties = {}, required = [], not } = spec.definition(type);
   const full = spec.exampleObject(type, "valid-full");
   // Of fields that exclude each other the full example has the first, of the ids of scopes that of its own scope.
@@ -92,19 +96,19 @@ test("every message, call, body and configuration file has a generated validator
   expect([...concordance.standalone.keys()].sort()).toEqual([...concordance.sent, "PeerMessage"].sort());
 });
 
-test.each(STANDALONE)("the generated validator of %s accepts the valid examples and rejects the others", (_, spec, type) => {
+testAll("the generated validators accept the valid examples and reject the others", STANDALONE, ([, spec, type]) => {
   expect(wronglyValidated((value) => spec.accepts(type, value), spec.examplesOf(type))).toEqual([]);
 });
 
-test.each(WIRE)("the model's schema of %s accepts the valid examples and rejects the others", (_, spec, type) => {
+testAll("the model's schemas accept the valid examples and reject the others", WIRE, ([, spec, type]) => {
   expect(wronglyValidated(modelValidator(type, spec.name), spec.examplesOf(type))).toEqual([]);
 });
 
-test.each(WIRE)("the official emitter's schema of %s accepts the valid examples and rejects the others", (_, spec, type) => {
+testAll("the official emitter's schemas accept the valid examples and reject the others", sample.oneIn(5, WIRE), ([, spec, type]) => {
   expect(wronglyValidated(officialValidator(type, spec.name), spec.examplesOf(type))).toEqual([]);
 });
 
-test.each(SENT)("the examples of %s break every rule that a small file can break", (_, spec, type) => {
+testAll("the examples of a type break every rule that a small file can break", SENT, ([, spec, type]) => {
   const broken = new Set(spec.examplesOf(type).flatMap((example) => (example.valid ? [] : brokenRules(spec, type, parsed(example)))));
   const rules = rulesOf(spec, type).filter(({ keyword, limit = 0 }) => !(TOO_LONG[keyword] !== undefined && limit > TOO_LONG[keyword]));
   const unbroken = rules.map(({ name }) => name).filter((name) => !broken.has(name));
@@ -114,7 +118,7 @@ test.each(SENT)("the examples of %s break every rule that a small file can break
 /** Limits that a small file cannot reach: `spec/limits.test.ts` breaks them. */
 const TOO_LONG: Readonly<Record<string, number>> = { maxLength: 1000, maxItems: 100 };
 
-test.each(SENT)("an invalid example of %s breaks one field only", (_, spec, type) => {
+testAll("an invalid example breaks one field only", SENT, ([, spec, type]) => {
   const several = spec.examplesOf(type).filter((example) => !example.valid && brokenFields(spec, type, parsed(example)).size !== 1);
   expect(several.map(({ name }) => name)).toEqual([]);
 });

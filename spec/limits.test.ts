@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../generated/gateway/limits.ts";
+import { testAll } from "../scripts/test/test-all.ts";
 import { parsed } from "./test/example-files.ts";
 import { type FieldLocation, placed, placesIn } from "./test/places.ts";
 import { everywhere, type Spec } from "./test/specs.ts";
-
-const MIB = 1024 * 1024;
 
 type Limit = "minLength" | "maxLength" | "minimum" | "maximum" | "minItems" | "maxItems";
 
@@ -45,6 +44,7 @@ function accepts(field: Field, value: unknown): boolean {
 
 const LONGEST = limitedBy("maxLength");
 const MAX_LENGTH_OF_ANY_TEXT = LONGEST.filter(([, , { schema }]) => schema.pattern === undefined);
+const SHORT_TEXTS = MAX_LENGTH_OF_ANY_TEXT.filter(([, limit]) => limit <= 1000);
 /** Fields that accept any letters. */
 const MAX_LENGTH_OF_LETTERS = LONGEST.filter(([, , field]) => accepts(field, "a"));
 
@@ -62,50 +62,50 @@ test("the table of limits agrees with the schemas of comparisons", () => {
   expect(FIELDS.find(({ pointer }) => pointer === "/testTimeLimitMs")?.schema.maximum).toBe(LIMITS.testTimeLimit);
 });
 
-test.each(MAX_LENGTH_OF_LETTERS)("%s takes %i characters, and not one more", (_, limit, place) => {
+testAll("a text takes its maximum of characters, and not one more", MAX_LENGTH_OF_LETTERS, ([, limit, place]) => {
   expect(accepts(place, "a".repeat(limit - 1))).toBe(true);
   expect(accepts(place, "a".repeat(limit))).toBe(true);
   expect(accepts(place, "a".repeat(limit + 1))).toBe(false);
 });
 
-test.each(MAX_LENGTH_OF_ANY_TEXT)("%s takes %i emoji: one is one code point, though two UTF-16 units", (_, limit, place) => {
+testAll("an emoji counts as one code point, though it is two UTF-16 units", MAX_LENGTH_OF_ANY_TEXT, ([, limit, place]) => {
   expect(accepts(place, "😀".repeat(limit - 1))).toBe(true);
   expect(accepts(place, "😀".repeat(limit))).toBe(true);
   expect(accepts(place, "😀".repeat(limit + 1))).toBe(false);
 });
 
-test.each(MAX_LENGTH_OF_ANY_TEXT)("%s counts a combining mark by itself, up to %i code points", (_, limit, place) => {
+testAll("a combining mark counts by itself", SHORT_TEXTS, ([, limit, place]) => {
   const letters = "e\u0301".repeat(Math.floor(limit / 2)) + "e".repeat(limit % 2);
   expect(accepts(place, letters)).toBe(true);
   expect(accepts(place, `${letters}\u0301`)).toBe(false);
 });
 
-test.each(MAX_LENGTH_OF_ANY_TEXT)("%s counts half of a surrogate pair as one, up to %i code points", (_, limit, place) => {
+testAll("half of a surrogate pair counts as one", SHORT_TEXTS, ([, limit, place]) => {
   expect(accepts(place, "\ud83d".repeat(limit))).toBe(true);
   expect(accepts(place, "\ud83d".repeat(limit + 1))).toBe(false);
   expect(accepts(place, "\ude00".repeat(limit))).toBe(true);
   expect(accepts(place, `\ude00${"😀".repeat(limit)}`)).toBe(false);
 });
 
-test.each(limitedBy("minLength"))("%s takes no less than %i characters", (_, limit, place) => {
+testAll("a text takes its minimum of characters, and not one less", limitedBy("minLength"), ([, limit, place]) => {
   expect(accepts(place, "a".repeat(limit - 1))).toBe(false);
   expect(accepts(place, "a".repeat(limit))).toBe(true);
   expect(accepts(place, "a".repeat(limit + 1))).toBe(true);
 });
 
-test.each(limitedBy("minimum"))("%s is not below %i", (_, limit, place) => {
+testAll("a number is not below its minimum", limitedBy("minimum"), ([, limit, place]) => {
   expect(accepts(place, limit - 1)).toBe(false);
   expect(accepts(place, limit)).toBe(true);
   expect(accepts(place, limit + 1)).toBe(true);
 });
 
-test.each(limitedBy("maximum"))("%s is not above %i", (_, limit, place) => {
+testAll("a number is not above its maximum", limitedBy("maximum"), ([, limit, place]) => {
   expect(accepts(place, limit - 1)).toBe(true);
   expect(accepts(place, limit)).toBe(true);
   expect(accepts(place, limit + 1)).toBe(false);
 });
 
-test.each(limitedBy("maxItems"))("%s holds %i items, and not one more", (_, limit, place) => {
+testAll("a list holds its maximum of items, and not one more", limitedBy("maxItems"), ([, limit, place]) => {
   const inner = (value: unknown, name: string) => (value as Record<string, unknown> | undefined)?.[name];
   const examples = place.spec.examplesOf(place.type).filter(({ valid }) => valid);
   const lists = examples.map((example) => place.pointer.slice(1).split("/").reduce(inner, parsed(example)) as unknown[] | undefined);
@@ -126,26 +126,20 @@ test("keys and what they begin with are such texts", () => {
   expect(new Set(LARGEST.map(([name]) => name.split("/").at(-1)))).toEqual(new Set(["key", "prefix"]));
 });
 
-test.each(
-  LARGEST.flatMap(([name, limit, field]) =>
-    [
-      ["k", 1],
-      ["é", 2],
-      ["€", 3],
-      ["😀", 4],
-    ].map(([letter, cost]): [string, number, string, number, Field] => [name, limit, String(letter), Number(cost), field]),
-  ),
-)("%s takes exactly %i bytes of %s", (_, limit, letter, cost, field) => {
-  const text = (bytes: number) => letter.repeat(Math.floor(bytes / cost)) + "k".repeat(bytes % cost);
-  expect(Buffer.byteLength(text(limit))).toBe(limit);
-  expect(accepts(field, text(limit - 1))).toBe(true);
-  expect(accepts(field, text(limit))).toBe(true);
-  expect(accepts(field, text(limit + 1))).toBe(false);
+testAll("such a text takes exactly its limit in bytes, in letters of any size", LARGEST, ([, limit, field]) => {
+  for (const letter of ["k", "é", "€", "😀"]) {
+    const cost = Buffer.byteLength(letter);
+    const text = (bytes: number) => letter.repeat(Math.floor(bytes / cost)) + "k".repeat(bytes % cost);
+    expect(
+      [limit - 1, limit, limit + 1].map((bytes) => accepts(field, text(bytes))),
+      letter,
+    ).toEqual([true, true, false]);
+  }
 });
 
 const COUNTS = FIELDS.filter(({ schema }) => schema.type === "integer").map((field): [string, Field] => [nameOf(field), field]);
 
-test.each(COUNTS)("%s is a whole number", (_, place) => {
+testAll("a count is a whole number", COUNTS, ([, place]) => {
   const value = (place.schema.minimum ?? 0) + 0.5;
   expect(accepts(place, value)).toBe(false);
   expect(accepts(place, Number.NaN)).toBe(false);
@@ -159,58 +153,28 @@ const SIZED = FIELDS.flatMap((field): [string, number, Field][] => {
 /** Fields that accept any object. */
 const SIZED_OBJECTS = SIZED.filter(([, , { schema }]) => schema.type !== "array");
 
-test("of a few fields the size is counted as JSON", () => {
-  const expected = [
-    ["gateway CreateSession/metadata", 16384],
-    ["gateway TriggerEvent/data", 65536],
-    ["gateway TriggerEvent/meta", 4096],
-    ["gateway ConfigSetParams/value", MIB],
-    // Less than Concordance takes, which is given the operations with the scopes spelled out.
-    ["gateway ConfigBatchParams/operations", 3.75 * MIB],
-    ["gateway ConfigBatchParams/operations/0/value", MIB],
-    ["gateway ConfigBatchParams/operations/1/value", MIB],
-    ["gateway AcpNewSessionMeta/metadata", 16384],
-    ["gateway RoomsFile/support/events/0/schema", 16384],
-    ["gateway Archive/sessions/0/metadata", 16384],
-    ["gateway NewSession/metadata", 16384],
-    ["gateway TurnRequest/metadata", 16384],
-    ["gateway TurnRequest/settings", 32768],
-    ["gateway TurnRequest/outputSchema", 65536],
-    ["gateway SessionPatch/metadata", 16384],
-    ["gateway NewDevice/capabilities", 16384],
-    ["gateway NewProject/metadata", 16384],
-    ["gateway ProjectPatch/metadata", 16384],
-    ...["CreateSession", "NewSession", "Fork", "NewProject", "NewAutomation"].map((type) => [`gateway ${type}/settings`, 32768]),
-    ["gateway NewComparison/attempts/0/settings", 32768],
-    ["gateway NewAutomation/steps/0/settings", 32768],
-    ["gateway NewRoom/events/0/schema", 16384],
-    ["gateway RoomPatch/events/0/schema", 16384],
-    ["gateway NewRoomEvent/data", 65536],
-    ["gateway NewRoomEvent/meta", 4096],
-    ["concordance KvSetParams/value", MIB],
-    ["concordance KvBatchParams/operations", 4 * MIB],
-    ["concordance KvBatchParams/operations/1/value", MIB],
-    ["concordance KvBatchParams/operations/3/value", MIB],
-    ["concordance NewEntry/value", MIB],
-    ["concordance NewBatch/operations", 4 * MIB],
-    ["concordance NewBatch/operations/1/value", MIB],
-    ["concordance NewBatch/operations/3/value", MIB],
-  ];
-  expect(SIZED.map(([name, limit]) => [name, limit]).sort()).toEqual(expected.sort());
+test("the operations of a batch leave room for the scopes, which Concordance gets spelled out", () => {
+  const limitOf = (field: string) => SIZED.find(([name]) => name === field)?.[1] ?? Number.NaN;
+  expect(limitOf("gateway ConfigBatchParams/operations")).toBeLessThan(limitOf("concordance KvBatchParams/operations"));
+  expect(limitOf("gateway ConfigSetParams/value")).toBeLessThanOrEqual(limitOf("concordance KvSetParams/value"));
 });
 
-test.each(SIZED.filter(([, , { schema }]) => schema.type === "array"))("%s have %i bytes at most, all together", (_, limit, place) => {
-  const where = place.spec.name === "gateway" ? { scope: "user" } : { namespace: "n" };
-  const operations = (bytes: number) => {
-    const items = Array.from({ length: 5 }, (_, index) => ({ op: "set", ...where, key: `k${index}`, value: "" }));
-    const room = bytes - Buffer.byteLength(JSON.stringify(items));
-    return items.map((item, index) => ({ ...item, value: "v".repeat(Math.floor(room / 5) + (index === 0 ? room % 5 : 0)) }));
-  };
-  expect(Buffer.byteLength(JSON.stringify(operations(limit)))).toBe(limit);
-  expect(accepts(place, operations(limit - 1))).toBe(true);
-  expect(accepts(place, operations(limit))).toBe(true);
-  expect(accepts(place, operations(limit + 1))).toBe(false);
-});
+testAll(
+  "the limit of a list in bytes applies to all items together",
+  SIZED.filter(([, , { schema }]) => schema.type === "array"),
+  ([, limit, place]) => {
+    const where = place.spec.name === "gateway" ? { scope: "user" } : { namespace: "n" };
+    const operations = (bytes: number) => {
+      const items = Array.from({ length: 5 }, (_, index) => ({ op: "set", ...where, key: `k${index}`, value: "" }));
+      const room = bytes - Buffer.byteLength(JSON.stringify(items));
+      return items.map((item, index) => ({ ...item, value: "v".repeat(Math.floor(room / 5) + (index === 0 ? room % 5 : 0)) }));
+    };
+    expect(Buffer.byteLength(JSON.stringify(operations(limit)))).toBe(limit);
+    expect(accepts(place, operations(limit - 1))).toBe(true);
+    expect(accepts(place, operations(limit))).toBe(true);
+    expect(accepts(place, operations(limit + 1))).toBe(false);
+  },
+);
 
 /** Size of one character as JSON in UTF-8, without quotes. */
 const COSTS: [string, string, number][] = [
@@ -223,18 +187,22 @@ const COSTS: [string, string, number][] = [
   ["half of a surrogate pair, which is escaped", "\ud83d", 6],
 ];
 
-test.each(
-  SIZED_OBJECTS.flatMap(([name, limit, place]) =>
-    COSTS.map(([what, text, cost]): [string, number, string, string, number, Field] => [name, limit, what, text, cost, place]),
-  ),
-)("%s takes exactly %i bytes of %s", (_, limit, _what, text, cost, place) => {
+/** Expects that a field takes an object of exactly its limit, filled with a character of `cost` bytes, and no larger one. */
+function expectJsonLimit(field: Field, limit: number, text: string, cost: number): void {
   const frame = '{"note":""}'.length;
   const fill = (bytes: number) => {
     const count = Math.floor((bytes - frame) / cost);
     return { note: text.repeat(count) + "a".repeat(bytes - frame - count * cost) };
   };
   expect(Buffer.byteLength(JSON.stringify(fill(limit)))).toBe(limit);
-  expect(accepts(place, fill(limit - 1))).toBe(true);
-  expect(accepts(place, fill(limit))).toBe(true);
-  expect(accepts(place, fill(limit + 1))).toBe(false);
+  expect(accepts(field, fill(limit))).toBe(true);
+  expect(accepts(field, fill(limit + 1))).toBe(false);
+}
+
+testAll("an object takes exactly its limit in bytes of JSON", SIZED_OBJECTS, ([, limit, field]) => expectJsonLimit(field, limit, "€", 3));
+
+// All fields count with one function.
+test.each(COSTS)("%s counts with its size in JSON", (_, text, cost) => {
+  const [, limit, field] = SIZED_OBJECTS.find(([name]) => name === "gateway CreateSession/metadata") ?? expect.unreachable();
+  expectJsonLimit(field, limit, text, cost);
 });

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import * as storeParameters from "../generated/concordance/parameter-validators.js";
 import * as parameters from "../generated/gateway/parameter-validators.js";
 import type { Validator } from "../generated/runtime/validation.ts";
+import { testAll } from "../scripts/test/test-all.ts";
 import { SPECS, type Spec } from "./test/specs.ts";
 
 /** A parameter of an endpoint, with the validator of all parameters that stand in the same place. */
@@ -70,7 +71,7 @@ test("every parameter has a validator", () => {
   for (const { name } of SPECS) expect(CASES.filter(([title]) => title.startsWith(name)).length).toBeGreaterThan(20);
 });
 
-test.each(ofType("integer"))("%s becomes a number within its limits", (_, parameter) => {
+testAll("an integer becomes a number within its limits", ofType("integer"), ([, parameter]) => {
   const { minimum = 0, maximum } = parameter.schema;
   expect(received(parameter, String(minimum))).toEqual({ value: minimum });
   expect(received(parameter, String(minimum + 1))).toEqual({ value: minimum + 1 });
@@ -80,50 +81,61 @@ test.each(ofType("integer"))("%s becomes a number within its limits", (_, parame
   expect(received(parameter, String(maximum + 1))).toBeUndefined();
 });
 
-test.each(
-  ofType("integer").flatMap(([name, parameter]) =>
-    ["", " ", "ten", "1.5", "1e400", "NaN", "Infinity", "1,000", "null", "true"].map((text): [string, string, Case] => [
-      name,
-      text,
-      parameter,
-    ]),
-  ),
-)("%s is not %j", (_, text, parameter) => {
-  expect(received(parameter, text)).toBeUndefined();
+testAll("an integer is no other text", ofType("integer"), ([, parameter]) => {
+  const texts = ["", " ", "ten", "1.5", "1e400", "NaN", "Infinity", "1,000", "null", "true"];
+  expect(texts.filter((text) => received(parameter, text) !== undefined)).toEqual([]);
 });
 
-test.each(ofType("boolean"))("%s is true or false, in these words", (_, parameter) => {
+testAll("a boolean is true or false, in these words", ofType("boolean"), ([, parameter]) => {
   expect(received(parameter, "true")).toEqual({ value: true });
   expect(received(parameter, "false")).toEqual({ value: false });
   for (const text of ["", "1", "yes", "TRUE", "null"]) expect(received(parameter, text)).toBeUndefined();
 });
 
-test.each(ofType("string").filter(([, { schema }]) => schema.maxLength !== undefined))("%s keeps to its length", (_, parameter) => {
-  const { minLength = 0, maxLength = 0, pattern, ...rest } = parameter.schema;
-  const takesAny = rest["x-max-bytes"] === undefined && new RegExp(pattern ?? "").test("é");
-  const letter = takesAny ? "é" : "e";
-  expect(received(parameter, letter.repeat(maxLength))).toEqual({ value: letter.repeat(maxLength) });
-  expect(received(parameter, letter.repeat(maxLength + 1))).toBeUndefined();
-  const mayBeEmpty = minLength === 0 && new RegExp(pattern ?? "").test("");
-  expect(received(parameter, "")).toEqual(mayBeEmpty ? { value: "" } : undefined);
-});
+testAll(
+  "a text keeps to its length",
+  ofType("string").filter(([, { schema }]) => schema.maxLength !== undefined),
+  ([, parameter]) => {
+    const { minLength = 0, maxLength = 0, pattern, ...rest } = parameter.schema;
+    const takesAny = rest["x-max-bytes"] === undefined && new RegExp(pattern ?? "").test("é");
+    const letter = takesAny ? "é" : "e";
+    expect(received(parameter, letter.repeat(maxLength))).toEqual({ value: letter.repeat(maxLength) });
+    expect(received(parameter, letter.repeat(maxLength + 1))).toBeUndefined();
+    const mayBeEmpty = minLength === 0 && new RegExp(pattern ?? "").test("");
+    expect(received(parameter, "")).toEqual(mayBeEmpty ? { value: "" } : undefined);
+  },
+);
 
-test.each(ofType("string"))("%s stays text when it looks like a number or a boolean", (_, parameter) => {
+testAll(
+  "a parameter with a list of words takes no other",
+  CASES.filter(([, { schema }]) => schema.enum),
+  ([, parameter]) => {
+    expect(received(parameter, String(parameter.schema.enum?.[0]))).toBeDefined();
+    expect(received(parameter, "non sense")).toBeUndefined();
+  },
+);
+
+testAll("a text stays text when it looks like a number", ofType("string"), ([, parameter]) => {
   const { enum: words, pattern } = parameter.schema;
   const expected = words || (pattern && !new RegExp(pattern).test("42")) ? undefined : { value: "42" };
   expect(received(parameter, "42")).toEqual(expected);
 });
 
-test.each(CASES)("%s is missed when it is required, and has its default when it is not", (_, { parameter, schema, validate, others }) => {
-  const given: Record<string, unknown> = { ...others };
-  delete given[parameter.wireName];
-  expect(validate(given)).toBe(!parameter.required);
-  if (!parameter.required) expect(given[parameter.wireName]).toEqual(schema.default);
-});
+testAll(
+  "a parameter is missed when it is required, and has its default when it is not",
+  CASES,
+  ([, { parameter, schema, validate, others }]) => {
+    const given: Record<string, unknown> = { ...others };
+    delete given[parameter.wireName];
+    expect(validate(given)).toBe(!parameter.required);
+    if (!parameter.required) expect(given[parameter.wireName]).toEqual(schema.default);
+  },
+);
 
-test.each(CASES.filter(([, { parameter }]) => parameter.in === "query"))(
-  "%s is given once or not at all",
-  (_, { parameter, validate, others }) => {
+testAll(
+  "a query parameter is given once or not at all",
+  CASES.filter(([, { parameter }]) => parameter.in === "query"),
+  ([, { parameter, validate, others }]) => {
     const text = VALUES[parameter.wireName] ?? "1";
     expect(validate({ ...others, [parameter.wireName]: [text, text] })).toBe(false);
   },

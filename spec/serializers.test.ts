@@ -3,6 +3,8 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import * as storeSerializers from "../generated/concordance/serializers.ts";
 import * as serializers from "../generated/gateway/serializers.ts";
+import { useSample } from "../scripts/test/sample.ts";
+import { testAll } from "../scripts/test/test-all.ts";
 import { valuesOf } from "./test/arbitrary.ts";
 import { parsed } from "./test/example-files.ts";
 import { placed, placesIn } from "./test/places.ts";
@@ -11,6 +13,7 @@ import { everywhere, SPECS, type Spec } from "./test/specs.ts";
 type Serialize = (value: never) => string;
 type Durable = serializers.DurableEventBody & { sessionId: string; seq: number; ts: number };
 
+const sample = useSample();
 const [GATEWAY] = SPECS as [Spec];
 const FUNCTIONS = { gateway: serializers, concordance: storeSerializers } as unknown as Record<
   string,
@@ -55,32 +58,34 @@ test("everything that is written has an example", () => {
   }
 });
 
-test.each(WRITTEN)("a %s is written so that it reads the same", (_, spec, type) => {
+testAll("a value is written so that it reads the same", WRITTEN, ([, spec, type]) => {
   for (const example of spec.examplesOf(type).filter(({ valid }) => valid)) {
     expect(JSON.parse(written(spec, type, parsed(example)))).toStrictEqual(parsed(example));
   }
 });
 
-test.each(EVENTS)("a %s begins with its type, so that a reader need not parse the rest to tell what it is", (_, spec, type) => {
+testAll("an event begins with its type, so that a reader need not parse the rest to tell what it is", EVENTS, ([, spec, type]) => {
   const event = spec.exampleObject(type, "valid-full");
   expect(written(spec, type, event)).toMatch(new RegExp(`^\\{"type":"${String(event["type"]).replace(".", "\\.")}"`));
 });
 
-test.each(WRITTEN)("a %s carries no field that the spec does not name, at any depth", (_, spec, type) => {
+testAll("a value carries no field that the spec does not name, at any depth", WRITTEN, ([, spec, type]) => {
   const example = spec.exampleObject(type, "valid-full");
   for (const place of placesIn(spec, type, example).filter(({ schema }) => schema.properties !== undefined)) {
     const before = place.pointer === "" ? example : fieldAt(example, place.pointer);
     const more = { ...(before as object), internalPath: UNNAMED, constructor: UNNAMED };
-    expect(written(spec, type, placed(place, more))).not.toContain(UNNAMED);
-    expect(JSON.parse(written(spec, type, placed(place, more)))).toStrictEqual(example);
+    const text = written(spec, type, placed(place, more));
+    expect(text).not.toContain(UNNAMED);
+    expect(JSON.parse(text)).toStrictEqual(example);
   }
 });
 
-test.each(WRITTEN)("a %s is sound JSON whatever its texts hold", (_, spec, type) => {
+testAll("a value is sound JSON whatever its texts hold", WRITTEN, ([, spec, type]) => {
   fc.assert(
     fc.property(valuesOf(spec, spec.definition(type)), (value) => {
       expect(JSON.parse(written(spec, type, value))).toStrictEqual(asJson(value));
     }),
+    sample.runs(10, 100),
   );
 });
 

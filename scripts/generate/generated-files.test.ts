@@ -6,6 +6,7 @@ import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { expect, test } from "vitest";
 import { schemaReferences } from "../../spec/protocol/src/emit/schema-references.ts";
 import { EXAMPLES, examplesOfProtocol, parsed } from "../../spec/test/example-files.ts";
+import { testAll } from "../test/test-all.ts";
 import { generatedFiles, ROOT } from "./test/repository-copy.ts";
 
 const FILES = await generatedFiles(ROOT);
@@ -21,6 +22,7 @@ const BANNER = /^(?:<!doctype html>\n)?(?:\/\/|#|<!--|\/\*) Generated from (\S+)
 const SHOWN = new Set([...EXAMPLES, ...examplesOfProtocol("concordance")].flatMap((example) => stringsIn(parsed(example))));
 /** Example in the description of `Instant`. */
 const EXAMPLE_TIME = "2026-01-31T12:00:00.000Z";
+const TRACES = [ROOT.replace(/\/$/, ""), homedir(), tmpdir(), `${hostname()}.`, `/${userInfo().username}/`, "file://"];
 
 /** Every text in a value that looks like a path or a time. */
 function stringsIn(value: unknown): string[] {
@@ -41,24 +43,23 @@ test("generated files are source code, JSON, pages, fonts, and nothing else", ()
   expect(READABLE.length).toBeGreaterThan(40);
 });
 
-test.each([...SOURCES, ...READABLE])("%s says in its first line what it came from, and not to edit it", (path) => {
+testAll("each file says in its first line what it came from, and not to edit it", [...SOURCES, ...READABLE], (path) => {
   const source = BANNER.exec(read(path))?.[1] ?? "";
   expect(source).not.toBe("");
   expect(globSync(source, { cwd: ROOT })).not.toEqual([]);
 });
 
-test.each(TEXTS)("%s holds nothing of the machine that it was made on, and no time", (path) => {
+testAll("no file holds anything of the machine that it was made on, or a time", TEXTS, (path) => {
   const text = withoutExamples(read(path));
-  for (const trace of [ROOT.replace(/\/$/, ""), homedir(), tmpdir(), `${hostname()}.`, `/${userInfo().username}/`, "file://"]) {
-    expect(text.includes(trace) ? trace : null).toBeNull();
-  }
+  expect(TRACES.filter((trace) => text.includes(trace))).toEqual([]);
   expect(text).not.toMatch(/(?<![\w.:/-])\/(home|Users|root|tmp|var|opt|mnt)\/\w/);
   expect(text).not.toMatch(/\b20\d\d-\d\d-\d\dT\d\d:/);
 });
 
-test.each(TEXTS)("%s ends with one line break and has no other kind of line end", (path) => {
-  expect(read(path)).toMatch(/[^\n]\n$/);
-  expect(read(path)).not.toContain("\r");
+testAll("each file ends with one line break and has no other kind of line end", TEXTS, (path) => {
+  const text = read(path);
+  expect(text.slice(-2)).toMatch(/[^\n]\n/);
+  expect(text.indexOf("\r")).toBe(-1);
 });
 
 test("the manifest lists every other generated file with its hash", () => {

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { CONCORDANCE } from "../../spec/test/concordance-model.ts";
 import { GATEWAY } from "../../spec/test/gateway-model.ts";
 import { modelValidator } from "../../spec/test/reference-validators.ts";
+import { testAll } from "../test/test-all.ts";
 import type { OpenApi, OpenApiOperation } from "./openapi.ts";
 import { errorExample } from "./openapi-details.ts";
 import { firstSentence } from "./sentences.ts";
@@ -21,9 +22,10 @@ const OPERATIONS = DOCUMENTS.flatMap(({ protocol, document }) =>
   ]),
 );
 
-test.each(OPERATIONS)(
-  "%s has a short title (else add @summary), and says how it may be refused",
-  (_, _operation, { summary = "", responses }) => {
+testAll(
+  "an endpoint has a short title (else add @summary), and says how it may be refused",
+  OPERATIONS,
+  ([, _operation, { summary = "", responses }]) => {
     expect(summary).toMatch(/^[A-Z][^`]*[^.`]$/);
     expect(summary.length).toBeLessThanOrEqual(40);
     expect(Object.keys(responses).filter((status) => status.startsWith("4"))).not.toEqual([]);
@@ -35,11 +37,13 @@ test("an endpoint names the permission that it requires", () => {
   expect(silent.map(([name]) => name)).toEqual([]);
 });
 
+const ajv = new Ajv2020({ strict: false });
 const BINARY = new Set(["application/vnd.sqlite3", "application/zip", "application/octet-stream", "*/*"]);
 
-test.each(OPERATIONS)(
-  "%s shows an example of every body of JSON that it takes and gives, and what its bytes are",
-  (_, operation, found) => {
+testAll(
+  "an endpoint shows an example of every body of JSON that it takes and gives, and what its bytes are",
+  OPERATIONS,
+  ([, operation, found]) => {
     const { requestBody, responses } = found;
     if (operation.body !== null) expect(requestBody?.content["application/json"]?.example).toBeDefined();
     for (const { status, content } of operation.responses) {
@@ -52,15 +56,13 @@ test.each(OPERATIONS)(
   },
 );
 
-test.each(OPERATIONS)(
-  "%s has an example for each of its required parameters, of their types",
-  (_, operation, { parameters = [] }, { name }) => {
+testAll(
+  "an endpoint has an example for each of its required parameters, of their types",
+  OPERATIONS,
+  ([, operation, { parameters = [] }, { name }]) => {
     for (const { wireName, schema } of operation.parameters.filter(({ required }) => required)) {
       const { example } = parameters.find((parameter) => parameter.name?.toLowerCase() === wireName.toLowerCase()) ?? {};
-      const judge =
-        schema.$ref === undefined
-          ? new Ajv2020({ strict: false }).compile(schema)
-          : modelValidator(schema.$ref.slice("#/$defs/".length), name);
+      const judge = schema.$ref === undefined ? ajv.compile(schema) : modelValidator(schema.$ref.slice("#/$defs/".length), name);
       expect([wireName, example, judge(example)]).toEqual([wireName, example, true]);
     }
   },

@@ -24,6 +24,7 @@ const OPTIONS = {
   allErrors: true,
   // Most validators run a few times, so optimizing costs more than it saves.
   code: { optimize: false },
+  inlineRefs: false,
 } as const;
 
 const fromModel = new Map(
