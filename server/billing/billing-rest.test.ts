@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { DrivenAgent } from "../agents/driven-agent.ts";
 import { useGateway } from "../test/fixtures/shared-gateway.ts";
-import { startTestGateway, type TestGateway } from "../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../test/fixtures/test-gateway.ts";
 
 const TOKENS = { inputTokens: 1000, outputTokens: 100 };
 
@@ -45,7 +45,7 @@ async function call(gateway: TestGateway, method: string, path: string, body?: o
 }
 
 test("usage is counted by day, session, user, project, agent and model, and stays when the session is deleted", async () => {
-  const gateway = await startTestGateway({ withTokens: true, catalogue: new TwoModels(), config: { creditGrants: "tenant" } });
+  const gateway = await useGateway({ withTokens: true, catalogue: new TwoModels(), config: { creditGrants: "tenant" } });
   const client = await gateway.connect("acme~ada");
   await call(gateway, "POST", "grants", { amount: "100" });
   const sessionId = await client.createSession("priced", { name: "Work" });
@@ -79,7 +79,7 @@ test("usage is counted by day, session, user, project, agent and model, and stay
 });
 
 test("a grant counts once for an Idempotency-Key, and tenants whose credits are sold cannot make any", async () => {
-  const own = await startTestGateway({ withTokens: true, config: { creditGrants: "tenant" } });
+  const own = await useGateway({ withTokens: true, config: { creditGrants: "tenant" } });
   const key = { "idempotency-key": "invoice-42" };
   const granted = await call(own, "POST", "grants", { amount: "0.5", note: "=1+1" }, key);
   expect(granted).toMatchObject({ status: 201, body: { amount: "0.5", note: "=1+1" } });
@@ -95,7 +95,7 @@ test("a grant counts once for an Idempotency-Key, and tenants whose credits are 
 });
 
 test("a budget is replaced in the version that it is based on, and its rules are checked", async () => {
-  const gateway = await startTestGateway({ withTokens: true, catalogue: new TwoModels() });
+  const gateway = await useGateway({ withTokens: true, catalogue: new TwoModels() });
   const { etag } = await call(gateway, "GET", "budget");
   const budget = { tenant: { day: { soft: "5", hard: "5" } } };
   expect(await call(gateway, "PUT", "budget", budget, { "if-match": etag })).toMatchObject({ status: 200, body: budget });
@@ -111,7 +111,7 @@ test("a budget is replaced in the version that it is based on, and its rules are
 
 test("a limit is rejected if it names a removed member, or if no agent has a price", async () => {
   const limits = { day: { hard: "5" } };
-  const gateway = await startTestGateway({ withTokens: true, catalogue: new TwoModels() });
+  const gateway = await useGateway({ withTokens: true, catalogue: new TwoModels() });
   const owner = await gateway.connect("acme~ada");
   for (const userId of ["bob", "kim"])
     await owner.request({ type: "manage_members", action: "add", userId, role: "member" }, "member_list");

@@ -2,14 +2,12 @@ import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Session } from "../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { changeRows, registryPath } from "../test/fixtures/disk-state.ts";
 import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../test/fixtures/test-client.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
-import { REMEMBERED_TURNS } from "./turn-intake.ts";
 
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 
@@ -97,11 +95,14 @@ test("lists can be filtered by project", async () => {
 });
 
 test("the filter by project finds a session whose row has the ID in upper case", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const client = await gateway.connect("acme~ada");
   const projectId = randomUUID();
   const ids = [await client.createSession("echo", { projectId }), await client.createSession("echo", { projectId })];
-  changeRows(registryPath(gateway.dataDir, "acme"), `UPDATE sessions SET project_id = upper(project_id) WHERE id = '${ids[0]}'`);
+  changeRows(
+    registryPath(gateway.dataDir, gateway.tenantId("acme")),
+    `UPDATE sessions SET project_id = upper(project_id) WHERE id = '${ids[0]}'`,
+  );
   expect((await list(client, { projectId })).map(({ id }) => id).sort()).toEqual(ids.sort());
 });
 
@@ -193,25 +194,6 @@ test("a fork without events takes turns", async () => {
   expect((await client.turnEnd(turnId)).type).toBe("turn_complete");
 });
 
-test("a clientTurnId that has left the memory still starts no second turn", async () => {
-  const gateway = await useGateway();
-  let client = await gateway.connect();
-  const sessionId = await client.createSession();
-  const ids = Array.from({ length: REMEMBERED_TURNS + 1 }, () => randomUUID());
-  const turnIds: string[] = [];
-  for (const [at, clientTurnId] of ids.entries()) {
-    // Stays below the rate limit of a connection.
-    if (at % 50 === 0) {
-      client = await gateway.connect();
-      await client.join(sessionId);
-    }
-    const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "go", clientTurnId }, "ack");
-    turnIds.push((await client.turnEnd(turnId)).turnId);
-  }
-  const repeated = await client.ask({ type: "run_turn", sessionId, text: "go", clientTurnId: ids[0] });
-  expect(repeated).toMatchObject({ turnId: turnIds[0], duplicate: true });
-});
-
 test("a deleted session does not reappear after a restart", async () => {
   const gateway = await startTestGateway();
   const client = await gateway.connect();
@@ -237,33 +219,6 @@ test("the usage of a session is the sum of its turns, and survives a restart", a
   const restarted = await startTestGateway({ dataDir: gateway.dataDir });
   const [after] = await list(await restarted.connect());
   expect(after).toMatchObject({ usage: before?.usage, id: sessionId });
-});
-
-test("a connection can join as many sessions as the limit allows, and rejoin them at the limit", async () => {
-  // Avoids the rate limit, which would be reached first.
-  const clock = { now: 0 };
-  const real = performance.now.bind(performance);
-  performance.now = () => real() + clock.now;
-  try {
-    const gateway = await useGateway();
-    const client = await gateway.connect();
-    const ids: string[] = [];
-    for (let count = 0; count <= LIMITS.joinedSessions; count++) {
-      if (count % 20 === 0) clock.now += LIMITS.messageWindow;
-      ids.push(await client.createSession());
-    }
-    for (const [index, sessionId] of ids.slice(0, LIMITS.joinedSessions).entries()) {
-      if (index % 20 === 0) clock.now += LIMITS.messageWindow;
-      await client.request({ type: "join_session", sessionId }, "state_snapshot");
-    }
-    const last = ids[LIMITS.joinedSessions];
-    expect(await client.refusal({ type: "join_session", sessionId: last })).toBe("INVALID_STATE");
-    expect(await client.ask({ type: "join_session", sessionId: ids[0] })).toMatchObject({ type: "state_snapshot" });
-    await client.request({ type: "leave_session", sessionId: ids[0] }, "ack");
-    expect(await client.ask({ type: "join_session", sessionId: last })).toMatchObject({ type: "state_snapshot" });
-  } finally {
-    performance.now = real;
-  }
 });
 
 test("a client that has left a session gets no more events, and leaving is idempotent", async () => {

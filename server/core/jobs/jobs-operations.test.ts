@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { AuditPage, Job, JobPage } from "../../../generated/gateway/types.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { changeJob, storeJob } from "../../test/fixtures/stored-job.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const OWNER = "acme~ada";
 const MEMBER = "acme~ben";
@@ -14,10 +15,11 @@ async function call<Body = Job & { code: string }>(gateway: TestGateway, token: 
 
 /** A gateway with an owner and a member. */
 async function start() {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   for (const token of [OWNER, MEMBER]) await call(gateway, token, "GET");
-  const change = (id: string, columns: Parameters<typeof changeJob>[3]) => changeJob(gateway.dataDir, "acme", id, columns);
-  return { gateway, change, store: (draft: Parameters<typeof storeJob>[2]) => storeJob(gateway.dataDir, "acme", draft) };
+  const change = (id: string, columns: Parameters<typeof changeJob>[3]) =>
+    changeJob(gateway.dataDir, gateway.tenantId("acme"), id, columns);
+  return { gateway, change, store: (draft: Parameters<typeof storeJob>[2]) => storeJob(gateway.dataDir, gateway.tenantId("acme"), draft) };
 }
 
 test("members see and change only the jobs that run on their behalf", async () => {

@@ -3,7 +3,10 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { codePoints } from "../../../generated/runtime/validation.ts";
 import { cpuTimeOf } from "../../../scripts/test/cpu-time.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { safeMessage, truncate } from "./error-message.ts";
+
+const sample = useSample();
 
 /** Texts with the expected result. The context of a path matters, so that the table has it in many places. */
 const PATHS: [string, string][] = [
@@ -152,7 +155,7 @@ test("for any text, it does not throw, the result is short enough, and safe text
       expect(codePoints(safe)).toBeLessThanOrEqual(LIMIT);
       expect(safeMessage(safe)).toBe(safe);
     }),
-    { numRuns: 20_000 },
+    sample.runs(2000, 20_000),
   );
 });
 
@@ -190,7 +193,7 @@ const REPEATED = [
   "/…",
 ];
 
-test.each(REPEATED)("a mebibyte of %j is processed quickly", (piece) => {
+test.each(sample.oneIn(4, REPEATED))("a mebibyte of %j is processed quickly", (piece) => {
   const text = piece.repeat(Math.ceil(MEBIBYTE / piece.length));
   for (const before of ["", "token: ", "'/", "://a:", "Bearer "]) {
     expect(cpuTimeOf(() => expect(codePoints(safeMessage(before + text))).toBeLessThanOrEqual(LIMIT))).toBeLessThan(2000);

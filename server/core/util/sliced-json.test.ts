@@ -1,14 +1,17 @@
 import { expect, test } from "vitest";
+import { range, useSample } from "../../../scripts/test/sample.ts";
 import { exceededBound } from "./json-bounds.ts";
 import { parsedJson } from "./parsed-json.ts";
 import { parseInSlices } from "./sliced-json.ts";
+
+const sample = useSample();
 
 const UNBOUNDED = { values: Infinity, depth: Infinity };
 const SAMPLE = String.raw` {"a":[1,-2e3,[ ],{},[null,"],\"\\"]], "__proto__":{"b":true},"2":"\u00e9L","L" :["L"],"c":0,"c":{"d":[[0]]}} `;
 const LONG = String.raw`\ud83d\ude00é`.repeat(350);
 
 test.each([1, 20])("agrees with JSON.parse after any change of a character, in pieces of %i", async (pieceLength) => {
-  for (let at = 0; at < SAMPLE.length; at++) {
+  for (const at of sample.oneIn(5, range(0, SAMPLE.length))) {
     for (const change of ["", ...',:"[]{}\\0\n', `,${SAMPLE[at]}`]) {
       const text = (SAMPLE.slice(0, at) + change + SAMPLE.slice(at + 1)).replaceAll("L", LONG);
       const value = parsedJson(text);

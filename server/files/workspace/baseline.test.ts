@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import type { FileChanged, TurnComplete } from "../../../generated/gateway/types.ts";
 import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { Work } from "./testing/work.ts";
 
 const sha256 = (bytes: Buffer | string) => createHash("sha256").update(bytes).digest("hex");
@@ -56,7 +57,7 @@ test("500 files from before the first turn cause neither events nor copies, and 
 });
 
 test("a fork has the files from before the first turn, with the content that they had at its event", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await work.write("a.txt", "a");
   await work.write("deep/b.txt", "b");
   await chmod(work.at("deep/b.txt"), 0o755);

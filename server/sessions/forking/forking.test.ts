@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Fork, Session } from "../../../generated/gateway/types.ts";
 import { commitFiles, createRepository, registerRepository, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const STATE = "git status --porcelain; git log --format=%H; git ls-files --stage; readlink link; ./run.sh; cat .env";
 
 async function started(files: Record<string, string>) {
-  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  const gateway = await useGateway({ catalogue: shellAgents() });
   const client = await gateway.connect();
   const location = await createRepository(files);
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location });

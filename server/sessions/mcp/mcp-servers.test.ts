@@ -7,26 +7,21 @@ import type { McpServerPage, Session } from "../../../generated/gateway/types.ts
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { TransferClient } from "../../features/import-export/testing/transfer-client.ts";
 import { apiOf, filesWith, OPERATOR, whenPurged } from "../../features/tenants/testing/test-tenants.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { type SharedGatewayOptions, useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const SECRET = "s3cr3t-of-the-server";
 const PROGRAM = { command: "tickets", args: [`--key=${SECRET}`], env: { TICKETS_TOKEN: SECRET } };
 const REMOTE = { url: `http://127.0.0.1:9/${SECRET}`, headers: { Authorization: `Bearer ${SECRET}` } };
 const OF_AGENT = "agents/scripted/mcp-servers";
 
-async function stage(dataDir?: string, encryptionKeys?: { id: string; value: string }[]) {
+async function stage({ config, ...options }: SharedGatewayOptions = {}) {
   const agents = new ScriptedAgents();
   agents.catalogue.add({
     codex: { runtime: "acp", command: "codex-acp", mcpServers: { shared: { ...PROGRAM, command: "./bin/tickets" } } },
     reader: { runtime: "ensemble", api: "openai", model: "m", tools: ["files", "mcp"] },
   });
-  const config = {
-    webhookNetworks: ["127.0.0.1"],
-    integrationNetworks: ["127.0.0.1"],
-    operators: ["olga"],
-    ...(encryptionKeys && { encryptionKeys }),
-  };
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config, ...(dataDir && { dataDir }) });
+  const networks = { webhookNetworks: ["127.0.0.1"], integrationNetworks: ["127.0.0.1"] };
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue, config: { ...networks, ...config }, ...options });
   const call = (method: string, path: string, body?: unknown, token = "acme~ada") =>
     gateway.request(method, `/api/v1/${path}`, { token, body });
   const create = async (body: object) =>
@@ -46,7 +41,7 @@ async function stage(dataDir?: string, encryptionKeys?: { id: string; value: str
 }
 
 test("servers survive a rewind, a restart and a fork, and their secrets stay encrypted", async () => {
-  const first = await stage();
+  const first = await stage({ isPrivate: true });
   await first.call("PUT", `${OF_AGENT}/docs`, REMOTE);
   await first.call("PUT", `${OF_AGENT}/tickets`, REMOTE);
   const sessionId = await first.create({ mcpServers: { tickets: PROGRAM } });
@@ -56,7 +51,7 @@ test("servers survive a rewind, a restart and a fork, and their secrets stay enc
   await first.gateway.close();
   expect(await readFile(join(first.gateway.dataDir, "tenants/acme/registry.db"), "latin1")).not.toContain(SECRET);
 
-  const { agents, call, turn } = await stage(first.gateway.dataDir);
+  const { agents, call, turn } = await stage({ dataDir: first.gateway.dataDir });
   const withoutMcp = await call("POST", `sessions/${sessionId}/fork`, { agentType: "echo" });
   expect(await withoutMcp.text()).toContain("cannot use the session's MCP server tickets");
   const fork = (await (await call("POST", `sessions/${sessionId}/fork`, {})).json()) as Session;
@@ -133,7 +128,7 @@ test("a server that is invalid, or that the caller or the agent may not use, is 
 
 test("servers outlast their author and a rotation of keys, lend their secrets to no other, and end with their tenant", async () => {
   const [old, next] = [keyNamed("old"), keyNamed("new")];
-  const first = await stage(undefined, [old]);
+  const first = await stage({ config: { encryptionKeys: [old] } });
   const { dataDir } = first.gateway;
   await first.call("PUT", `${OF_AGENT}/docs`, REMOTE);
   const sessionId = await first.create({});
@@ -144,11 +139,11 @@ test("servers outlast their author and a rotation of keys, lend their secrets to
   expect(await first.client.ask({ type: "manage_members", action: "remove", userId: "bob" })).not.toMatchObject({ type: "error" });
   await first.gateway.close();
 
-  const second = await stage(dataDir, [next, old]);
+  const second = await stage({ dataDir, config: { encryptionKeys: [next, old] } });
   expect(await (await second.call("POST", "credentials/rotate", {})).json()).toMatchObject({ reencrypted: 3, unreadable: 0 });
   await second.gateway.close();
 
-  const { gateway, agents, turn } = await stage(dataDir, [next]);
+  const { gateway, agents, turn } = await stage({ dataDir, config: { encryptionKeys: [next], operators: ["olga"] } });
   await turn(sessionId);
   expect(agents.context?.provisions.mcpServers).toMatchObject([{ url: "http://127.0.0.1:9/bob", headers: [] }, { args: PROGRAM.args }]);
   expect((await new TransferClient(gateway).export()).problems).toEqual([

@@ -3,8 +3,8 @@ import type { Session } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { TransferClient } from "../../features/import-export/testing/transfer-client.ts";
 import { changeRows, registryPath } from "../../test/fixtures/disk-state.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { RawClient } from "../../transports/acp/testing/raw-client.ts";
 import { openTestSessions } from "../testing/test-sessions.ts";
 
@@ -13,7 +13,7 @@ const SECRET = "salaries";
 /** A tenant with the owner `ada`, and the members `pia`, `ben` and `eve`. `pia` has a session. */
 async function setUp(visibility: "tenant" | "private") {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({
+  const gateway = await useGateway({
     withTokens: true,
     catalogue: agents.catalogue,
     config: { webhookNetworks: ["127.0.0.1"], integrationNetworks: ["127.0.0.1"] },
@@ -220,7 +220,7 @@ test("an import does not get the ID of a deleted private session, and with it it
   await attach(fileId);
   await as("pia", "DELETE", path);
   // Its entries have expired.
-  changeRows(registryPath(gateway.dataDir, "acme"), `DELETE FROM journal WHERE subject = '${path}'`);
+  changeRows(registryPath(gateway.dataDir, gateway.tenantId("acme")), `DELETE FROM journal WHERE subject = '${path}'`);
   const { report } = await ben.import(archive);
   expect(report?.sessionIds).toHaveLength(1);
   expect((await as("ben", "GET", `files/${fileId}/content`)).text).not.toContain(SECRET);

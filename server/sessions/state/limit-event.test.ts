@@ -4,8 +4,11 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { eventChecker } from "../../agents/testing/event-schema.ts";
 import { limitEvent, limitTurnText } from "./limit-event.ts";
+
+const sample = useSample();
 
 const violation = eventChecker();
 const turnId = "00000000-0000-4000-8000-000000000001";
@@ -76,7 +79,7 @@ test("for any value, the event fits the limit and stays valid", () => {
   );
   fc.assert(
     fc.property(values, (output) => expectFits(limitEvent(result(output)))),
-    { numRuns: 60 },
+    sample.runs(15, 60),
   );
 });
 

@@ -2,7 +2,6 @@ import { methods } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { CWD, openSession, prompt, refusal, scriptedSession } from "./testing/acp-gateway.ts";
 import { OfficialClient } from "./testing/official-client.ts";
 import { RawClient } from "./testing/raw-client.ts";
@@ -16,7 +15,7 @@ const MAY_I = { title: "May I?", options: [{ optionId: "y", name: "Yes", kind: "
 /** Starts a gateway whose agent is held back by the test. */
 async function slowStart(withTokens = false) {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens, catalogue: agents.catalogue });
   const release = agents.holdStarts();
   return { agents, gateway, release };
 }

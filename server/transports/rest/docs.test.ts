@@ -83,7 +83,7 @@ test("every link of every page leads somewhere, down to the heading", async () =
   };
   const statuses = new Map<string, number>();
   const statusOf = async (path: string) => {
-    const found = statuses.get(path) ?? (await gateway.request("GET", path)).status;
+    const found = statuses.get(path) ?? (await gateway.request("HEAD", path)).status;
     statuses.set(path, found);
     return found;
   };
@@ -92,7 +92,7 @@ test("every link of every page leads somewhere, down to the heading", async () =
     const text = await read(page);
     const ids = await idsOf(page);
     expect([page, ids.filter((id, at) => ids.indexOf(id) !== at)]).toEqual([page, []]);
-    for (const [, href = ""] of text.matchAll(/(?:href|src)="(?!data:|https?:)([^"]+)"/g)) {
+    for (const href of new Set(Array.from(text.matchAll(/(?:href|src)="(?!data:|https?:)([^"]+)"/g), ([, href = ""]) => href))) {
       const { pathname: target, hash } = new URL(href, `${gateway.url}${page}`);
       const fragment = hash === "" ? undefined : hash.slice(1);
       if (!target.startsWith("/docs")) broken.push(`${page}: ${href}`);

@@ -4,10 +4,9 @@ import { connect } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ALLOWED = "https://app.example";
-const withOrigins = () => startTestGateway({ withTokens: true, config: { allowedOrigins: [ALLOWED] } });
+const withOrigins = () => useGateway({ withTokens: true, config: { allowedOrigins: [ALLOWED] } });
 
 /** Sends bytes as they are, and returns all that comes back. */
 function exchange(url: string, bytes: string): Promise<string> {
@@ -92,7 +91,7 @@ test("answers of the API tell browsers to be careful with them, errors too", asy
 });
 
 test("an address that is none, and a method that an address does not know, are 404 as a problem, also without a token", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const addresses: [string, string][] = [
     ["POST", "/"],
     ["GET", "/nothing"],

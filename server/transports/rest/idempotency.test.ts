@@ -123,23 +123,23 @@ test("an answer is kept as long as the limit says, also across a restart, and th
 });
 
 test("a key that a gateway was killed with in its hands is free again, also for another request", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   await count(gateway);
   const insert = "INSERT INTO idempotent_requests (user_id, key, fingerprint, created_at) VALUES ('ada', 'key', 'x', ?)";
-  changeRows(registryPath(gateway.dataDir, "acme"), insert, Date.now());
+  changeRows(registryPath(gateway.dataDir, gateway.tenantId("acme")), insert, Date.now());
   const first = await create(gateway, "key");
   expect(first).toMatchObject({ status: 201, replayed: false });
   expect(await create(gateway, "key")).toEqual({ ...first, replayed: true });
 });
 
 test("a project is created once, also if the gateway was killed before it stored the answer", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const first = await post(gateway, "/projects", "key", { name: "Website" });
   expect(first).toMatchObject({ status: 201, replayed: false });
   const unfinished = "UPDATE idempotent_requests SET status = NULL, headers = NULL, body = ?";
-  changeRows(registryPath(gateway.dataDir, "acme"), unfinished, first.body["id"]);
+  changeRows(registryPath(gateway.dataDir, gateway.tenantId("acme")), unfinished, first.body["id"]);
   expect(await post(gateway, "/projects", "key", { name: "Website" })).toEqual(first);
-  changeRows(registryPath(gateway.dataDir, "acme"), unfinished, first.body["id"]);
+  changeRows(registryPath(gateway.dataDir, gateway.tenantId("acme")), unfinished, first.body["id"]);
   const other = await post(gateway, "/projects", "key", { name: "Another" });
   expect(other).toMatchObject({ status: 201, replayed: false, body: { name: "Another" } });
   expect(other.body["id"]).not.toBe(first.body["id"]);
@@ -147,12 +147,12 @@ test("a project is created once, also if the gateway was killed before it stored
 
 test("an answer that cannot be kept is given nevertheless, and what was accepted is done", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const client = await gateway.connect(ADA);
   const sessionId = await client.createSession("scripted");
   await client.join(sessionId);
   const trigger = "CREATE TRIGGER full BEFORE UPDATE ON idempotent_requests BEGIN SELECT RAISE(ABORT, 'no'); END";
-  changeRows(registryPath(gateway.dataDir, "acme"), trigger);
+  changeRows(registryPath(gateway.dataDir, gateway.tenantId("acme")), trigger);
   const { status, body } = await post(gateway, `/sessions/${sessionId}/turns`, "key", { text: "go" });
   expect(status).toBe(202);
   (await agents.next()).complete();

@@ -3,6 +3,7 @@ import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, onTestFinished, test } from "vitest";
 import { MCP_TOOLS } from "../../../generated/gateway/mcp-tools.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ADA = "acme~ada";
@@ -26,7 +27,7 @@ async function connect({ url }: TestGateway, token: string, mode: "legacy" | { p
 
 test.each(["legacy", { pin: "2026-07-28" }] as const)("a client of the version %j starts, follows and answers a turn", async (mode) => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const { client, call, errors } = await connect(gateway, ADA, mode);
   expect((await client.listTools()).tools).toEqual(MCP_TOOLS.map(({ definition }) => definition));
   const { id: sessionId } = await call("create_session", { agentType: "scripted" });
@@ -46,7 +47,7 @@ test.each(["legacy", { pin: "2026-07-28" }] as const)("a client of the version %
 });
 
 test("run_turn returns a validated answer, and the same one for the same key", async () => {
-  const { call } = await connect(await startTestGateway({ withTokens: true }), ADA);
+  const { call } = await connect(await useGateway({ withTokens: true }), ADA);
   const given = { agentType: "echo", text: '{"a":1}', outputSchema: { type: "object", required: ["a"] }, idempotencyKey: "once" };
   const result = await call("run_turn", given);
   expect(result).toMatchObject({ status: "completed", output: { a: 1 } });
@@ -64,7 +65,7 @@ test("every tool has a schema that a strict validator accepts without references
 });
 
 test("wrong arguments are results that name the argument, and an unknown tool is an error of the protocol", async () => {
-  const { client, call } = await connect(await startTestGateway({ withTokens: true }), ADA);
+  const { client, call } = await connect(await useGateway({ withTokens: true }), ADA);
   const pathOf = async (name: string, given: Record<string, unknown>) => (await call(name, given)).problem.details[0].path;
   expect(await pathOf("get_session", {})).toBe("/sessionId");
   expect(await pathOf("get_session", { sessionId: "../me" })).toBe("/sessionId");
@@ -76,7 +77,7 @@ test("wrong arguments are results that name the argument, and an unknown tool is
 });
 
 test("a tool has the permission, the tenant, the rate limit and the audit entry of its endpoint", async () => {
-  const gateway = await startTestGateway({ withTokens: true, config: { writeLimit: 1 } });
+  const gateway = await useGateway({ withTokens: true, config: { writeLimit: 1 } });
   await (await gateway.connect(ADA)).request({ type: "manage_members", action: "add", userId: "vic", role: "viewer" }, "member_list");
   const [owner, viewer, stranger] = [await connect(gateway, ADA), await connect(gateway, "acme~vic"), await connect(gateway, "other~eve")];
   const { id: sessionId } = await owner.call("create_session", { agentType: "echo" });

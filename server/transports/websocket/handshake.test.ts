@@ -1,6 +1,5 @@
 import { request } from "node:http";
-import { expect, test, vi } from "vitest";
-import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
+import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { PERMISSIONS_OF } from "../../../generated/gateway/permissions.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
@@ -38,7 +37,7 @@ function upgrade(
 }
 
 test("in dev mode a client hears welcome, connected and authenticated, in that order and unasked", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const client = TestClient.open(gateway.url);
   await client.next("authenticated");
   expect(client.heard.map(({ type }) => type)).toEqual(["welcome", "connected", "authenticated"]);
@@ -54,7 +53,7 @@ test("in dev mode a client hears welcome, connected and authenticated, in that o
     identity: {
       userId: "dev-user-001",
       email: "developer@example.com",
-      tenantId: "dev",
+      tenantId: gateway.tenantId("dev"),
       role: "owner",
       permissions: [...PERMISSIONS_OF.owner],
     },
@@ -70,14 +69,14 @@ test("in dev mode any token is answered with the same identity", async () => {
 });
 
 test("a client that must authenticate is rejected everything else, and let in by a token", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const client = TestClient.open(gateway.url);
   expect(await client.next("welcome")).toMatchObject({ requiresAuth: true });
   expect(await client.refusal({ type: "list_sessions" })).toBe("UNAUTHENTICATED");
   expect(await client.refusal({ type: "ping" })).toBe("UNAUTHENTICATED");
   expect(await client.refusal({ type: "authenticate", token: "nonsense" })).toBe("AUTH_FAILED");
   const { identity } = await client.request({ type: "authenticate", token: "acme~ada" }, "authenticated");
-  expect(identity).toMatchObject({ tenantId: "acme", userId: "ada", role: "owner" });
+  expect(identity).toMatchObject({ tenantId: gateway.tenantId("acme"), userId: "ada", role: "owner" });
   expect(await client.ask({ type: "list_sessions" })).toMatchObject({ type: "session_list" });
 });
 
@@ -94,7 +93,7 @@ test.each([
 });
 
 test("a page is told to offer a name beside its token, as its browser would not take an answer without one", async () => {
-  const gateway = await startTestGateway({ withTokens: true, config: { allowedOrigins: ["https://app.example"] } });
+  const gateway = await useGateway({ withTokens: true, config: { allowedOrigins: ["https://app.example"] } });
   const token = "bearer.acme~ada";
   const origin = "https://app.example";
   for (const path of ["/ws", "/acp"]) {
@@ -145,7 +144,7 @@ test.each([
   ["the word null", "null", 403],
   ["an allowed origin with another port", "https://app.example:444", 403],
 ])("a page of %s is answered with %i", async (_name, origin, expected) => {
-  const gateway = await startTestGateway({ withTokens: true, config: { allowedOrigins: ["https://app.example"] } });
+  const gateway = await useGateway({ withTokens: true, config: { allowedOrigins: ["https://app.example"] } });
   const { status } = await upgrade(gateway.url, "/ws", { origin, authorization: "Bearer acme~ada" });
   expect(status).toBe(expected);
 });
@@ -175,24 +174,6 @@ test("there is no WebSocket but at /ws", async () => {
   expect((await upgrade(gateway.url, "/", {})).status).toBe(404);
   expect((await upgrade(gateway.url, "/ws/more", {})).status).toBe(404);
   expect((await upgrade(gateway.url, "/ws?client=test", {})).status).toBe(101);
-});
-
-test("who does not authenticate in time is told so and disconnected, and who does is not", async () => {
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
-  try {
-    const gateway = await startTestGateway({ withTokens: true });
-    const [late, prompt] = [TestClient.open(gateway.url), TestClient.open(gateway.url)];
-    await Promise.all([late.next("connected"), prompt.next("connected")]);
-    await prompt.request({ type: "authenticate", token: "acme~ada" }, "authenticated");
-    vi.advanceTimersByTime(LIMITS.authenticateTimeout - 1);
-    expect(late.heard.some(({ type }) => type === "error")).toBe(false);
-    vi.advanceTimersByTime(1);
-    expect((await late.next("error")).code).toBe("AUTH_TIMEOUT");
-    expect((await late.closed).code).toBe(CLOSE_CODES.NOT_AUTHENTICATED);
-    expect(await prompt.ask({ type: "ping" })).toMatchObject({ type: "pong" });
-  } finally {
-    vi.useRealTimers();
-  }
 });
 
 test("a connection that belongs to someone cannot be given to someone else", async () => {

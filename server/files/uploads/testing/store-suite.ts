@@ -9,6 +9,7 @@ import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { TenantGate } from "../../../core/platform/tenant-gate.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import { Storage } from "../../../core/storage/storage.ts";
+import { reuseThread } from "../../../core/storage/testing/reused-threads.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import type { FileRow } from "../file-rows.ts";
 import { FileSweep } from "../file-sweep.ts";
@@ -21,7 +22,12 @@ const TENANT = "acme";
 
 /** Opens the files of a new data folder without a gateway, so that the test decides when they are swept. */
 export async function openUploads(bucket: BucketConfig | null) {
-  const { storage } = await Storage.open({ root: await temporaryFolder(), openDatabases: 10, onFault: () => undefined });
+  const { storage } = await Storage.open({
+    root: await temporaryFolder(),
+    openDatabases: 10,
+    onFault: () => undefined,
+    startThread: reuseThread,
+  });
   const clock = { now: Date.now() };
   const warnings: string[] = [];
   const log = testLog(({ msg }) => warnings.push(msg));

@@ -22,7 +22,7 @@ const keyOf = async (gateway: TestGateway, token: string, permissions: readonly 
   (await call(gateway, token, "POST", "api-keys", { name: "CI", permissions })).body["key"] ?? "";
 
 test("nobody but an owner makes owners by invitation, not even with all permissions, nor after losing the role", async () => {
-  const gateway = await startTestGateway({ withTokens: true, config: { autoJoinRole: null } });
+  const gateway = await useGateway({ withTokens: true, config: { autoJoinRole: null } });
   const ada = await gateway.connect(ADA);
   await call(gateway, ADA, "PUT", "roles/everything", { permissions: PERMISSIONS_OF.owner });
   await ada.request({ type: "manage_members", action: "add", userId: "eve", customRole: "everything" }, "member_list");

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ApiKey, ApiKeyWithSecret, AuditPage, Permission } from "../../../../generated/gateway/types.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { TestClient } from "../../../test/fixtures/test-client.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { OfficialClient } from "../../../transports/acp/testing/official-client.ts";
@@ -29,7 +30,7 @@ async function create(gateway: TestGateway, fields: Body = {}, token = "acme~ada
 const statusOf = async (gateway: TestGateway, key: string) => (await call(gateway, key, "GET", "/api/v1/sessions")).status;
 
 test("a key is a token on every surface, with its own permissions", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { key, id } = await create(gateway, { permissions: ["session:read", "session:create"] });
   expect((await call(gateway, key, "GET", "/api/v1/me")).body).toMatchObject({
     userId: "ada",
@@ -47,7 +48,7 @@ test("a key is a token on every surface, with its own permissions", async () => 
 });
 
 test("in dev mode, a key has its own permissions, and any other token those of the developer", async () => {
-  const gateway = await startTestGateway();
+  const gateway = await useGateway();
   const { key } = await create(gateway, {}, "anything");
   expect((await call(gateway, key, "GET", "/api/v1/me")).body).toMatchObject({ permissions: READING });
   expect((await call(gateway, `${key}x`, "GET", "/api/v1/me")).body).toMatchObject({
@@ -68,7 +69,7 @@ test("the gateway stores neither the key nor a hash that could be checked withou
 });
 
 test("a key never has a permission that its owner lacks", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await owner.request({ type: "manage_members", action: "add", userId: "bob", role: "admin" }, "member_list");
   const { key } = await create(gateway, { permissions: ["session:read", "session:delete"] }, "acme~bob");
@@ -156,7 +157,7 @@ test.each([
 });
 
 test("a changed key has its new rules at once, also on open connections", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { key, id } = await create(gateway, { permissions: ["session:read", "session:create"] });
   const client = await gateway.connect(key);
   const changed = await call(gateway, "acme~ada", "PATCH", `${KEYS}/${id}`, { permissions: READING, name: "Reader" });
@@ -170,7 +171,7 @@ test("a changed key has its new rules at once, also on open connections", async 
 });
 
 test("a key cannot manage keys, whatever its permissions are", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const { key, id } = await create(gateway, { permissions: ["config:read", "config:write", "member:write"] });
   expect((await call(gateway, key, "GET", KEYS)).status).toBe(200);
   for (const [method, path] of [
@@ -185,7 +186,7 @@ test("a key cannot manage keys, whatever its permissions are", async () => {
 });
 
 test("members see their own keys; whoever manages members sees all and can delete them, but not use them", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const [ada, bob] = [await create(gateway), await create(gateway, { name: "Bob's" }, "acme~bob")];
   const idsFor = async (token: string) => ((await call(gateway, token, "GET", KEYS)).body["items"] as ApiKey[]).map(({ id }) => id);
   expect(await idsFor("acme~ada")).toEqual([bob.id, ada.id]);
@@ -200,7 +201,7 @@ test("members see their own keys; whoever manages members sees all and can delet
 });
 
 test("a member has at most as many keys as the limit says", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   for (let count = 0; count < LIMITS.apiKeys; count++) await create(gateway);
   expect(await call(gateway, "acme~ada", "POST", KEYS, { name: "x", permissions: READING })).toMatchObject({ body: { code: "CONFLICT" } });
   await create(gateway, {}, "acme~bob");

@@ -3,6 +3,7 @@ import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Invitation, InvitationWithToken } from "../../../../generated/gateway/types.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 const PATH = "/api/v1/invitations";
@@ -128,7 +129,7 @@ test("a tenant has at most as many open invitations as the limit says", async ()
 });
 
 test("where everybody may join, an invited person gets the invited role without the link", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   await gateway.connect("acme~ada");
   const invitation = await invite(gateway, { email: "Bob@example.com", role: "viewer" });
   expect((await call(gateway, "acme~eve", "GET", "/api/v1/me")).body).toMatchObject({ role: "member" });

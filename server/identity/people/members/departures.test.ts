@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import type { Holding } from "../../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import { apiOf } from "../../../features/tenants/testing/test-tenants.ts";
-import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 
 const BOB = "members/Bob@Example.com";
 
 /** A tenant with the owner Ada, the admin Bob, the member Mia and the viewer Vic. */
 async function start() {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config: { webhookNetworks: ["127.0.0.1"] } });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue, config: { webhookNetworks: ["127.0.0.1"] } });
   const as = (name: string) => apiOf(gateway.url, `acme~${name}`);
   const [ada, bob, mia, vic] = [as("ada"), as("bob"), as("mia"), as("vic")];
   for (const api of [ada, bob, mia, vic]) await api("GET", "me");

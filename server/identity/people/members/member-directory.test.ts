@@ -6,7 +6,6 @@ import type { Claims, Membership } from "../../../core/request/membership.ts";
 import { predefinedGrant } from "../../../core/request/role-grant.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
-import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { MemberDirectory, type MemberDirectoryOptions } from "./member-directory.ts";
 
 const TENANT = "acme";
@@ -163,7 +162,7 @@ test("everyone in the tenant sees the email of a newer token", async () => {
       return claims(userId, email);
     },
   };
-  const gateway = await startTestGateway({ withTokens: true, verifier });
+  const gateway = await useGateway({ withTokens: true, verifier });
   const owner = await gateway.connect("ada~ada@example.com");
   await gateway.connect("bob~old@example.com");
   const bob = await gateway.connect("bob~new@example.com");

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../../test/fixtures/test-client.ts";
-import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 async function roles(client: TestClient): Promise<Record<string, string>> {
   const { members } = await client.request({ type: "manage_members", action: "list" }, "member_list");
@@ -39,7 +39,7 @@ test("of many first users at once exactly one becomes owner", async () => {
 });
 
 test("a tenant that takes nobody by itself rejects whoever is no member", async () => {
-  const gateway = await startTestGateway({ withTokens: true, config: { autoJoinRole: null } });
+  const gateway = await useGateway({ withTokens: true, config: { autoJoinRole: null } });
   const ada = await gateway.connect("acme~ada");
   const stranger = await gateway.open();
   expect(await stranger.refusal({ type: "authenticate", token: "acme~bob" })).toBe("FORBIDDEN");

@@ -69,7 +69,7 @@ test("nobody grants what they lack, by a role or its assignment", async () => {
 });
 
 test("neither an API key nor a custom role makes somebody an admin or owner", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   await call(gateway, "acme~ada", "PUT", "/recruiter", { permissions: ["member:read", "member:write", "member:delete"] });
   await give(owner, "bob", "recruiter", "add");
@@ -88,7 +88,7 @@ test("neither an API key nor a custom role makes somebody an admin or owner", as
 });
 
 test("nobody changes or removes a member who has more permissions", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const owner = await gateway.connect("acme~ada");
   const permissions = ["member:read", "member:write", "member:delete", "session:read"];
   await call(gateway, "acme~ada", "PUT", "/recruiter", { permissions });
