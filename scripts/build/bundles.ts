@@ -40,13 +40,14 @@ export const CONCORDANCE: Bundle = {
   packages: /./,
 };
 
-/** Agents and clients that tests start often. */
+/** Agents, clients and threads that tests start often. */
 export const TEST_PROGRAMS: Bundle = {
   folder: new URL("../dist/", import.meta.url),
   modules: [],
   stages: [],
   programs: [
     ["server/agents/acp/testing/test-agent.ts", "conformance/agent/main.ts"],
+    ["server/core/storage/testing/reusable-thread.ts"],
     ["clients/cli/main.ts"],
     ["clients/cli/chat.ts"],
     ["clients/cli/acp/main.ts"],

@@ -1,4 +1,3 @@
-import { flushCompileCache } from "node:module";
 import { readerHandlers } from "../reader.ts";
 import type { ThreadOptions } from "../requests.ts";
 import { serveCalls } from "../thread.ts";
@@ -22,5 +21,3 @@ const handlers: Record<string, (request: never) => unknown> = {
 };
 
 serveCalls<typeof handlers>(handlers, () => writer?.schedule());
-// A thread that is killed with its process would not save its compiled code.
-flushCompileCache();
