@@ -6,13 +6,12 @@ import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { SseClient } from "../test/fixtures/sse-client.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { type EventOf, TestClient } from "../test/fixtures/test-client.ts";
-import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 const ALLOW = { optionId: "yes", name: "Allow", kind: "allow_once" } as const;
 
 async function start(withTokens = false) {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue, withTokens });
+  const gateway = await useGateway({ catalogue: agents.catalogue, withTokens });
   const run = async (client: TestClient, name: string): Promise<{ sessionId: string; turn: ScriptedTurn }> => {
     const sessionId = await client.createSession("scripted", { name });
     await client.request({ type: "run_turn", sessionId, text: "go" }, "ack");

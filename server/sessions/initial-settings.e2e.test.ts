@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { AgentSettings, Project, Session } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import { TransferClient } from "../features/import-export/testing/transfer-client.ts";
-import { startTestGateway } from "../test/fixtures/test-gateway.ts";
+import { useGateway } from "../test/fixtures/shared-gateway.ts";
 
 const DEMO = { runtime: "demo", script: "coding-agent" } as const;
 const CATALOGUE = new AgentCatalogue({
@@ -11,7 +11,7 @@ const CATALOGUE = new AgentCatalogue({
 });
 
 async function start() {
-  const gateway = await startTestGateway({ catalogue: CATALOGUE });
+  const gateway = await useGateway({ catalogue: CATALOGUE });
   const client = await gateway.connect();
   const call = async <Body>(method: string, path: string, body?: object) =>
     (await (await gateway.request(method, `/api/v1/${path}`, body === undefined ? {} : { body })).json()) as Body;

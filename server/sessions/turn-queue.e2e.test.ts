@@ -5,12 +5,11 @@ import { GatewayProcess } from "../test/fixtures/gateway-process.ts";
 import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../test/fixtures/test-client.ts";
-import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 /** A session with a running turn, and turns `a`, `b` and `c` in its queue, which two clients have joined. */
 async function start(dataDir?: string) {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ catalogue: agents.catalogue, ...(dataDir === undefined ? {} : { dataDir }) });
+  const gateway = await useGateway({ catalogue: agents.catalogue, ...(dataDir === undefined ? {} : { dataDir }) });
   const [ada, bob] = [await gateway.connect(), await gateway.connect()];
   const sessionId = await ada.createSession("scripted", { name: "Queue" });
   for (const client of [ada, bob]) await client.join(sessionId);

@@ -5,6 +5,7 @@ import type { DrivenAgent } from "../agents/driven-agent.ts";
 import { balance, type Entry, entries } from "../billing/testing/test-ledger.ts";
 import { Storage } from "../core/storage/storage.ts";
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
+import { useGateway } from "./fixtures/shared-gateway.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "./fixtures/test-gateway.ts";
 
@@ -188,7 +189,7 @@ test("a session that is deleted gives back what was set aside for turns that wai
 
 test("a fork of a session whose turn is running leaves the credits of the turn alone", async () => {
   const catalogue = new AgentCatalogue({ priced: { runtime: "demo", script: "coding-agent", pricing: { reserve: "5", turn: "2" } } });
-  const gateway = await startTestGateway({ catalogue });
+  const gateway = await useGateway({ catalogue });
   const credits = async () => (await gateway.request("GET", "/api/v1/billing/balance")).json();
   await grant(gateway, "10");
   const client = await gateway.connect();

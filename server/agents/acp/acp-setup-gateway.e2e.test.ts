@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { checkLog } from "../testing/session-log.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";
@@ -9,7 +9,7 @@ const MODES = { currentModeId: "ask", availableModes: ["ask", "auto"].map((id) =
 /** Starts a gateway with a session of an agent with modes, and a client that has joined it. */
 async function stage() {
   const entry = testAgentEntry([`--setup=${JSON.stringify({ modes: MODES })}`]);
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ tester: entry }) });
+  const gateway = await useGateway({ catalogue: new AgentCatalogue({ tester: entry }) });
   const client = await gateway.connect();
   const sessionId = await client.createSession("tester");
   await client.join(sessionId);

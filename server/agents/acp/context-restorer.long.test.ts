@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { type AgentEvent, type AgentMemory, type MessageHistory, NO_PROVISIONS } from "../runtime/agent-runtime.ts";
 import { checkLog } from "../testing/session-log.ts";
@@ -56,7 +56,7 @@ function restorerOf(session: Partial<OpenSession> = {}, conversation: MessageHis
 test("those who watch a session see how each new process of its agent came to know the conversation", async () => {
   const agents = { plain: [], loads: ["--load"], forgets: ["--load", "--forgetful"], resources: ["--embedded"] };
   const entries = Object.entries(agents).map(([agentType, args]) => [agentType, testAgentEntry(args)]);
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue(Object.fromEntries(entries)) });
+  const gateway = await useGateway({ catalogue: new AgentCatalogue(Object.fromEntries(entries)) });
   const client = await gateway.connect();
   const restart = async (agentType: string, texts = ["say My name is Ann", "crash 1"]) => {
     const sessionId = await client.createSession(agentType);

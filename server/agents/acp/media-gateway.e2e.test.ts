@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEvent, Media, Session, TurnStarted } from "../../../generated/gateway/types.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
 import { AgentCatalogue } from "../catalogue.ts";
@@ -61,7 +62,7 @@ test("an image that fits an event is in it, and a larger one is a file that outl
 });
 
 test("on /acp an image is one, when it is shown and when the session is loaded, and a large one is a link", async () => {
-  const gateway = await startTestGateway({ catalogue: catalogue() });
+  const gateway = await useGateway({ catalogue: catalogue() });
   const editor = await OfficialClient.connect(gateway.url);
   const { sessionId } = await editor.agent.request("session/new", { cwd: "/x", mcpServers: [], _meta: { agentType: "tester" } });
   for (const size of [3, INLINE_BYTES + 1]) {
@@ -85,7 +86,7 @@ test("on /acp an image is one, when it is shown and when the session is loaded, 
 });
 
 test("everyone who follows a session sees the images that a person sends", async () => {
-  const gateway = await startTestGateway({ catalogue: catalogue() });
+  const gateway = await useGateway({ catalogue: catalogue() });
   const editor = await OfficialClient.connect(gateway.url);
   const { sessionId } = await editor.agent.request("session/new", { cwd: "/x", mcpServers: [], _meta: { agentType: "tester" } });
   const [small, large] = [Buffer.alloc(3, 1), Buffer.alloc(100_000, 2)];

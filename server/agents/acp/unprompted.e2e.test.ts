@@ -4,14 +4,15 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { stoppedClock } from "../../../scripts/test/clock.ts";
 import { checkEnds } from "../../sessions/testing/check-ends.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { openSession, prompt } from "../../transports/acp/testing/acp-gateway.ts";
 import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { checkLog } from "../testing/session-log.ts";
 import { testAgentEntry } from "./testing/start-test-agent.ts";
 
-const start = () => startTestGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry() }) });
+const start = () => useGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry() }) });
 
 /** Creates the file for which the command `once go` of the test agent waits. */
 const release = (gateway: TestGateway, sessionId: string) => writeFile(join(gateway.dataDir, "sessions", sessionId, "workspace", "go"), "");

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { checkLog } from "../testing/session-log.ts";
@@ -68,7 +69,7 @@ test("a command in the background returns its first output, and outlives the tur
     [{ text: "It runs." }],
   ];
   const endpoint = await startEndpoint("openai", (_, index) => ({ steps: answers[index] ?? [] }));
-  const gateway = await startTestGateway({ catalogue: catalogueOf(endpoint.url) });
+  const gateway = await useGateway({ catalogue: catalogueOf(endpoint.url) });
   const client = await gateway.connect();
   const sessionId = await client.createSession("assistant", { name: "Named" });
   await client.join(sessionId);
@@ -87,7 +88,7 @@ test("a command in the background returns its first output, and outlives the tur
 test("the model's provider does not receive a credential that a command prints", async () => {
   const answers: Step[][] = [[call("a", "run_command", { command: 'echo "it is $SECRET_TOKEN"' })], [{ text: "Done." }]];
   const endpoint = await startEndpoint("openai", (_, index) => ({ steps: answers[index] ?? [] }));
-  const gateway = await startTestGateway({ catalogue: catalogueOf(endpoint.url, { credentials: ["SECRET_TOKEN"] }) });
+  const gateway = await useGateway({ catalogue: catalogueOf(endpoint.url, { credentials: ["SECRET_TOKEN"] }) });
   const stored = await gateway.request("PUT", "/api/v1/credentials/SECRET_TOKEN", { body: { value: "marker-0123456789" } });
   expect(stored.ok).toBe(true);
   const client = await gateway.connect();

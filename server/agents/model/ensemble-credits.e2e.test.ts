@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import { startEndpoint } from "./testing/start-endpoint.ts";
 
@@ -10,7 +10,7 @@ test("a model gets no further request when the credits do not cover it, and the 
   }));
   const pricing = { reserve: "5", inputTokens: "9", cachedInputTokens: "0", models: { m: { outputTokens: "1" } } };
   const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m", pricing } });
-  const gateway = await startTestGateway({ catalogue });
+  const gateway = await useGateway({ catalogue });
   await gateway.request("POST", "/api/v1/billing/grants", { body: { amount: "5" } });
   const client = await gateway.connect();
   const sessionId = await client.createSession("assistant", { name: "Named" });
@@ -31,7 +31,7 @@ test("many turns at once spend no more than the balance and one request, even if
   const endpoint = await startEndpoint("openai", () => ({ steps: [{ text: "Done." }], usage }));
   const pricing = { reserve: "0.1", inputTokens: "0.31", outputTokens: "0.5" };
   const entry = { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m", outputTokens: 1240, pricing } as const;
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ assistant: entry }) });
+  const gateway = await useGateway({ catalogue: new AgentCatalogue({ assistant: entry }) });
   await gateway.request("POST", "/api/v1/billing/grants", { body: { amount: "3" } });
   const client = await gateway.connect();
   const sessions = await Promise.all(Array.from({ length: 12 }, () => client.createSession("assistant", { name: "Named" })));
@@ -58,7 +58,7 @@ test("requests that an overloaded endpoint rejects neither cost credits nor leav
   // The balance covers one request.
   const pricing = { reserve: "0.1", outputTokens: "1" };
   const entry = { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m", outputTokens: 1000, pricing } as const;
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ assistant: entry }) });
+  const gateway = await useGateway({ catalogue: new AgentCatalogue({ assistant: entry }) });
   await gateway.request("POST", "/api/v1/billing/grants", { body: { amount: "1" } });
   const client = await gateway.connect();
   const sessionId = await client.createSession("assistant", { name: "Named" });
@@ -72,7 +72,7 @@ test("a request is not sent if the balance does not cover writing its input to t
   const endpoint = await startEndpoint("openai", () => ({ steps: [{ text: "Done." }] }));
   const pricing = { reserve: "1", inputTokens: "0.001", cacheWriteTokens: "1000" };
   const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m", pricing } });
-  const gateway = await startTestGateway({ catalogue });
+  const gateway = await useGateway({ catalogue });
   await gateway.request("POST", "/api/v1/billing/grants", { body: { amount: "5" } });
   const client = await gateway.connect();
   const sessionId = await client.createSession("assistant", { name: "Named" });

@@ -10,6 +10,7 @@ import { Layout } from "../../core/storage/layout.ts";
 import { fileSystemTime } from "../../files/workspace/earlier-state.ts";
 import { Work } from "../../files/workspace/testing/work.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../test/fixtures/test-client.ts";
 
@@ -61,7 +62,7 @@ test.each([false, true])("a folder that a turn no longer ignores stays, and new 
 });
 
 test("a file that was deleted, and created again while it was ignored, stays", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await run(work, "mkdir data; echo one > data/a");
   await run(work, "rm data/a; echo data/ > .gitignore");
   await run(work, "echo two > data/a");
@@ -70,7 +71,7 @@ test("a file that was deleted, and created again while it was ignored, stays", a
 });
 
 test("files without a version stay when a turn has moved them, and versioned ones return", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await run(work, `${IGNORED}; echo code > app`);
   await work.write("by-hand", "placed");
   const turn = await run(work, "mv data results; mv app main; echo more >> main");
@@ -80,7 +81,7 @@ test("files without a version stay when a turn has moved them, and versioned one
 });
 
 test("a rewind neither deletes nor writes through links, and restores a link that a file has replaced", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await run(work, "mkdir real old; echo real > real/x; echo old > old/x; echo a > a; echo b > b; ln -s b link");
   const turn = await run(work, "mkdir new; echo new > new/x; rm link; echo file > link");
   await run(work, "rm -r new old a; ln -s real new; ln -s real old; ln -s b a");
@@ -122,7 +123,7 @@ test.each([false, true])("modes and links are rewound and forked (after a restar
 });
 
 test("a single version is restored with its mode, in the place of a link, and not in that of other files", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const restore = (path: string, iteration: number, reply: "ack" | "error" = "ack") =>
     work.client.request({ type: "restore_file", sessionId: work.sessionId, path, iteration }, reply);
   await run(work, "mkdir dir other; echo x | tee script dir/x; echo kept > other/x; chmod +x script; ln -s nowhere link");
@@ -135,7 +136,7 @@ test("a single version is restored with its mode, in the place of a link, and no
 });
 
 test("edits after the last turn get a version before a rewind replaces or deletes them", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const { client, sessionId } = work;
   await run(work, "echo one > changed; echo one > deleted");
   const turn = await run(work, "echo two > changed; echo two > created; rm deleted");
@@ -169,14 +170,14 @@ test("what a turn has changed before a crash, without a version, is reported as 
 });
 
 test("a file is reported as left if a file that stays is in its way", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   await run(work, `${IGNORED}; echo file > x; echo file > y`);
   expect(await rewind(work, await run(work, "rm x y; mv data x; mkdir -p y/empty"))).toEqual(["x", "x/a", "x/b"]);
   expect(await filesOf(work)).toEqual({ ".gitignore": "data/", "x/a": "a", "x/b": "b", y: "file" });
 });
 
 test("a file that is too large for a version is moved back, and what remains of it is not deleted", async () => {
-  const work = await Work.begin();
+  const work = await Work.begin(useGateway);
   const size = LIMITS.iterationBytes + 1;
   await work.write("small", "small");
   await work.write("large", "start");

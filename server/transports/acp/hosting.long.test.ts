@@ -6,7 +6,7 @@ import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { CWD, openSession, prompt } from "./testing/acp-gateway.ts";
 import { HostingEditor } from "./testing/hosting-editor.ts";
 import { OfficialClient, type OfficialClientOptions } from "./testing/official-client.ts";
@@ -14,7 +14,7 @@ import { OfficialClient, type OfficialClientOptions } from "./testing/official-c
 async function stage(
   options: OfficialClientOptions,
 ): Promise<{ gateway: TestGateway; editor: OfficialClient; sessionId: string; workspace: string }> {
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry([]) }) });
+  const gateway = await useGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry([]) }) });
   const editor = await OfficialClient.connect(gateway.url, options);
   const sessionId = await openSession(editor, "tester");
   return { gateway, editor, sessionId, workspace: await realpath(`${gateway.dataDir}/sessions/${sessionId}/workspace`) };
@@ -130,7 +130,7 @@ test("an editor that goes away in the middle leaves its turn to the gateway", as
 });
 
 test("MCP servers of the client reach the agent", async () => {
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry([]) }) });
+  const gateway = await useGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry([]) }) });
   const editor = await OfficialClient.connect(gateway.url);
   const server: McpServer = { name: "docs", command: "/usr/bin/docs", args: ["--fast"], env: [{ name: "DOCS_KEY", value: "s3cr3t" }] };
   const { sessionId } = await editor.agent.request(methods.agent.session.new, {

@@ -31,7 +31,7 @@ test("without a token everything but initialize and authenticate asks for one, a
 });
 
 test("a token that is not valid is rejected, and a valid one is taken afterwards", async () => {
-  const { url } = await startTestGateway({ withTokens: true });
+  const { url } = await useGateway({ withTokens: true });
   const client = await RawClient.initialized(url);
   expect(await client.call("authenticate", { methodId: "token", _meta: { token: "rubbish" } })).toMatchObject({
     error: { code: -32000, data: { code: "AUTH_FAILED" } },
@@ -246,7 +246,7 @@ test("a connection ends with its token", async () => {
 });
 
 test("a page of another origin is rejected, and a WebSocket elsewhere as well", async () => {
-  const { url } = await startTestGateway({ withTokens: true, config: { allowedOrigins: ["https://app.example.com"] } });
+  const { url } = await useGateway({ withTokens: true, config: { allowedOrigins: ["https://app.example.com"] } });
   await expect(RawClient.open(url, { token: OWNER, origin: "https://evil.example.com" })).rejects.toThrow("403");
   await RawClient.open(url, { token: OWNER, origin: "https://app.example.com" });
   await expect(RawClient.open(`${url}/elsewhere`, { token: OWNER })).rejects.toThrow("404");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { EnsembleAgent } from "../../../../generated/gateway/types.ts";
 import { docxOf, pdfOf, run } from "../../../files/documents/testing/documents.ts";
-import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { AgentCatalogue } from "../../catalogue.ts";
 import { geminiApi } from "../testing/gemini-api.ts";
 import { callStep } from "../testing/model-session.ts";
@@ -33,7 +33,7 @@ test("each model receives documents in a form that it accepts, also in later tur
     strict: entry("anthropic", strict.url, "claude"),
     local: entry("openai", local.url, "m"),
   };
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue(entries) });
+  const gateway = await useGateway({ catalogue: new AgentCatalogue(entries) });
   await gateway.request("PUT", "/api/v1/credentials/MODEL_KEY", { body: { value: MOCK_KEY } });
   const client = await gateway.connect();
   const attachments = [

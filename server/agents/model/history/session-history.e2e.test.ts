@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { AgentCatalogue } from "../../catalogue.ts";
 import { startEndpoint } from "../testing/start-endpoint.ts";
 
@@ -9,7 +9,7 @@ async function stage(contextTokens: number) {
   const catalogue = new AgentCatalogue({
     assistant: { runtime: "ensemble", api: "ensemble", url: endpoint.url, model: "m", contextTokens },
   });
-  const gateway = await startTestGateway({ catalogue });
+  const gateway = await useGateway({ catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("assistant", { name: "Named" });
   await client.join(sessionId);

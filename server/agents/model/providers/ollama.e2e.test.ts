@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { AgentCatalogue } from "../../catalogue.ts";
 import { findOllama } from "../../ollama.ts";
 import { startOllama } from "../testing/ollama-server.ts";
@@ -27,7 +27,7 @@ test("the context size is that of the loaded model, and until then what the mode
 test("no request exceeds the context that Ollama has at the time, whatever the entry says", async () => {
   const ollama = await startOllama();
   const assistant = { ...(await findOllama(ollama.url)), contextTokens: 100_000, tools: [] };
-  const client = await (await startTestGateway({ catalogue: new AgentCatalogue({ assistant }) })).connect();
+  const client = await (await useGateway({ catalogue: new AgentCatalogue({ assistant }) })).connect();
   const sessionId = await client.createSession("assistant", { name: "Named" });
   await client.join(sessionId);
   const long = "word ".repeat(4_000);

@@ -59,7 +59,7 @@ test("the official client cancels a turn", async () => {
 });
 
 test("two official clients watch one session, and each hears what the other one runs", async () => {
-  const { url } = await startTestGateway();
+  const { url } = await useGateway();
   const [one, two] = [await connect(url), await connect(url)];
   const sessionId = await openSession(one, "echo");
   await two.agent.request(methods.agent.session.load, { sessionId, cwd: CWD, mcpServers: [] });
