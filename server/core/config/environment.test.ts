@@ -361,9 +361,7 @@ test("all problems are reported at once", () => {
 
 test("for any environment, invalid variables are named, and an accepted configuration is safe", () => {
   const odd = ["true", "1", "0.0.0.0", "https://a.example", "http://a.example/x?y#z", "*", "[", "//", "http:", "\0", "\ud800", "__proto__"];
-  // Generating a URL takes longer than reading a configuration.
-  const urls = fc.sample(fc.webUrl(), 200);
-  const wild = fc.oneof(fc.constantFrom(...odd), fc.string({ unit: "binary" }), fc.constantFrom(...urls));
+  const wild = fc.oneof(fc.constantFrom(...odd), fc.string({ unit: "binary" }), fc.webUrl());
   const values = Object.entries(FINE).map(([name, fine]) => {
     const value = fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...fine) }, { weight: 1, arbitrary: wild });
     return [name, value] as const;

@@ -83,7 +83,7 @@ test("every link of every page leads somewhere, down to the heading", async () =
   };
   const statuses = new Map<string, number>();
   const statusOf = async (path: string) => {
-    const found = statuses.get(path) ?? (await gateway.request("HEAD", path)).status;
+    const found = statuses.get(path) ?? (await gateway.request("GET", path)).status;
     statuses.set(path, found);
     return found;
   };
