@@ -53,7 +53,7 @@ test("each gateway finds what was written at another; a text is embedded once, a
 });
 
 test("after an import, each member gets the answers of the single gateway", async () => {
-  const { gateway, converse, call } = await startSearchedGateway();
+  const { gateway, converse, call } = await startSearchedGateway({ isPrivate: true });
   await gateway.connect("acme~ben");
   const { sessionId } = await converse(["A heron\0 flies", "全文搜索引擎"], { name: "Birds" });
   await call("POST", `/sessions/${sessionId}/fork`, { name: "Herons" });

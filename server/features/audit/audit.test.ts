@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { AuditPage } from "../../../generated/gateway/types.ts";
 import { changeRows, registryPath } from "../../test/fixtures/disk-state.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ADA = "acme~ada";
 
@@ -45,14 +45,14 @@ async function next(gateway: TestGateway, position: string): Promise<string> {
 }
 
 test("a position of the time before a restored backup is recognized, although its number exists again", async () => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ada = await gateway.connect(ADA);
   for (let count = 0; count < 3; count++) await ada.createSession("echo");
   const second = await next(gateway, "1");
   const third = await next(gateway, second);
   expect([second, third]).toEqual([expect.stringMatching(/^2:/), expect.stringMatching(/^3:/)]);
   // A backup with two entries was restored, and two more were added since.
-  const registry = registryPath(gateway.dataDir, "acme");
+  const registry = registryPath(gateway.dataDir, gateway.tenantId("acme"));
   changeRows(registry, "UPDATE journal SET id = '019ce1ae-5c40-7a3b-9d2e-4f6a8b1c3d5' || (sequence % 10) WHERE sequence > 2");
   expect(await next(gateway, third)).toBe("COMPACTED");
   expect(await next(gateway, second)).toMatch(/^3:/);

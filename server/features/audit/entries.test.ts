@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { changeRows, readRows, registryPath } from "../../test/fixtures/disk-state.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ADA = "acme~ada";
@@ -17,7 +18,7 @@ interface Row {
 }
 
 const entries = (gateway: TestGateway, tenantId = "acme") =>
-  readRows<Row>(registryPath(gateway.dataDir, tenantId), "SELECT * FROM journal ORDER BY sequence");
+  readRows<Row>(registryPath(gateway.dataDir, gateway.tenantId(tenantId)), "SELECT * FROM journal ORDER BY sequence");
 const typesOf = (rows: readonly Row[]) => rows.map(({ type }) => type);
 
 async function post(gateway: TestGateway, path: string, body: unknown = {}, headers = {}, token = ADA): Promise<Record<string, string>> {
@@ -27,7 +28,7 @@ async function post(gateway: TestGateway, path: string, body: unknown = {}, head
 
 test("the life of a session is in the journal, without what people and agents wrote", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const { id } = await post(gateway, "/sessions", { agentType: "scripted", name: "TOP SECRET" }, { "x-request-id": "mine" });
   const client = await gateway.connect(ADA);
   await client.join(String(id));
@@ -54,7 +55,7 @@ test("the life of a session is in the journal, without what people and agents wr
 
 test("events that were not yet in the registry are recorded before the deletion of their session, and only once", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const client = await gateway.connect(ADA);
   const id = await client.createSession("scripted");
   await client.join(id);
@@ -74,7 +75,7 @@ test("events that were not yet in the registry are recorded before the deletion 
 
 test("who guides and stops a turn, and who changes, moves or withdraws queued ones, is in the journal", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const [ada, bob] = [await gateway.connect(ADA), await gateway.connect("acme~bob")];
   const sessionId = await ada.createSession("scripted");
   await ada.join(sessionId);
@@ -110,7 +111,7 @@ test("who guides and stops a turn, and who changes, moves or withdraws queued on
 
 test("a fork does not repeat the entries of the original", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const client = await gateway.connect(ADA);
   const id = await client.createSession("scripted");
   await client.join(id);
@@ -129,7 +130,7 @@ test("a fork does not repeat the entries of the original", async () => {
 });
 
 test.each(["/sessions", "/files"])("POST %s stores its change and its answer together, or neither", async (path) => {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const headers = { "idempotency-key": "key" };
   const send = async () => {
     if (path === "/sessions") return (await post(gateway, path, { agentType: "echo" }, headers))["status"];
@@ -143,7 +144,7 @@ test.each(["/sessions", "/files"])("POST %s stores its change and its answer tog
     return String(response.status);
   };
   await gateway.connect(ADA);
-  const registry = registryPath(gateway.dataDir, "acme");
+  const registry = registryPath(gateway.dataDir, gateway.tenantId("acme"));
   const before = entries(gateway).length;
   changeRows(registry, "CREATE TRIGGER broken BEFORE UPDATE ON idempotent_requests BEGIN SELECT RAISE(ABORT, 'no'); END");
   expect(await send()).toBe("500");

@@ -4,7 +4,7 @@ import type { AuditEntry, AuditPage, JournalEntry, JournalPage } from "../../../
 import { csvCell } from "../../core/util/csv-cell.ts";
 import { changeRows, registryPath } from "../../test/fixtures/disk-state.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const ADA = "acme~ada";
 const BOB = "acme~bob";
@@ -15,7 +15,7 @@ async function get<Body>(gateway: TestGateway, path: string, token = ADA): Promi
 
 /** A tenant with an owner, a member and some sessions. */
 async function tenantWith(sessions: number): Promise<TestGateway> {
-  const gateway = await startTestGateway({ withTokens: true });
+  const gateway = await useGateway({ withTokens: true });
   const ada = await gateway.connect(ADA);
   await gateway.connect(BOB);
   for (let index = 0; index < sessions; index++) await ada.createSession("echo");
@@ -37,7 +37,7 @@ test("pages contain every entry once, in both orders, also if old entries were r
   const forwards = await everyPage(gateway, "order=oldest&limit=3");
   expect(forwards.map(({ sequence }) => sequence)).toEqual(forwards.map((_, index) => index + 1));
   expect((await everyPage(gateway, "limit=2")).toReversed()).toEqual(forwards);
-  changeRows(registryPath(gateway.dataDir, "acme"), "DELETE FROM journal WHERE sequence < 4");
+  changeRows(registryPath(gateway.dataDir, gateway.tenantId("acme")), "DELETE FROM journal WHERE sequence < 4");
   expect(await everyPage(gateway, "order=oldest&limit=3")).toEqual(forwards.slice(3));
   expect((await everyPage(gateway, "limit=3")).toReversed()).toEqual(forwards.slice(3));
 });
@@ -105,7 +105,7 @@ test("a stream sends new entries, and continues after Last-Event-ID without a ga
     [5, "session.created"],
     [6, "session.created"],
   ]);
-  changeRows(registryPath(gateway.dataDir, "acme"), "DELETE FROM journal WHERE sequence < 5");
+  changeRows(registryPath(gateway.dataDir, gateway.tenantId("acme")), "DELETE FROM journal WHERE sequence < 5");
   expect(await eventsOf(gateway, 0, { "last-event-id": "3" }, async () => undefined)).toMatchObject({ code: "COMPACTED" });
   expect(await eventsOf(gateway, 2, { "last-event-id": "4" }, async () => undefined)).toHaveLength(2);
   // As after a restored backup: the client may lack any of the entries that exist.

@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { dueAt } from "./catch-up.ts";
 import { cronSchedule, isTimeZone } from "./cron-schedule.ts";
 import { lastSlots, nextSlot, nextSlots, type Timetable } from "./schedule.ts";
+
+const sample = useSample();
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
@@ -77,9 +80,9 @@ function walk(minutes: Field, hours: Field, zone: string, from: number, until: n
   return times;
 }
 
-test.each([1, 2, 3, 4, 5, 6])("random patterns run when the clock of the zone says so, also when it changes (seed %i)", (seed) => {
-  const random = randomFrom(seed);
-  for (let round = 0; round < 12; round++) {
+test("random patterns run when the clock of the zone says so, also when it changes", () => {
+  const random = randomFrom(sample.seed + 1);
+  for (let round = 0; round < sample.size(15, 100); round++) {
     const [zone, around] = CHANGES[Math.floor(random() * CHANGES.length)] ?? ["UTC", "2026-01-01T00:00Z"];
     const minutes = randomField(random, 0, 59);
     const hours = randomField(random, 0, 23);

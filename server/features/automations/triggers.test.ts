@@ -44,7 +44,7 @@ test.each([
 });
 
 test("an event starts a run with its data, and a chain of automations does not return to one of them", async () => {
-  const acme = await AutomatedGateway.start({ isPrivate: true });
+  const acme = await AutomatedGateway.start();
   const { agents, watcher } = acme;
   const fields = { prompt: "{{event.type}} {{event.data.turnId}}", triggers: [{ type: "event", types: ["turn.completed"] }] };
   const both = [await acme.create(fields), await acme.create(fields)];

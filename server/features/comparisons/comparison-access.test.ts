@@ -2,12 +2,12 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { Comparison, SessionPage } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { SessionForker } from "../../sessions/session-forker.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { comparisonClient } from "./testing/test-comparisons.ts";
 
 async function start() {
   const catalogue = new AgentCatalogue({ priced: { runtime: "demo", script: "echo", pricing: { reserve: "5", turn: "1" } } });
-  const gateway = await startTestGateway({ catalogue, withTokens: true, config: { creditGrants: "tenant" } });
+  const gateway = await useGateway({ catalogue, withTokens: true, config: { creditGrants: "tenant" } });
   const [ada, ben] = [comparisonClient(gateway, "acme~ada"), comparisonClient(gateway, "acme~ben")];
   return { ada, ben, origin: (await ada.post("/sessions", { agentType: "echo" })).id };
 }

@@ -2,13 +2,13 @@ import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEvent, Import } from "../../../generated/gateway/types.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { archiveOf, lines, tenantOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 /** A gateway with the owner `ada` and the member `cy`. */
-async function started(now = Date.now) {
-  const gateway = await startTestGateway({ withTokens: true, now });
+async function started(now?: () => number) {
+  const gateway = await useGateway({ withTokens: true, ...(now && { now }) });
   const owner = await gateway.connect("acme~ada");
   await gateway.connect("acme~cy");
   const setRole = (role: string) => owner.request({ type: "manage_members", action: "set_role", userId: "cy", role }, "member_list");

@@ -6,14 +6,13 @@ import { pack } from "tar-stream";
 import { expect, test } from "vitest";
 import { commitFiles, createRepository, git, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { zipOf } from "../skills/testing/skill-uploads.ts";
 import { matchingRepository } from "./matching-repository.ts";
 import { assistant, claudeLog, LOGIN_FIX, toolUse, user } from "./testing/agent-logs.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 test("a developer imports their history, finds the session that touched a file by its path, and continues it", async () => {
-  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  const gateway = await useGateway({ catalogue: shellAgents() });
   const [ada, socket] = [new TransferClient(gateway), await gateway.connect()];
   const turn = (id: string, text: string) => socket.join(id).then(() => socket.runTurn(id, text));
   const location = await createRepository();

@@ -9,14 +9,13 @@ import { STORED_LFS_CONTENT } from "../../sessions/git/checkpoint-store.ts";
 import { sh } from "../../sessions/restoring/testing/git-work.ts";
 import { createRepository, GitServer, git, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { archiveOf, type Entries, entriesOf, lines, sessionOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 const STATE = "git status --porcelain; git log --format=%H; git ls-files --stage; readlink link; ./run.sh; cat .env";
 
 async function started(withTokens = false) {
-  const gateway = await startTestGateway({ withTokens, catalogue: shellAgents(), env: { INTEGRATION_NETWORKS: "127.0.0.1/32" } });
+  const gateway = await useGateway({ withTokens, catalogue: shellAgents(), config: { integrationNetworks: ["127.0.0.1"] } });
   const socket = await gateway.connect(withTokens ? "acme~ada" : undefined);
   const shell = (id: string, command: string) => socket.join(id).then(() => runShell(socket, id, command));
   return { gateway, shell, ada: new TransferClient(gateway) };

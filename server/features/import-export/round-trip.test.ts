@@ -5,6 +5,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Automation, DurableEvent, Export, Session } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/layout.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { formOf, skillText } from "../skills/testing/skill-uploads.ts";
 import { archiveOf, entriesOf, sessionOf, sha256 } from "./testing/archives.ts";
@@ -14,7 +15,7 @@ const BINARY = Buffer.from([0, 255, 1, 254]);
 
 async function started() {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   return { agents, gateway, ada: new TransferClient(gateway), socket: await gateway.connect("acme~ada") };
 }
 
@@ -209,7 +210,7 @@ test("a damaged database costs only its session, and lost content only its file"
   const [damaged] = [await socket.createSession("echo"), await socket.createSession("echo")];
   await write(join(gateway.dataDir, "sessions", damaged, "session.db"), "not a database".repeat(100));
   await ada.upload("lost", "lost.txt");
-  await rm(new Layout(gateway.dataDir).object("acme", sha256("lost")));
+  await rm(new Layout(gateway.dataDir).object(gateway.tenantId("acme"), sha256("lost")));
   const exported = await ada.export();
   expect(countsOf(exported)).toEqual({ sessions: "1 done, 1 failed", files: "1 failed" });
   expect(exported.problems).toEqual([

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import type { Integration, ProblemDetails } from "../../../generated/gateway/types.ts";
 import { modelValidator } from "../../../spec/test/reference-validators.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../test/fixtures/mock-github.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const GITHUB = "/api/v1/integrations/github";
@@ -51,7 +52,7 @@ test("a service is connected with a token that it accepts, shown without it, and
 
 test("a wrong connection is rejected with the field that is wrong, and changes nothing", async () => {
   const github = await MockGithub.start();
-  const gateway = await startTestGateway(NETWORKS);
+  const gateway = await useGateway(NETWORKS);
   const url = github.apiUrl;
   expect((await call(gateway, "PUT", GITHUB, { body: { token: GITHUB_TOKEN, url } })).status).toBe(200);
   const { body: before } = await call(gateway, "GET", GITHUB);
@@ -73,7 +74,7 @@ test("a wrong connection is rejected with the field that is wrong, and changes n
 
 test("a service in a private network is asked only if the operator permits the network", async () => {
   const github = await MockGithub.start();
-  const gateway = await startTestGateway({ config: { integrationNetworks: [] } });
+  const gateway = await useGateway({ config: { integrationNetworks: [] } });
   const { body } = await call(gateway, "PUT", GITHUB, { body: { token: GITHUB_TOKEN, url: github.apiUrl } });
   expect(body).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/url" }] });
   expect(body.detail).toContain("INTEGRATION_NETWORKS");
@@ -85,7 +86,7 @@ test.each([
   ["linear", { token: "lin_api_1" }],
 ])("a forbidden address of %s is an invalid field, and no reason to retry", async (service, secrets) => {
   const other = await MockGithub.start();
-  const gateway = await startTestGateway({ config: { integrationNetworks: [] } });
+  const gateway = await useGateway({ config: { integrationNetworks: [] } });
   const sent = { ...secrets, url: other.apiUrl, agentType: "echo" };
   const { body } = await call(gateway, "PUT", `/api/v1/integrations/${service}`, { body: sent });
   expect(body).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/url" }] });

@@ -12,7 +12,7 @@ const STEP = { tenantId: "acme", loaded: [], applied: [], unavailable: [], upTo:
 test("an index that is lost, damaged, of another version or ahead of the journal is rebuilt while the gateway runs", async () => {
   const log: string[] = [];
   const { gateway, prompts, converse } = await startSearchedGateway({ logLevel: "warn", logTo: (line) => log.push(line) });
-  const path = new Layout(gateway.dataDir).searchIndex("acme");
+  const path = new Layout(gateway.dataDir).searchIndex(gateway.tenantId("acme"));
   await converse(["heron"]);
   const accidents: Record<string, () => unknown> = {
     lost: () => rmSync(path),
@@ -35,7 +35,7 @@ test("an index that is lost, damaged, of another version or ahead of the journal
 });
 
 test("sessions that the journal does not mention are indexed, and a damaged one does not hold up the others", async () => {
-  const first = await startSearchedGateway();
+  const first = await startSearchedGateway({ isPrivate: true });
   const { dataDir } = first.gateway;
   const layout = new Layout(dataDir);
   const damaged = await first.converse(["heron damaged"]);
@@ -51,24 +51,24 @@ test("a file whose content is lost is found by its name, and does not hold up th
   const { gateway, search } = await startSearchedGateway();
   const client = new TransferClient(gateway);
   await client.upload("heron lost", "first.txt");
-  rmSync(new Layout(gateway.dataDir).objects("acme"), { recursive: true });
+  rmSync(new Layout(gateway.dataDir).objects(gateway.tenantId("acme")), { recursive: true });
   await client.upload("heron kept", "second.txt");
   expect([(await search("txt", { type: "file" })).total, (await search("heron")).total]).toEqual([2, 1]);
 });
 
 test("a deletion just before a shutdown leaves the index after the next start, without a search", async () => {
-  const first = await startSearchedGateway();
+  const first = await startSearchedGateway({ isPrivate: true });
   const { dataDir } = first.gateway;
   const { sessionId } = await first.converse(["heron"]);
   await first.prompts("heron");
   await first.call("DELETE", `/sessions/${sessionId}`);
   await first.gateway.close();
   await startSearchedGateway({ dataDir });
-  await expect.poll(() => indexBytes(dataDir).includes("heron"), PATIENT).toBe(false);
+  await expect.poll(() => indexBytes(first.gateway).includes("heron"), PATIENT).toBe(false);
 });
 
 test("a step adds no messages to a full disk, waits for a copy to end, and creates nothing for a removed tenant", async () => {
-  const { gateway, converse } = await startSearchedGateway();
+  const { gateway, converse } = await startSearchedGateway({ isPrivate: true });
   const layout = new Layout(gateway.dataDir);
   await converse(["heron"]);
   await gateway.close();
@@ -88,7 +88,7 @@ test("a step adds no messages to a full disk, waits for a copy to end, and creat
 });
 
 test("a session that changes after its events were applied stays pending until the new ones are applied too", async () => {
-  const { gateway, converse } = await startSearchedGateway();
+  const { gateway, converse } = await startSearchedGateway({ isPrivate: true });
   const layout = new Layout(gateway.dataDir);
   const { sessionId } = await converse(["heron"]);
   await gateway.close();
@@ -106,7 +106,7 @@ test("an index of an older format is rebuilt without embedding its texts again",
   const { gateway, prompts, converse } = await startSearchedGateway({
     config: { embedding: { url: model.url, model: "small", apiKey: "key" } },
   });
-  const path = new Layout(gateway.dataDir).searchIndex("acme");
+  const path = new Layout(gateway.dataDir).searchIndex(gateway.tenantId("acme"));
   await converse(["My car is broken"]);
   await expect.poll(() => prompts("automobile"), PATIENT).toEqual(["My car is broken"]);
   model.texts = [];

@@ -14,7 +14,7 @@ const typesOf = ({ items }: SearchPage) => [...new Set(items.map(({ type }) => t
 test("a turn is found as soon as it has ended, with its session, author and marks, page by page", async () => {
   const { gateway, search, converse, suggest } = await startSearchedGateway();
   const { sessionId, turnIds } = await converse(["Why is the Café closed?"], { name: "Opening hours" });
-  expect(existsSync(new Layout(gateway.dataDir).searchIndex("acme"))).toBe(false);
+  expect(existsSync(new Layout(gateway.dataDir).searchIndex(gateway.tenantId("acme")))).toBe(false);
   const { items, ...page } = await search("cafe clo");
   expect(items.map(({ role }) => role)).toEqual(["agent", "user"]);
   expect(items[1]).toMatchObject({ type: "message", subject: `sessions/${sessionId}`, sessionId, turnId: turnIds[0], userId: "ada" });
@@ -88,10 +88,10 @@ test("forks share their messages, rewinds and deletions remove them, and deleted
   expect((await search("quagga")).items.map(({ title }) => bracketed(title))).toEqual(["Savanna", "Savanna"]);
   expect([(await search("copy")).total, (await search("savanna")).total]).toEqual([0, 1]);
 
-  expect(indexBytes(gateway.dataDir)).toContain("okapi");
+  expect(indexBytes(gateway)).toContain("okapi");
   await call("DELETE", `/sessions/${sessionId}`);
   // Without a further search.
-  await expect.poll(() => indexBytes(gateway.dataDir).includes("okapi"), PATIENT).toBe(false);
+  await expect.poll(() => indexBytes(gateway).includes("okapi"), PATIENT).toBe(false);
   expect(await prompts("zebra")).toEqual(["[zebra] quagga", "[zebra] crossing"]);
   expect(await suggest("oka")).toEqual([]);
 });
@@ -193,5 +193,5 @@ test("commands, errors and changed paths are found by those who see the session,
 
   await call("POST", `/sessions/${sessionId}/rewind`, { turnId });
   expect([await found("rate.js"), await found("ENOSPC"), await found("notes.md")]).toEqual([[], [], []]);
-  expect(indexBytes(gateway.dataDir)).not.toContain("enospc");
+  expect(indexBytes(gateway)).not.toContain("enospc");
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { until } from "../../test/fixtures/concordance-process.ts";
+import { ConcordanceCluster, until } from "../../test/fixtures/concordance-process.ts";
 import { useSharedStore } from "./testing/shared-store.ts";
 import { refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
@@ -12,9 +12,9 @@ const store = useSharedStore();
 const started = () => testConfiguration(store.addresses);
 const newCaller = (userId = "ada") => testCaller(userId, store.tenantId);
 
-// First, because it counts the revisions of the whole store.
 test("lists come in pages by key, with a revision that nothing of them is newer than, and take no cursor that is none", async () => {
-  const { service } = await started();
+  // It counts the revisions of the whole store.
+  const { service } = await testConfiguration((await ConcordanceCluster.start(1)).addresses);
   const caller = newCaller();
   const keys = ["a", "ab", "abc", "b", "ü", "😀"];
   const { revision: before } = await service.list({ scope: "user", prefix: "", limit: 1 }, caller);

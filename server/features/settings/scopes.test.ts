@@ -2,10 +2,13 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { SCALARS as STORE } from "../../../generated/concordance/scalars.ts";
 import type { ConfigScope, Role } from "../../../generated/gateway/types.ts";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { Member } from "../../core/request/membership.ts";
 import { devicesNamespace, projectsNamespace } from "./namespaces.ts";
 import { type ConfigTarget, locate, mustBeWritable } from "./scopes.ts";
+
+const sample = useSample();
 
 const SESSION = "3f2b8c1e-6a4d-4f0a-9b7c-2d1e5a6b7c8d";
 
@@ -74,7 +77,7 @@ test("no two owners share a namespace, none covers another one's, and every one 
       owners.set(namespace, owner);
       expect([projectsNamespace(tenantId), devicesNamespace(tenantId, userId)]).not.toContain(namespace);
     }),
-    { numRuns: 5000 },
+    sample.runs(500, 5000),
   );
   for (const namespace of owners.keys()) {
     const segments = namespace.split("/");

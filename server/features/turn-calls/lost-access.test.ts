@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { answer, run, token } from "./testing/run-turn.ts";
 
 const OPTIONS = [{ optionId: "yes", name: "Yes", kind: "allow_once" }] as const;
 
 test("a deleted API key ends a call and an AG-UI run with that cause, and its policy allows nothing more", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const permissions = ["session:read", "session:write"];
   const created = await gateway.request("POST", "/api/v1/api-keys", { token, body: { name: "Script", permissions } });
   const { key, id } = (await created.json()) as { key: string; id: string };

@@ -194,7 +194,7 @@ test("the time limit stops the running turn", async () => {
 
 test("a call continues without its client, and requests with its key wait for the same result", async () => {
   const agents = new ScriptedAgents();
-  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue });
+  const gateway = await useGateway({ withTokens: true, catalogue: agents.catalogue });
   const body = { ...GO, outputSchema: COUNT, permissions: "allow" } as const;
   const leaving = new AbortController();
   const headers = { ...KEY, "content-type": "application/json", authorization: `Bearer ${token}` };

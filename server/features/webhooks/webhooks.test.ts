@@ -2,13 +2,13 @@ import { Webhook as Verifier } from "standardwebhooks";
 import { expect, test } from "vitest";
 import type { JournalEntry, WebhookDelivery, WebhookDeliveryPage, WebhookWithSecret } from "../../../generated/gateway/types.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
+import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { accept, answerWith, Endpoint, type ReceivedDelivery } from "./testing/endpoint.ts";
 
 const WEBHOOKS = "/api/v1/webhooks";
 
 const start = (now?: () => number) =>
-  startTestGateway({ withTokens: true, config: { webhookNetworks: ["127.0.0.1"] }, ...(now === undefined ? {} : { now }) });
+  useGateway({ withTokens: true, config: { webhookNetworks: ["127.0.0.1"] }, ...(now === undefined ? {} : { now }) });
 
 async function call<Body = Record<string, unknown>>(
   gateway: TestGateway,
@@ -52,7 +52,12 @@ test("an endpoint receives the entries that it asked for, signed, and no others"
   const received = await endpoint.receive(2);
   const entries = received.map((delivery) => verified(webhook.secret, delivery));
   expect(entries.map(({ type }) => type)).toEqual(["session.created", "api_key.created"]);
-  expect(entries[0]).toMatchObject({ specversion: "1.0", source: "/tenants/acme", subject: `sessions/${sessionId}`, actor: "user:ada" });
+  expect(entries[0]).toMatchObject({
+    specversion: "1.0",
+    source: `/tenants/${gateway.tenantId("acme")}`,
+    subject: `sessions/${sessionId}`,
+    actor: "user:ada",
+  });
   expect(entries[0]).not.toHaveProperty("address");
   expect(received[0]?.headers).toMatchObject({
     "content-type": "application/cloudevents+json; charset=utf-8",

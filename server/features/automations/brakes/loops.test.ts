@@ -20,7 +20,7 @@ test.each([
   ["its own session", { session: "own" }],
   ["steps", { steps: [{ type: "agent", name: "only", prompt: "Go" }] }],
 ])("an automation with %s is not started by its own runs, sessions, turns and notifications", async (_, fields) => {
-  const acme = await AutomatedGateway.start({ isPrivate: true });
+  const acme = await AutomatedGateway.start();
   const types = ["automation_run.", "session.", "turn.", "notification.", "credits."];
   const { id } = await acme.create({ ...fields, report: "always", triggers: [{ type: "event", types }] });
   for (const fails of [true, false]) {

@@ -71,9 +71,9 @@ export class AutomatedGateway {
     return turn.input.text;
   }
 
-  /** Waits until the automations have seen all entries of the journal. Needs `isPrivate`. */
+  /** Waits until the automations have seen all entries of the journal. */
   async journalRead(): Promise<void> {
-    const registry = new Database(new Layout(this.gateway.dataDir).registry("acme"), { readonly: true });
+    const registry = new Database(new Layout(this.gateway.dataDir).registry(this.gateway.tenantId("acme")), { readonly: true });
     const unread = "SELECT count(*) FROM journal WHERE sequence > (SELECT sequence FROM journal_readers WHERE name = 'automations')";
     try {
       await expect.poll(() => registry.prepare(unread).pluck().get()).toBe(0);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { range, useSample } from "../../../../scripts/test/sample.ts";
 import { seededRandom } from "../../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { zipOf } from "../../skills/testing/skill-uploads.ts";
@@ -13,6 +14,8 @@ import { ARCHIVE_LIMITS, type ArchiveLimits, pathDefect } from "./archive-format
 import { eachLine, PIECE_BYTES } from "./file-pieces.ts";
 import { ZipReader } from "./zip-reader.ts";
 import { ZipWriter } from "./zip-writer.ts";
+
+const sample = useSample();
 
 async function written(fill: (zip: ZipWriter) => void, limits: Partial<ArchiveLimits> = {}): Promise<Buffer> {
   const path = join(await temporaryFolder(), "a.zip");
@@ -97,9 +100,9 @@ test.each([2000, 9 * 1024 * 1024])("an entry that is larger than the %i bytes th
 test("a changed byte is reported or changes no content, wherever it is", async () => {
   const texts = { a: "first ".repeat(50), b: "second" };
   const archive = await zipOf({ a: texts.a, b: { content: texts.b, mode: 0o100644 } });
-  const [random, folder] = [seededRandom(1), await temporaryFolder()];
+  const [random, folder] = [seededRandom(sample.seed), await temporaryFolder()];
   const intact = Object.values(texts).map(sha256);
-  for (let at = 0; at < archive.length; at++) {
+  for (const at of sample.oneIn(4, range(0, archive.length))) {
     const changed = Buffer.from(archive);
     changed[at] = (archive[at] ?? 0) ^ (1 + random(255));
     const found = await read(changed, {}, folder).catch((error: unknown) => ({ all: messageOf(error) }));
@@ -110,7 +113,7 @@ test("a changed byte is reported or changes no content, wherever it is", async (
 test("a path without a defect stays in its folder", () => {
   const paths = fc.array(fc.constantFrom("a", ".", "..", "/", "\\", "C:", "\0", " "), { maxLength: 8 }).map((parts) => parts.join(""));
   const stays = (path: string) => pathDefect(path) !== null || join("/folder", path) === `/folder/${path}`;
-  fc.assert(fc.property(paths, stays), { seed: 1, numRuns: 2000 });
+  fc.assert(fc.property(paths, stays), sample.runs(500, 2000));
   expect(pathDefect("a/..b/.c")).toBeNull();
 });
 

@@ -1,18 +1,23 @@
 import { createHmac } from "node:crypto";
 import { expect, test } from "vitest";
 import type { Session } from "../../../../generated/gateway/types.ts";
-import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { type Config } from "../../../core/config/environment.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
+import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { BOT, MockLinear } from "./testing/mock-linear.ts";
 
 const ADA = "acme~ada";
 const SECRET = "linear-secret";
 
-async function start(body: object = {}): Promise<{ gateway: TestGateway; linear: MockLinear }> {
+/** Links to sessions need the public address, and with it a private gateway. */
+const WITH_LINKS = { publicUrl: "https://gateway.example/" };
+
+async function start(body: object = {}, settings: Partial<Config> = {}): Promise<{ gateway: TestGateway; linear: MockLinear }> {
   const linear = await MockLinear.start();
   linear.addPerson("ada", "ada@example.com");
   linear.addPerson("eve", "eve@elsewhere.example");
-  const config = { integrationNetworks: ["127.0.0.1"], publicUrl: "https://gateway.example/" };
-  const gateway = await startTestGateway({ withTokens: true, config });
+  const config = { integrationNetworks: ["127.0.0.1"], ...settings };
+  const gateway = await useGateway({ withTokens: true, config });
   const response = await connect(gateway, linear, body);
   expect(response.status, await response.clone().text()).toBe(200);
   return { gateway, linear };
@@ -28,7 +33,7 @@ function report(gateway: TestGateway, type: string, data: object, { secret = SEC
   const body = JSON.stringify({ action: "update", type, data, webhookTimestamp: Date.now() - age });
   const signature = createHmac("sha256", secret).update(body).digest("hex");
   const headers = { "content-type": "application/json", "linear-signature": signature };
-  return fetch(`${gateway.url}/hooks/linear/acme`, { method: "POST", headers, body });
+  return fetch(`${gateway.url}/hooks/linear/${gateway.tenantId("acme")}`, { method: "POST", headers, body });
 }
 
 async function sessionsOf(gateway: TestGateway): Promise<Session[]> {
@@ -36,7 +41,7 @@ async function sessionsOf(gateway: TestGateway): Promise<Session[]> {
 }
 
 test("an assigned issue starts a session, whose state and answers follow into it, and comments are turns", async () => {
-  const { gateway, linear } = await start({ workingState: "in progress", doneState: "In Review" });
+  const { gateway, linear } = await start({ workingState: "in progress", doneState: "In Review" }, WITH_LINKS);
   const issue = linear.create("eve", "Fix the door", { description: "It squeaks." });
   linear.comment("eve", issue, "Since Monday.");
   linear.assign("ada", issue);
@@ -59,7 +64,7 @@ test("an issue with the label is found without webhooks, others are not", async 
   linear.addPerson("ada", "ada@example.com");
   const labelled = linear.create("ada", "With label", { labels: { nodes: [{ id: "l1", name: "Agent" }] } });
   const other = linear.create("ada", "Without label");
-  const gateway = await startTestGateway({ withTokens: true, config: { integrationNetworks: ["127.0.0.1"] } });
+  const gateway = await useGateway({ withTokens: true, config: { integrationNetworks: ["127.0.0.1"] } });
   expect((await connect(gateway, linear, { label: "Agent", signingSecret: undefined })).status).toBe(200);
   await linear.changes.until(() => linear.answersIn(labelled).length === 1);
   expect(linear.answersIn(other)).toEqual([]);
@@ -121,7 +126,7 @@ test.each(["assignment", "label"])("a repeated %s is one more turn, with what wa
 });
 
 test.each(["done", "canceled", "duplicate"])("a comment on an issue that is %s neither moves it nor starts a session", async (state) => {
-  const { gateway, linear } = await start({ workingState: "In Progress", doneState: "In Review" });
+  const { gateway, linear } = await start({ workingState: "In Progress", doneState: "In Review" }, WITH_LINKS);
   const [issue, unseen] = [linear.create("ada", "Door"), linear.create("ada", "Window")];
   linear.assign("ada", issue);
   await report(gateway, "Issue", { id: issue.id });
@@ -140,7 +145,7 @@ test.each(["done", "canceled", "duplicate"])("a comment on an issue that is %s n
 });
 
 test("a question is answered by a comment, a permission only in the console", async () => {
-  const { gateway, linear } = await start({ agentType: "coding-agent" });
+  const { gateway, linear } = await start({ agentType: "coding-agent" }, WITH_LINKS);
   const issue = linear.create("ada", "greet");
   linear.assign("ada", issue);
   await report(gateway, "Issue", { id: issue.id });

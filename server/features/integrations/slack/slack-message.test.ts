@@ -1,9 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../../../scripts/test/sample.ts";
 import type { Post } from "../conversations/post.ts";
 import { plainMessages } from "./plain-messages.ts";
 import { type SlackMessage, slackMessages } from "./slack-message.ts";
 import { mentionsIn, messageError } from "./testing/message-rules.ts";
+
+const sample = useSample();
 
 const CONTEXT = { author: "<!here>", url: "https://gateway.example/s/1" };
 const answer = (markdown: string): Post => ({ kind: "answer", markdown, isComplete: true, activity: null, runningTurn: "t1" });
@@ -33,7 +36,7 @@ test("Slack accepts every post, formatted and plain, and none mentions anybody",
       }
     }
   });
-  await fc.assert(property, { numRuns: 100, examples: [["- \n- a"], ["@here".repeat(1500)], ["&".repeat(5000)], ["[a]: b"]] });
+  await fc.assert(property, { ...sample.runs(20, 100), examples: [["- \n- a"], ["@here".repeat(1500)], ["&".repeat(5000)], ["[a]: b"]] });
 });
 
 test("plain messages have the whole text, the addresses of links and the numbers of lists", async () => {

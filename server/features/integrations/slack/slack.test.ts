@@ -143,7 +143,7 @@ test("Slack can replace the connection at any time", async () => {
 
 test("signed requests work without Socket Mode, and no others", async () => {
   const { gateway, slack } = await startWithSlack({ appToken: undefined, signingSecret: "secret" });
-  const hook = async (body: string, { secret = "secret", age = 0, type = "application/json", tenant = "acme" } = {}) => {
+  const hook = async (body: string, { secret = "secret", age = 0, type = "application/json", tenant = gateway.tenantId("acme") } = {}) => {
     const timestamp = String(Math.floor(Date.now() / 1000) - age);
     const signature = `v0=${createHmac("sha256", secret).update(`v0:${timestamp}:${body}`).digest("hex")}`;
     return fetch(`${gateway.url}/hooks/slack/${tenant}`, {
@@ -187,7 +187,7 @@ test.each([1, 0])("a direct message can become private, and shows nothing after 
   const message = await slack.say("UBOB", "D1", "before");
   await answered(slack, message, "before");
   const sessionId = (await sessionsOf(gateway, "acme~bob"))[0]?.id ?? "";
-  const registry = registryPath(gateway.dataDir, "acme");
+  const registry = registryPath(gateway.dataDir, gateway.tenantId("acme"));
   // Earlier versions have left it at 0.
   changeRows(registry, "UPDATE conversations SET is_direct = ?", flag);
   for (const visibility of ["tenant", "private", "tenant"]) {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { ChangedFilePage, CommitReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { commitFiles, createRepository, GitServer } from "../../../test/fixtures/git-repository.ts";
-import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { sh, startReview } from "./testing/test-review.ts";
 
 test("changes equal a pull request after merging main, git replace, a rewind, and the end of the base", async () => {
@@ -150,7 +150,7 @@ test("without a sandbox, a commit runs nothing that an agent without commands ma
   const catalogue = new AgentCatalogue({
     writer: { runtime: "ensemble", api: "anthropic", url: (await GitServer.start()).url, model: "none", tools: ["files"] },
   });
-  const gateway = await startTestGateway({ catalogue });
+  const gateway = await useGateway({ catalogue });
   const id = await (await gateway.connect()).createSession("writer");
   const workspace = join(gateway.dataDir, "sessions", id, "workspace");
   await mkdir(workspace, { recursive: true });

@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, vi } from "vitest";
 import type { MarkedText, SearchPage, SearchSuggestions } from "../../../../generated/gateway/types.ts";
-import { startTestGateway, type TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
+import { type SharedGatewayOptions, useGateway } from "../../../test/fixtures/shared-gateway.ts";
+import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 export const ADA = "acme~ada";
 /** Options of waits that also end on a busy machine. */
@@ -27,16 +28,16 @@ export function ask<Body = SearchPage>(url: string, path: string, parameters: Pa
   }, PATIENT);
 }
 
-/** Returns the bytes of the files of a tenant's index, as a text. */
-export function indexBytes(dataDir: string, tenantId = "acme"): string {
-  const folder = join(dataDir, "tenants", tenantId);
+/** Returns the bytes of the files of the index of `acme`, as a text. */
+export function indexBytes({ dataDir, tenantId }: TestGateway): string {
+  const folder = join(dataDir, "tenants", tenantId("acme"));
   const names = readdirSync(folder).filter((name) => name.startsWith("search.db"));
   return names.map((name) => readFileSync(join(folder, name), "latin1")).join("");
 }
 
-/** Starts a gateway in which Ada owns the tenant. */
-export async function startSearchedGateway(options: TestGatewayOptions = {}) {
-  const gateway = await startTestGateway({ withTokens: true, ...options });
+/** Returns a gateway in which Ada owns the tenant. */
+export async function startSearchedGateway(options: SharedGatewayOptions = {}) {
+  const gateway = await useGateway({ withTokens: true, ...options });
   const client = await gateway.connect(ADA);
   const search = (q: string, parameters: Parameters = {}, token = ADA) => ask(gateway.url, "/search", { q, ...parameters }, token);
   return {

@@ -39,6 +39,8 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
   );
   for (const spy of Object.values(spies)) spy.mockRestore();
   onTestFinished(() => runner.close());
+  const folders = () => readdir(join(gateway.dataDir, "sessions"));
+  const sessionFolders = await folders();
   const take = async () => ({ sessionId: id, checkpoint: (await checkpoints.take(tenantId, session))?.id ?? "" });
   const defaults = { tenantId, group: "one", session: session.record, testPaths: null, setupCommand: null, timeLimitMs: 120_000 };
   return {
@@ -53,6 +55,6 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
     },
     run: (code: StoredCheckpoint, tests: StoredCheckpoint, given: Partial<TestRunRequest> & { command: string }) =>
       runner.run({ ...defaults, signal: new AbortController().signal, code, tests, ...given }),
-    scratchFolders: async () => (await readdir(join(gateway.dataDir, "sessions"))).filter((name) => name !== id),
+    scratchFolders: async () => (await folders()).filter((name) => !sessionFolders.includes(name)),
   };
 }

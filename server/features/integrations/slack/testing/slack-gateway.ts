@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import type { Session } from "../../../../../generated/gateway/types.ts";
-import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../../test/fixtures/shared-gateway.ts";
+import type { TestGateway, TestGatewayOptions } from "../../../../test/fixtures/test-gateway.ts";
 import { type MockMessage, MockSlack, shownText } from "./mock-slack.ts";
 
 export const ADA = "acme~ada";
@@ -14,7 +15,7 @@ export async function startWithSlack(
   const slack = await MockSlack.start();
   slack.addPerson("UADA", "Ada@example.com");
   slack.addPerson("UEVE", "eve@elsewhere.example");
-  const gateway = await startTestGateway({ withTokens: true, config: { integrationNetworks: ["127.0.0.1"] }, ...options });
+  const gateway = await useGateway({ withTokens: true, config: { integrationNetworks: ["127.0.0.1"] }, ...options });
   const response = await connectSlack(gateway, slack, body);
   expect(response.status, await response.clone().text()).toBe(200);
   return { gateway, slack };

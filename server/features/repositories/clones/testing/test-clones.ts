@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import type { NewSession, Session } from "../../../../../generated/gateway/types.ts";
 import { runShell, shellAgents } from "../../../../test/fixtures/git-repository.ts";
-import { startTestGateway } from "../../../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../../test/fixtures/shared-gateway.ts";
 
-/** Starts a gateway whose agent runs its prompt in a shell. */
+/** Returns a gateway whose agent runs its prompt in a shell. It is shared unless the test gives variables or a folder. */
 export async function startClones(env: Record<string, string> = {}, dataDir?: string) {
-  const gateway = await startTestGateway({
+  const gateway = await useGateway({
     catalogue: shellAgents(),
-    env,
+    ...(Object.keys(env).length > 0 && { env }),
     ...(dataDir !== undefined && { dataDir }),
     config: { integrationNetworks: ["127.0.0.1"] },
   });
