@@ -2,7 +2,10 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { SCALARS } from "../generated/concordance/scalars.ts";
 import { SCALARS as GATEWAY_SCALARS } from "../generated/gateway/scalars.ts";
+import { useSample } from "../scripts/test/sample.ts";
 import { SPECS, type Spec } from "./test/specs.ts";
+
+const sample = useSample();
 
 /* What names a namespace and a key, against the rule in plain code. */
 
@@ -94,7 +97,7 @@ test("a namespace is what the rule allows, and nothing else", () => {
     fc.property(names, (text) => {
       expect([text, isNamespace(text)]).toEqual([text, obeysNamespaceRule(text)]);
     }),
-    { numRuns: 5000 },
+    sample.runs(500, 5000),
   );
 });
 
@@ -103,7 +106,7 @@ test("a key and a prefix are what the rule allows, and nothing else", () => {
     fc.property(keys, (text) => {
       expect([text, isKey(text), isPrefix(text)]).toEqual([text, obeysKeyRule(text), obeysPrefixRule(text)]);
     }),
-    { numRuns: 5000 },
+    sample.runs(500, 5000),
   );
 });
 

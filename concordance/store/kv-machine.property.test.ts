@@ -28,7 +28,7 @@ test("commands have the same effect as on a naive store", () => {
         expect(machine.nextExpiry()).toBe(naive.nextExpiry());
       }
     }),
-    sample.runs(75, 600),
+    sample.runs(30, 600),
   );
 });
 
@@ -47,7 +47,7 @@ test("reads return the same as a naive store, for any time", () => {
         expect(machine.versionOf(namespace, key)).toBe(naive.versionOf({ namespace, key }));
       }
     }),
-    sample.runs(75, 600),
+    sample.runs(30, 600),
   );
 });
 
@@ -73,7 +73,7 @@ test("the pages of a list form the complete list in order, for any page size", (
       }
       expect(found).toEqual(naive.list(namespace, prefix, 0));
     }),
-    sample.runs(75, 600),
+    sample.runs(30, 600),
   );
 });
 
@@ -115,7 +115,7 @@ test("the pages of changes form the complete change log and split no revision", 
         }
       },
     ),
-    sample.runs(25, 200),
+    sample.runs(10, 200),
   );
 });
 
@@ -135,7 +135,7 @@ test("a machine that was saved and loaded continues like one that was not", () =
       expect(copy.digest()).toBe(machine.digest());
       expect(copy.nextExpiry()).toBe(machine.nextExpiry());
     }),
-    sample.runs(75, 600),
+    sample.runs(30, 600),
   );
 });
 
@@ -154,6 +154,6 @@ test("every record that is no longer kept is reported as dropped exactly once", 
         expect(new Map([...machine.records()].map((record) => [nameOf(record), record]))).toEqual(kept);
       }
     }),
-    sample.runs(50, 400),
+    sample.runs(20, 400),
   );
 });

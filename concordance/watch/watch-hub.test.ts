@@ -1,10 +1,13 @@
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../generated/concordance/limits.ts";
+import { useSample } from "../../scripts/test/sample.ts";
 import type { Operation } from "../store/command.ts";
 import { KvMachine } from "../store/kv-machine.ts";
 import type { Subscriber } from "./subscription.ts";
 import { WatchHub } from "./watch-hub.ts";
+
+const sample = useSample();
 
 /** Returns the text of a frame. */
 function textOf(frame: string | Buffer): string {
@@ -239,6 +242,6 @@ test("every subscriber receives every change once and in order, whenever it subs
         expect(listener.keys).toEqual(expected);
       }
     }),
-    { numRuns: 200 },
+    sample.runs(50, 200),
   );
 });

@@ -1,3 +1,4 @@
+import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { readSpec } from "../spec/spec.ts";
 import { readExamples } from "./examples.ts";
@@ -87,5 +88,5 @@ test("no two cases have the same id", () => {
 });
 
 test("the same spec makes the same cases", async () => {
-  expect(gatewayCases(gateway, await readExamples(gateway))).toEqual(GATEWAY);
+  deepStrictEqual(gatewayCases(gateway, await readExamples(gateway)), GATEWAY);
 });

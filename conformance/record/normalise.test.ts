@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../scripts/test/sample.ts";
 import { schemasOf } from "../runner/check-context.ts";
 import { readSpec } from "../spec/spec.ts";
 import type { JsonObject } from "../trace/format.ts";
@@ -7,6 +8,8 @@ import type { Observed } from "./relay/observed.ts";
 import { replayAgainst } from "./testing/replaying.ts";
 import { type Act, talk, World } from "./testing/talk.ts";
 import { traceText } from "./trace-text.ts";
+
+const sample = useSample();
 
 const spec = await readSpec();
 const schemas = schemasOf(spec);
@@ -50,7 +53,7 @@ test("the same conversation is the same trace, whatever the server made up, and 
     fc.property(acts, fc.nat(1000), fc.nat(1000), (script, one, other) => {
       expect(written(talk(script, new World(other)))).toBe(written(talk(script, new World(one))));
     }),
-    { numRuns: 150 },
+    sample.runs(30, 150),
   );
 });
 
@@ -61,7 +64,7 @@ test("a trace matches what it was recorded from, and another run of the same con
       await replayAgainst("gateway-v1", written(seen), seen);
       await replayAgainst("gateway-v1", written(seen), talk(script, new World(other)));
     }),
-    { numRuns: 100 },
+    sample.runs(20, 100),
   );
 });
 
@@ -73,7 +76,7 @@ test("no token, and no id of one conversation, remains", () => {
       expect(trace).not.toMatch(UUID);
       expect(trace).not.toContain(world.token);
     }),
-    { numRuns: 100 },
+    sample.runs(20, 100),
   );
 });
 

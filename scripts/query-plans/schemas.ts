@@ -2,13 +2,26 @@ import Database from "better-sqlite3";
 import { onTestFinished } from "vitest";
 import { addFunctions, MIGRATIONS } from "../../server/core/storage/database-files.ts";
 
-/** Opens a database until the end of the test. */
-export function openSchema(path: string, migrations: readonly string[] = []): Database.Database {
+function open(path: string, migrations: readonly string[]): Database.Database {
   const database = new Database(path, { fileMustExist: path !== ":memory:" });
-  onTestFinished(() => void database.close());
   addFunctions(database);
   for (const step of migrations) database.exec(step);
   return database;
+}
+
+/** Opens a database until the end of the test. */
+export function openSchema(path: string, migrations: readonly string[] = []): Database.Database {
+  const database = open(path, migrations);
+  onTestFinished(() => void database.close());
+  return database;
+}
+
+let registry: Database.Database | undefined;
+
+/** Returns an empty registry, which all tests of the process share. */
+export function registrySchema(): Database.Database {
+  registry ??= open(":memory:", MIGRATIONS.registry);
+  return registry;
 }
 
 /** Opens empty databases of the gateway, in the order in which a statement is likely to be meant for them. */

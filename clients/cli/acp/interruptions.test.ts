@@ -1,8 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { FakeWorld } from "./testing/fake-world.ts";
 import { ModelGateway, PUT_OFF_MS } from "./testing/model-gateway.ts";
 import type { ModelSession } from "./testing/model-session.ts";
+
+const sample = useSample();
 
 type Name = "slow" | "fast";
 type Session = { readonly name: Name };
@@ -249,6 +252,6 @@ test("whatever is cut whenever: every update once and in order, every call answe
         else expect(stopReason).toBe("end_turn");
       }
     }),
-    { numRuns: 600 },
+    sample.runs(150, 600),
   );
 });

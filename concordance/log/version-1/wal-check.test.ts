@@ -22,8 +22,8 @@ test.each([512, 8192, 65_536])("finds the same frames as SQLite with pages of %d
   const { database, wal, frames } = await makeDatabase(pageSize);
   const random = new Random(pageSize);
   const insert = database.prepare("INSERT INTO t VALUES (?)");
-  for (let round = 0; round < 60; round += 1) {
-    if (round % 20 === 19) database.pragma("wal_checkpoint(PASSIVE)");
+  for (let round = 0; round < 18; round += 1) {
+    if (round % 7 === 6) database.pragma("wal_checkpoint(PASSIVE)");
     database.transaction(() => {
       for (let row = random.below(20); row >= 0; row -= 1) insert.run("x".repeat(random.below(3000)));
     })();

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { checkHistory, checkWith } from "./check.ts";
 import { type RegisterOperation, registerModel } from "./register-model.ts";
 import { search } from "./search.ts";
@@ -7,6 +8,8 @@ import { createStoreModel } from "./store-model.ts";
 import { isLinearizableByBruteForce } from "./testing/brute-force.ts";
 import { corrupted, randomHistory } from "./testing/random-history.ts";
 import type { Operation } from "./types.ts";
+
+const sample = useSample();
 
 const shape = fc.record({
   seed: fc.nat(),
@@ -38,7 +41,7 @@ test("histories of a sequential store are linearizable, however its clients over
     fc.property(shape, (each) => {
       expect(checkHistory(randomHistory(each))).toEqual({ verdict: "linearizable" });
     }),
-    { numRuns: 500 },
+    sample.runs(100, 500),
   );
 });
 
@@ -52,7 +55,7 @@ test("the order found explains the history", () => {
         expect(result.outcome === "found" && isWitness(part, result.order)).toBe(true);
       }
     }),
-    { numRuns: 200 },
+    sample.runs(40, 200),
   );
 });
 
@@ -66,10 +69,10 @@ test("with one corrupted result, the verdict equals that of a search through all
       verdicts[verdict]++;
       expect(verdict === "linearizable").toBe(isLinearizableByBruteForce(createStoreModel(history), history));
     }),
-    { numRuns: 2000 },
+    sample.runs(400, 2000),
   );
   expect(verdicts.undecided).toBe(0);
-  expect(Math.min(verdicts.linearizable, verdicts["not linearizable"])).toBeGreaterThan(100);
+  expect(Math.min(verdicts.linearizable, verdicts["not linearizable"])).toBeGreaterThan(sample.size(20, 100));
 });
 
 const call = fc.oneof(
@@ -98,8 +101,8 @@ test("for random histories of a register, the verdict equals that of a search th
       verdicts[verdict]++;
       expect(verdict === "linearizable").toBe(isLinearizableByBruteForce(registerModel, history));
     }),
-    { numRuns: 3000 },
+    sample.runs(600, 3000),
   );
   expect(verdicts.undecided).toBe(0);
-  expect(Math.min(verdicts.linearizable, verdicts["not linearizable"])).toBeGreaterThan(100);
+  expect(Math.min(verdicts.linearizable, verdicts["not linearizable"])).toBeGreaterThan(sample.size(20, 100));
 });

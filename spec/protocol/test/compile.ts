@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import type { Diagnostic } from "@typespec/compiler";
+import type { CompilerHost, Diagnostic, SourceFile } from "@typespec/compiler";
 import { createTester } from "@typespec/compiler/testing";
 import { $lib } from "../src/lib.ts";
 import type { JsonSchema, ProtocolDocument, ProtocolModel } from "../src/model.ts";
@@ -8,7 +8,25 @@ import type { EmitterOptions } from "../src/options.ts";
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 
 const tester = createTester(ROOT, { libraries: ["@typespec/http", $lib.name] });
-const emitterWith = (options: EmitterOptions) => tester.emit($lib.name, { ...options });
+/** The files of libraries by path. The compiler parses a file again unless it gets the same object. */
+const libraryFiles = new Map<string, SourceFile>();
+const parseCache: NonNullable<CompilerHost["parseCache"]> = new WeakMap();
+/** The compiler ignores a parsed file unless these options equal those that it was parsed with. */
+const REUSE = { compilerOptions: { parseOptions: {} } };
+
+/** Returns a compiler for one program, which reuses the parsed libraries as the language server does. */
+async function emitterWith(options: EmitterOptions) {
+  const instance = await tester.emit($lib.name, { ...options }).createInstance();
+  const host = instance.fs.compilerHost;
+  const read = host.readFile;
+  host.parseCache = parseCache;
+  host.readFile = async (path) => {
+    const file = libraryFiles.get(path) ?? (await read(path));
+    if (path.includes("/node_modules/")) libraryFiles.set(path, file);
+    return file;
+  };
+  return instance;
+}
 
 /** Wraps a spec in a protocol namespace `Chat`. */
 export function chat(code: string): string {
@@ -21,15 +39,19 @@ export function chat(code: string): string {
   `;
 }
 
+/** Returns all diagnostics for a program. */
+export async function diagnosticsOf(program: string, options: EmitterOptions): Promise<readonly Diagnostic[]> {
+  return (await emitterWith(options)).diagnose(program, REUSE);
+}
+
 /** Returns the codes of the library's diagnostics for a program. Throws for any other diagnostic. */
 export async function diagnosed(program: string, options: EmitterOptions = {}): Promise<string[]> {
-  const diagnostics = await emitterWith(options).diagnose(program);
-  return diagnostics.map(ownCode).sort();
+  return (await diagnosticsOf(program, options)).map(ownCode).sort();
 }
 
 /** Returns the messages of the library's diagnostics, without positions. */
 export async function complaints(program: string, options: EmitterOptions = {}): Promise<string[]> {
-  return (await emitterWith(options).diagnose(program)).map(({ message }) => message);
+  return (await diagnosticsOf(program, options)).map(({ message }) => message);
 }
 
 /** Returns the generated `protocol.json`. */
@@ -39,7 +61,7 @@ export async function documentOf(program: string): Promise<ProtocolDocument> {
 
 /** Returns all generated files by path. */
 export async function outputsOf(program: string, options: EmitterOptions = {}): Promise<Record<string, string>> {
-  return (await emitterWith(options).compile(program)).outputs;
+  return (await (await emitterWith(options)).compile(program, REUSE)).outputs;
 }
 
 /** Returns the model of the program's protocol. */

@@ -2,14 +2,15 @@ import { fileURLToPath } from "node:url";
 import { createTester } from "@typespec/compiler/testing";
 import { getOpenAPI3 } from "@typespec/openapi3";
 import { expect, test } from "vitest";
+import { useSample } from "../../../scripts/test/sample.ts";
 import { $lib } from "../src/lib.ts";
 import type { ProtocolDocument } from "../src/model.ts";
 import { Canonical, renamed, type Schemas } from "./oracle/canonical.ts";
 import { RandomSpec } from "./oracle/random-spec.ts";
 
-/** First seed, and number of specs. To search for differences, set another `SEED` and more `RUNS`. */
-const SEED = Number(process.env["SEED"] ?? 1);
-const RUNS = Number(process.env["RUNS"] ?? 5);
+const sample = useSample();
+/** Number of specs. To search for differences, set another `SEED` and more `RUNS`. */
+const RUNS = sample.size(1, 5, "RUNS");
 const SIZE = 40;
 
 const LIBRARIES = ["@typespec/http", "@typespec/openapi3", "@typespec/versioning", $lib.name];
@@ -44,7 +45,7 @@ async function compiled(spec: RandomSpec): Promise<{ own: Schemas; openApi: Sche
   return { own, openApi: renamed(document?.components.schemas ?? {}, own) };
 }
 
-test.each(Array.from({ length: RUNS }, (_, run) => SEED + run))(
+test.each(Array.from({ length: RUNS }, (_, run) => sample.seed + run))(
   "random types are described as by TypeSpec's own OpenAPI emitter (SEED=%d)",
   async (seed) => {
     const { own, openApi } = await compiled(new RandomSpec(seed, SIZE));

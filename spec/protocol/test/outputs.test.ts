@@ -1,9 +1,10 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, test } from "vitest";
+import { $lib } from "../src/lib.ts";
 import type { EmitterOptions, Output } from "../src/options.ts";
 import { OUTPUTS } from "../src/options.ts";
 import { OUTPUT_DIAGNOSTICS } from "../src/output-diagnostics.ts";
-import { chat, complaints, diagnosed, outputsOf } from "./compile.ts";
+import { chat, diagnosed, diagnosticsOf, outputsOf } from "./compile.ts";
 
 const SOCKET = '@sockets enum Door { front: "/chat" }';
 const TWO_SOCKETS = '@sockets enum Door { front: "/chat", back: "/staff" }';
@@ -121,8 +122,7 @@ test("every diagnostic about what is asked for is triggered here", () => {
 });
 
 test.each(CASES)("$code: $what", async ({ code, wrong: [wrong, under], right: [right, options], says }) => {
-  expect(await diagnosed(chat(wrong), under)).toEqual([code]);
-  expect(await complaints(chat(wrong), under)).toEqual([says]);
+  expect(await diagnosticsOf(chat(wrong), under)).toMatchObject([{ code: `${$lib.name}/${code}`, message: says }]);
   expect(await diagnosed(chat(right), options)).toEqual([]);
 });
 

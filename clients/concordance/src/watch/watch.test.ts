@@ -1,11 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../../../scripts/test/sample.ts";
 import { CompactedError } from "../cluster/errors.ts";
 import type { Change } from "../generated/types.ts";
 import { PATIENTLY, testClient } from "../testing/client.ts";
 import { ScriptedCluster } from "../testing/scripted-cluster.ts";
 import { Rejection, ScriptedNode, SILENCE } from "../testing/scripted-node.ts";
 import type { Watch } from "./watch.ts";
+
+const sample = useSample();
 
 /** Reads the next changes. Returns the revision and key of each. */
 async function take(watch: Watch, count: number): Promise<string[]> {
@@ -88,7 +91,7 @@ test("wherever connections break, a watcher gets every change once and in order"
       client.close();
       for (const node of cluster.nodes) node.stop();
     }),
-    { numRuns: 40 },
+    sample.runs(10, 40),
   );
 });
 

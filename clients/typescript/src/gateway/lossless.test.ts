@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { useSample } from "../../../../scripts/test/sample.ts";
 import {
   delta,
   type Received,
@@ -154,6 +155,8 @@ async function collect(session: JoinedSession, seen: number[]): Promise<void> {
   for await (const item of session.events()) seen.push(item.type === "reset" ? Number.NaN : item.seq);
 }
 
+const sample = useSample();
+
 const faults = fc.array(
   fc.record<Fault>({
     frames: fc.integer({ min: 1, max: 40 }),
@@ -198,6 +201,6 @@ test("whatever happens to connections, no event is lost or repeated, and no turn
       expect(heard).toEqual(whole);
       if (again) expect(seenAgain).toEqual(whole);
     }),
-    { numRuns: 150 },
+    sample.runs(30, 150),
   );
 });

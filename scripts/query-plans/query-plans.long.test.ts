@@ -9,7 +9,7 @@ import { IdentityProcess } from "../../server/test/fixtures/identity-process.ts"
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { auditNames, auditTexts } from "./composed-statements.ts";
 import { SQLITE_EXCEPTIONS } from "./exceptions.ts";
-import { gatewaySchemas, openSchema } from "./schemas.ts";
+import { gatewaySchemas, openSchema, registrySchema } from "./schemas.ts";
 import { sqliteProblems } from "./sqlite-problems.ts";
 import { findStatements, isForPostgres, readSources, report } from "./statements.ts";
 import { ownershipProblems } from "./table-owners.ts";
@@ -46,7 +46,7 @@ test("without a reason, no statement for SQLite reads more rows as the data grow
 /** Returns the faults of the audit's statements with some tables of names. */
 async function auditFaults(names: readonly AuditName[], filter: { search?: string } = {}): Promise<string[]> {
   const texts = await auditTexts(names, filter);
-  const registry = gatewaySchemas().slice(0, 1);
+  const registry = [registrySchema()];
   const problems = texts.flatMap((text) => sqliteProblems({ path: "", line: 0, texts: [text] }, registry));
   return [...new Set(problems.map(({ fault }) => fault.replace(/ by .+/, "")))];
 }
@@ -63,7 +63,7 @@ test("the audit reads each name by an index, and only a search scans the names",
 function faultsIn(source: string): string[] {
   const statements = findStatements(new Map([["example.ts", source]]));
   expect(statements).toHaveLength(1);
-  return [...new Set(statements.flatMap((statement) => sqliteProblems(statement, gatewaySchemas().slice(0, 1))).map(({ fault }) => fault))];
+  return [...new Set(statements.flatMap((statement) => sqliteProblems(statement, [registrySchema()])).map(({ fault }) => fault))];
 }
 
 test.each([
@@ -113,6 +113,6 @@ test.each([
     ["server/features/roles/role-store.ts", STORE],
     [`server/features/${path}`, source],
   ]);
-  const schemas = gatewaySchemas();
+  const schemas = [registrySchema()];
   expect(ownershipProblems(findStatements(code), code, () => schemas)).toEqual(problems.map((part) => expect.stringContaining(part)));
 });
