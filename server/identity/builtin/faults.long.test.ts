@@ -52,6 +52,13 @@ test("a sign-up that waits for the gateway and fails holds nobody up, and undoes
   expect([await tokenStatus(laptop), await tokenStatus(ada)]).toEqual([401, 200]);
 });
 
+test("a busy gateway only delays a token, and the process closes no idle connection, on which a request may be on its way", async () => {
+  const identity = await IdentityProcess.start({ membership: () => delay(3000, "member") });
+  const ada = await signUp(identity.person(), "ada@example.com");
+  const { status, headers } = await ada.auth("access-token", { tenantId: "main" });
+  expect([status, headers.get("connection"), headers.get("keep-alive")]).toEqual([200, "keep-alive", null]);
+});
+
 testWith("prlimit")("without room on the disk people stay signed in, and nothing is reported as done that is not", async () => {
   const identity = await IdentityProcess.start();
   const ada = await signUp(identity.person(), "ada@example.com");

@@ -29,8 +29,8 @@ export interface OwnIdentityOptions
 
 const PROGRAM = fileURLToPath(new URL("../provider/main.ts", import.meta.url));
 const FLAGS = ["--max-old-space-size=128", "--max-semi-space-size=2"];
-/** Time that the process has to answer a call, in ms. */
-const CALL_MS = 5000;
+/** Time that the process has to answer a call, in ms. A busy machine must only delay it. */
+const CALL_MS = 20_000;
 
 /**
  * The gateway's own identity provider: a child process on a loopback port. It is restarted if it exits, and ends with the gateway,

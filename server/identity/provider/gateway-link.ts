@@ -3,10 +3,11 @@ import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { AccountCommand } from "./directory-protocol.ts";
 import type { FromIdentity, IdentityQuestions, ToIdentity } from "./protocol.ts";
 
-/** Time that the gateway has for an answer while somebody waits for it, in ms. */
-const ANSWER_MS = 2000;
-/** The same time for a gateway that needs the database of its cluster for an answer. */
-const CLUSTER_ANSWER_MS = 10_000;
+/**
+ * Time that the gateway has for an answer while somebody waits for it, in ms. An answer may create a tenant or need the database of a
+ * cluster, and a busy machine must only delay a sign-in. It is below the 30 s for which the gateway waits for this process.
+ */
+const ANSWER_MS = 20_000;
 
 /** The gateway gave no answer in time. */
 export class NoAnswerError extends Error {
@@ -24,12 +25,10 @@ export class GatewayLink {
   /** Runs a command for a directory. Returns null if it fails, and must not reject. */
   runCommand: (command: AccountCommand) => Promise<boolean | null> = async () => null;
   readonly #waiting = new PendingCalls();
-  #answerMs = ANSWER_MS;
 
   constructor() {
     process.on("message", (message: ToIdentity) => {
       if (message.type === "answer") this.#waiting.take(message.id)?.resolve(message.answer);
-      else if (message.type === "start" && message.databaseUrl !== null) this.#answerMs = CLUSTER_ANSWER_MS;
       else if (message.type === "companies-changed") this.onSsoProvidersChanged();
       else if (message.type === "erase") this.onErase(message.tenantId, message.userIds);
       else if (message.type === "find-name")
@@ -49,7 +48,7 @@ export class GatewayLink {
   async ask<Kind extends keyof IdentityQuestions>(
     type: Kind,
     question: IdentityQuestions[Kind]["question"],
-    answerMs = this.#answerMs,
+    answerMs = ANSWER_MS,
   ): Promise<IdentityQuestions[Kind]["answer"]> {
     let cancel: (() => void) | undefined;
     try {

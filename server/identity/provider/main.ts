@@ -126,7 +126,8 @@ async function serve(settings: IdentitySettings, parts: Awaited<ReturnType<typeo
     });
   };
   const ended = await database.recentlyEnded(Date.now());
-  const server = createServer(httpHandler({ publicUrl, proxyKey, handle, onHandled: report, onError }));
+  // Only the gateway closes idle connections. A timer here can fire late, and reset a connection on which a request already waits.
+  const server = createServer({ keepAliveTimeout: 0 }, httpHandler({ publicUrl, proxyKey, handle, onHandled: report, onError }));
   await once(server.listen({ host: LOOPBACK, port: 0 }), "listening");
   server.on("error", onError);
   gateway.send({ type: "ready", port: (server.address() as AddressInfo).port, ended });
