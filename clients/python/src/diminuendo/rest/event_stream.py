@@ -220,7 +220,7 @@ class EventStream:
 
     async def _pause(self) -> None:
         """Waits before the next connection. Raises RequestTimeoutError if the stream can no longer start in time."""
-        failure = self._failure or ConnectionLostError("The event stream was closed.")
+        failure = self._failure = self._failure or ConnectionLostError("The event stream was closed.")
         delay = max(self._asked_pause, backoff(self._failures, self._limits, random.random()))
         self._failures += 1
         self._asked_pause = 0.0
