@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import type { AddressInfo, Socket } from "node:net";
+import { setImmediate } from "node:timers/promises";
 import { onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
 import { LIMITS } from "../../generated/gateway/limits.ts";
@@ -93,15 +94,18 @@ export class ScriptedConnection {
     await answered;
   }
 
-  /** Sends an event as over a slow link: its frame is split into pieces, sent at intervals. */
-  async sendSlowly(event: object, count: number, everyMs: number): Promise<void> {
+  /** Sends an event as over a slow link: its frame is split into pieces. @param onSent called after each one is read */
+  async sendSlowly(event: object, count: number, onSent: () => void): Promise<void> {
     const payload = Buffer.from(JSON.stringify(event));
     const header = Buffer.from([0x81, 126, payload.length >> 8, payload.length & 0xff]);
     const frame = Buffer.concat([header, payload]);
     const size = Math.ceil(frame.length / count);
     for (let sent = 0; sent < frame.length; sent += size) {
       this.#stream.write(frame.subarray(sent, sent + size));
-      await new Promise((resolve) => setTimeout(resolve, everyMs));
+      // A client in this process reads it between two turns of the event loop.
+      await setImmediate();
+      await setImmediate();
+      onSent();
     }
   }
 

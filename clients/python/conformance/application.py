@@ -2,7 +2,7 @@
 
 import asyncio
 import itertools
-from collections.abc import AsyncIterator, Awaitable, Coroutine, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Mapping
 from typing import Any
 
 import httpx
@@ -11,8 +11,10 @@ from diminuendo import Backoff, ConfigClient, GatewayClient, RestClient, Retry, 
 
 
 class Application:
-    def __init__(self, command: Mapping[str, Any]) -> None:
+    def __init__(self, command: Mapping[str, Any], on_stuck: Callable[[str], None]) -> None:
+        """`on_stuck` is called when an attempt has failed, or the token function hangs."""
         options = command["options"]
+        self._on_stuck = on_stuck
         self._url: str = command["url"]
         self._delays = Backoff(options["minDelayMs"] / 1000, options["maxDelayMs"] / 1000)
         self._http = httpx.AsyncClient(transport=Buffering()) if command.get("buffers") else None
@@ -22,12 +24,14 @@ class Application:
 
         async def token() -> str:
             if next(calls) < command["tokenHangs"]:
+                on_stuck("hangs")
                 await asyncio.Event().wait()
             return "a-token"
 
         self._shared: dict[str, Any] = {
             "token": token if "tokenHangs" in command else None,
             "request_timeout": options["requestTimeoutMs"] / 1000,
+            "probe_after": options.get("probeAfterMs", 5000) / 1000,
         }
         handshake = options.get("handshakeTimeoutMs", 10_000) / 1000
         self._socket = GatewayClient(self._url, reconnect=self._delays, handshake_timeout=handshake, **self._shared)
@@ -75,6 +79,7 @@ class Application:
     def _report(self, attempt: Retry | StateChange) -> None:
         if attempt.error is not None:
             self._reported.append(str(attempt.error))
+            self._on_stuck("failed")
 
 
 class Buffering(httpx.AsyncHTTPTransport):

@@ -9,10 +9,12 @@ from collections.abc import AsyncIterator, Callable, Mapping
 from typing import Any, get_args
 
 from application import Application
+from clock import Clock
 from sync_application import SyncApplication
 
 from diminuendo import Backoff, Cursor, Ended, GatewayClient, GatewayError, JoinedSession, RestClient, StateChange, Turn
 from diminuendo._generated.gateway.calls import DurableEventType
+from diminuendo.sync.loop_thread import loop_thread
 
 MAX_LINE_BYTES = 1 << 26
 
@@ -26,6 +28,7 @@ class User:
         self._rest: RestClient | None = None
         self._sessions: dict[str, JoinedSession] = {}
         self._applications: dict[str, Application] = {}
+        self._clock = Clock()
         self._turns: dict[str, Turn] = {}
         self._loops: set[asyncio.Task[None]] = set()
 
@@ -58,8 +61,13 @@ class User:
             case "leave":
                 return await self._sessions[command["session"]].leave()
             case "application":
-                self._applications[command["as"]] = (SyncApplication if "--sync" in sys.argv else Application)(command)
-                return None
+                return self._add_application(command)
+            case "stop_clock":
+                return self._clock.stop()
+            case "advance_clock":
+                self._clock.advance(command["ms"] / 1000)
+                # The loop of the synchronous clients reads the clock when it wakes up.
+                return await asyncio.to_thread(loop_thread().run, asyncio.sleep(0))
             case "use":
                 return await self._applications[command["application"]].use(command)
             case "state":
@@ -72,6 +80,7 @@ class User:
                 raise ValueError(f"There is no command {unknown}.")
 
     async def close(self) -> None:
+        self._clock.resume()
         for application in self._applications.values():
             await application.close()
         if self._client is not None:
@@ -110,6 +119,11 @@ class User:
         self._client = client
         token = command.get("token") if tokens is None else tokens[0]
         self._rest = RestClient(command["url"], token=token, retry=Backoff(options["minDelayMs"] / 1000, options["maxDelayMs"] / 1000))
+
+    def _add_application(self, command: Mapping[str, Any]) -> None:
+        name = command["as"]
+        create = SyncApplication if "--sync" in sys.argv else Application
+        self._applications[name] = create(command, lambda type: self._hear(name, "listener", {"type": type}))
 
     def _follow_journal(self, command: Mapping[str, Any]) -> None:
         if self._rest is None:

@@ -14,12 +14,18 @@ from diminuendo import ServerSentEvent, SyncRestClient
 
 
 class SyncApplication(Application):
-    def __init__(self, command: Mapping[str, Any]) -> None:
-        super().__init__(command)
+    def __init__(self, command: Mapping[str, Any], on_stuck: Callable[[str], None]) -> None:
+        loop = asyncio.get_running_loop()
+
+        def from_any_thread(type: str) -> None:
+            loop.call_soon_threadsafe(on_stuck, type)
+
+        super().__init__(command, from_any_thread)
         calls = itertools.count()
 
         def token() -> str:
             if next(calls) < command["tokenHangs"]:
+                from_any_thread("hangs")
                 threading.Event().wait()
             return "a-token"
 
@@ -27,6 +33,7 @@ class SyncApplication(Application):
             self._url,
             token=token if "tokenHangs" in command else None,
             request_timeout=self._shared["request_timeout"],
+            probe_after=self._shared["probe_after"],
             retry=self._delays,
             http=(lambda: httpx.AsyncClient(transport=Buffering())) if command.get("buffers") else None,
             on_retry=self._report,

@@ -5,6 +5,7 @@ export interface ApplicationParameters {
   readonly options: {
     readonly requestTimeoutMs: number;
     readonly handshakeTimeoutMs?: number;
+    readonly probeAfterMs?: number;
     readonly minDelayMs: number;
     readonly maxDelayMs: number;
   };
@@ -30,10 +31,18 @@ export class Application {
   /** Messages of the failed attempts that the SDK has reported. */
   readonly #reported: string[] = [];
 
-  constructor({ url, options: { minDelayMs, maxDelayMs, ...limits }, tokenHangs, buffers }: ApplicationParameters) {
-    const shared = { url, ...limits, ...(tokenHangs === undefined ? {} : { token: hangingToken(tokenHangs) }) };
+  /** @param onStuck called when an attempt has failed, or the token function hangs */
+  constructor(
+    { url, options: { minDelayMs, maxDelayMs, ...limits }, tokenHangs, buffers }: ApplicationParameters,
+    onStuck: (type: "failed" | "hangs") => void,
+  ) {
+    const shared = { url, ...limits, ...(tokenHangs === undefined ? {} : { token: hangingToken(tokenHangs, () => onStuck("hangs")) }) };
     const delays = { minDelayMs, maxDelayMs };
-    const report = ({ error }: Pick<StateChange, "error">) => void (error !== null && this.#reported.push(error.message));
+    const report = ({ error }: Pick<StateChange, "error">) => {
+      if (error === null) return;
+      this.#reported.push(error.message);
+      onStuck("failed");
+    };
     this.#rest = new RestClient({ ...shared, retry: delays, onRetry: report, ...(buffers ? { fetch: bufferingFetch } : {}) });
     this.#socket = new DiminuendoClient({ ...shared, reconnect: delays });
     this.#config = new ConfigClient({ ...shared, reconnect: delays });
@@ -95,9 +104,9 @@ async function synced(loop: AsyncIterator<{ readonly type: string }>, times: num
   }
 }
 
-function hangingToken(hangs: number): TokenSource {
+function hangingToken(hangs: number, onHang: () => void): TokenSource {
   let calls = 0;
-  return () => (calls++ < hangs ? new Promise(() => undefined) : "a-token");
+  return () => (calls++ < hangs ? new Promise(() => onHang()) : "a-token");
 }
 
 /** A `fetch` like that of React Native. */

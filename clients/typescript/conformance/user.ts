@@ -12,6 +12,7 @@ import {
   type Turn,
   type TurnOptions,
 } from "../src/index.ts";
+import { StoppedClock } from "../src/testing/clock.ts";
 import { Application, type ApplicationParameters, type UseParameters } from "./application.ts";
 import { describeError } from "./describe-error.ts";
 
@@ -63,6 +64,7 @@ export class User {
   readonly #sessions = new Map<string, JoinedSession>();
   readonly #turns = new Map<string, Turn>();
   readonly #applications = new Map<string, Application>();
+  #clock: StoppedClock | null = null;
   #client: DiminuendoClient | null = null;
   #rest: RestClient | null = null;
   readonly #closing = new AbortController();
@@ -97,9 +99,14 @@ export class User {
       case "leave":
         return this.#sessions.get(parameters["session"] ?? "")?.leave();
       case "application":
-        return void this.#applications.set(parameters["as"] ?? "", new Application(parameters as unknown as ApplicationParameters));
+        return this.#addApplication(parameters["as"] ?? "", parameters as unknown as ApplicationParameters);
       case "use":
         return this.#applications.get(parameters["application"] ?? "")?.use(parameters as unknown as UseParameters);
+      case "stop_clock":
+        this.#clock = new StoppedClock();
+        return;
+      case "advance_clock":
+        return this.#clock?.advance(parameters["ms"] ?? 0);
       case "state":
         return this.#connected.state;
       case "settle":
@@ -115,6 +122,7 @@ export class User {
     this.#client?.close();
     this.#closing.abort();
     for (const application of this.#applications.values()) application.close();
+    this.#clock?.resume();
   }
 
   get #connected(): DiminuendoClient {
@@ -133,6 +141,10 @@ export class User {
     client.on("state", ({ state, error, retryInMs }) => this.#write({ state, error: describeError(error), retryInMs }));
     this.#client = client;
     this.#rest = new RestClient({ url, ...(source === undefined ? {} : { token: source }), retry: { minDelayMs, maxDelayMs } });
+  }
+
+  #addApplication(name: string, parameters: ApplicationParameters): void {
+    this.#applications.set(name, new Application(parameters, (type) => this.#receive(name, "listener", { type })));
   }
 
   #followJournal({ as, after, type, items }: JournalParameters): void {

@@ -24,7 +24,7 @@ export interface Expectation {
   /** Exact number of requests that reach the proxy. */
   readonly requests?: number;
   readonly atLeastMs?: number;
-  /** `requestTimeoutMs` of the clients, within which the actions must end. */
+  /** `requestTimeoutMs` of the clients, within which the actions must end. The clock of the driver is stopped for them. */
   readonly timeLimitMs?: number;
 }
 

@@ -10,6 +10,7 @@ const DRIP_MS = 50;
 export class FaultyProxy {
   /** Number of requests and upgrades received. */
   requests = 0;
+  readonly #held = Promise.withResolvers<void>();
   readonly #server = createServer((incoming, response) => this.#serve(incoming, response));
   readonly #sockets = new Set<Socket>();
   readonly #port: number;
@@ -25,6 +26,11 @@ export class FaultyProxy {
     this.#cutsStream = cutsStream;
     this.#server.on("connection", (socket) => this.#sockets.add(socket.on("error", () => undefined)));
     this.#server.on("upgrade", (incoming, socket: Socket) => this.#upgrade(incoming, socket));
+  }
+
+  /** Resolves when the proxy has a request whose response does not end: because of the fault, or because it is a stream. */
+  get holding(): Promise<void> {
+    return this.#held.promise;
   }
 
   /** Starts listening and resolves with the address. */
@@ -54,6 +60,7 @@ export class FaultyProxy {
     }
     const { method, url: path, headers } = incoming;
     const outgoing = request({ host: HOST, port: this.#port, method, path, headers, agent: false }, (answer) => {
+      if (answer.headers["content-type"]?.startsWith("text/event-stream")) this.#held.resolve();
       response.writeHead(answer.statusCode ?? 502, answer.headers).flushHeaders();
       answer.on("error", () => response.writableEnded || response.destroy()).pipe(response);
       if (!isCut) return;
@@ -92,6 +99,7 @@ export class FaultyProxy {
   #fail(incoming: IncomingMessage, response: ServerResponse): void {
     const { does, status = 200, headers = {}, body = "" } = this.#fault;
     incoming.resume();
+    if (does !== undefined && does !== "drop") this.#held.resolve();
     if (does === "drop") response.destroy();
     else if (does === "mute") response.writeHead(status, headers).flushHeaders();
     else if (does === "drip") {

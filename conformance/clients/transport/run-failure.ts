@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { ConditionWaiter } from "../condition-waiter.ts";
 import { Driver } from "../driver.ts";
 import { show } from "../pattern.ts";
@@ -6,10 +7,13 @@ import type { Expectation, TransportFailure } from "./failure-table.ts";
 import { FaultyProxy } from "./faulty-proxy.ts";
 import type { RealGateway } from "./real-gateway.ts";
 
-const TIME_LIMIT_MS = 30_000;
+/** Options of the actions without a time limit. No limit ends them, and no request is repeated because its response is slow. */
+const PATIENT = { requestTimeoutMs: 600_000, handshakeTimeoutMs: 600_000, probeAfterMs: 600_000 };
 const DELAYS = { minDelayMs: 50, maxDelayMs: 5000 };
-/** Time by which a slow machine may exceed a time limit, in ms. It is below the SDKs' other limits, which must not end the action. */
+/** Time by which the driver's clock may pass a time limit, in ms. It is below the SDKs' other limits, which must not end the action. */
 const SLACK_MS = 6000;
+/** Step by which the clock advances after the limit, for the last timers of an SDK, and the real time between two steps. In ms. */
+const [STEP_MS, STEP_PAUSE_MS] = [10, 5];
 const TEXT = "Hello";
 
 /** An action with its own clients and proxy. */
@@ -26,46 +30,55 @@ export async function runFailure(
   command: readonly string[],
   timeoutMs: number,
 ): Promise<string | null> {
-  const problems = await runActions(row, gateway, command, timeoutMs);
-  if (problems === null || row.expect.every(({ timeLimitMs }) => timeLimitMs === undefined)) return problems;
-  // On a busy machine, a short time limit may end before the first attempt, and so before there is a cause to name.
-  const expect = row.expect.map((cell) => (cell.timeLimitMs === undefined ? cell : { ...cell, timeLimitMs: cell.timeLimitMs * 4 }));
-  return runActions({ ...row, expect }, gateway, command, timeoutMs);
-}
-
-/** Runs all actions of a row together. */
-async function runActions(
-  row: TransportFailure,
-  gateway: RealGateway,
-  command: readonly string[],
-  timeoutMs: number,
-): Promise<string | null> {
   const driver = new Driver(command, new ConditionWaiter(timeoutMs));
   const cells: Cell[] = [];
   try {
     const [{ port, sessionId }] = await Promise.all([gateway.session(), driver.ready()]);
     const { path = "", tokenHangs, buffers, handshakeTimeoutMs } = row;
     for (const expected of row.expect) {
+      const limits = expected.timeLimitMs === undefined ? PATIENT : { requestTimeoutMs: expected.timeLimitMs };
+      const options = { ...DELAYS, ...limits, ...(handshakeTimeoutMs === undefined ? {} : { handshakeTimeoutMs }) };
       for (const action of expected.actions) {
         const proxy = new FaultyProxy(port, row.proxy, action === "resume");
         cells.push({ action, expected, proxy });
-        const url = `${await proxy.listen()}${path}`;
-        const options = { ...DELAYS, handshakeTimeoutMs, requestTimeoutMs: expected.timeLimitMs ?? TIME_LIMIT_MS };
-        driver.send("application", { as: action, url, options, tokenHangs, buffers });
+        driver.send("application", { as: action, url: `${await proxy.listen()}${path}`, options, tokenHangs, buffers });
       }
     }
     await driver.settle();
-    const judge = (cell: Cell) => runCell(row, cell, driver, sessionId).catch((error: Error) => error.message);
-    const found = await Promise.all(cells.map(judge));
-    const problems = found.flatMap((problem, index) => (problem === null ? [] : [`${cells[index]?.action}: ${problem}`]));
-    if (problems.length > 0) return problems.join("\n        ");
-    return await driver.end();
+    const judge = async (cell: Cell) => {
+      const problem = await runCell(row, cell, driver, sessionId).catch((error: Error) => error.message);
+      return problem === null ? [] : [`${cell.action}: ${problem}`];
+    };
+    const { timed = [], untimed = [] } = Object.groupBy(cells, ({ expected }) =>
+      expected.timeLimitMs === undefined ? "untimed" : "timed",
+    );
+    const found = await Promise.all(untimed.map(judge));
+    if (timed.length > 0) found.push(...(await runOnStoppedClock(timed, driver, judge)));
+    const problems = found.flat();
+    return problems.length > 0 ? problems.join("\n        ") : await driver.end();
   } catch (error) {
     return (error as Error).message;
   } finally {
     driver.kill();
     for (const { proxy } of cells) proxy.close();
   }
+}
+
+/** Runs actions whose time limit passes only when each has met its fault, so that the speed of the machine does not matter. */
+async function runOnStoppedClock(cells: readonly Cell[], driver: Driver, judge: (cell: Cell) => Promise<string[]>): Promise<string[][]> {
+  await driver.outcomeOf(driver.send("stop_clock", {}), "stop_clock");
+  const advance = (ms: number) => driver.outcomeOf(driver.send("advance_clock", { ms }), "advance_clock");
+  const results = cells.map(judge);
+  await Promise.all(
+    cells.map(({ action, proxy }, index) => Promise.race([results[index], driver.take(action, "listener", 1), proxy.holding])),
+  );
+  await advance(Math.max(...cells.map(({ expected }) => expected.timeLimitMs ?? 0)));
+  const all = Promise.all(results);
+  for (let passedMs = 0; passedMs < SLACK_MS; passedMs += STEP_MS) {
+    await advance(STEP_MS);
+    if (await Promise.race([all, sleep(STEP_PAUSE_MS)])) break;
+  }
+  return all;
 }
 
 async function runCell(
@@ -80,14 +93,12 @@ async function runCell(
   const start = performance.now();
   const outcome = await use({ text, streams, abortAfterMs });
   const ms = Math.round(performance.now() - start);
-  const limitMs = abortAfterMs ?? expected.timeLimitMs;
   const problem = departureOf(expected, outcome);
   if (problem !== null) return problem;
-  if (ms > (limitMs ?? Number.POSITIVE_INFINITY) + SLACK_MS) return `took ${ms} ms with a limit of ${limitMs}`;
   if (ms < (expected.atLeastMs ?? 0)) return `took ${ms} ms, expected at least ${expected.atLeastMs}`;
   if (proxy.requests !== (expected.requests ?? proxy.requests)) return `sent ${proxy.requests} requests, expected ${expected.requests}`;
-  // Only that one call may fail. A wrong path lasts, however, and a slow machine may miss a short time limit.
-  if (expected.fails === undefined || limitMs !== undefined || row.path !== undefined) return null;
+  // Only that one call may fail. A wrong path and a hanging token function last, however, and a stopped clock allows no retry.
+  if (expected.fails === undefined || (abortAfterMs ?? expected.timeLimitMs ?? row.path) !== undefined) return null;
   proxy.repair({ cutsStream: action === "resume" });
   const next = await use({ text: TEXT });
   return "error" in next ? `the next call failed as well: ${show(next.error)}` : null;

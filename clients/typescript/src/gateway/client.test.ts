@@ -6,7 +6,7 @@ import { CLOSE_CODES, RECONNECT } from "../generated/close-codes.ts";
 import { PROTOCOL_VERSION, SUBPROTOCOL_PREFIX } from "../generated/versions.ts";
 import { ClosedError, ConnectionLostError, GatewayError, RequestTimeoutError, VersionMismatchError } from "../shared/errors.ts";
 import type { ClientState } from "../shared/link.ts";
-import { nextState, pretendWindow, rejection, testClient, until } from "../testing/test-client.ts";
+import { nextState, pretendWindow, rejection, stopClock, testClient, until } from "../testing/test-client.ts";
 import { DiminuendoClient } from "./client.ts";
 
 test("a client of a gateway in dev mode is open without a token, and asks for the version that it speaks", async () => {
@@ -226,9 +226,12 @@ test("a gateway that cannot be reached is tried until it is there", async () => 
 
 test("a gateway that accepts and says nothing is given up in time", async () => {
   const gateway = await ScriptedGateway.start();
+  const clock = stopClock();
   const client = testClient(gateway.url, { handshakeTimeoutMs: 300 });
   const connected = client.connect();
   const silent = await gateway.accept();
+  await silent.roundTrip();
+  clock.advance(300);
   await gateway.open();
   await connected;
   await silent.closed;
@@ -236,23 +239,22 @@ test("a gateway that accepts and says nothing is given up in time", async () => 
 
 test("a connection that falls silent is given up, one that has a heartbeat is kept", async () => {
   const gateway = await ScriptedGateway.start();
+  const clock = stopClock();
   const client = testClient(gateway.url, { silenceGraceMs: 100 });
   void client.connect();
   const connection = await gateway.accept();
   connection.welcome();
   connection.send({ type: "connected", clientId: TURN_ID, heartbeatIntervalMs: 300, ts: 0 });
   connection.authenticated();
-  const start = performance.now();
-  for (let heartbeats = 0; heartbeats < 10; heartbeats++) {
-    await new Promise((resolve) => setTimeout(resolve, 50));
+  for (let heartbeats = 0; heartbeats < 3; heartbeats++) {
     connection.send({ type: "heartbeat", ts: heartbeats });
+    await connection.roundTrip();
+    clock.advance(399);
   }
-  const last = performance.now();
   expect(client.state).toBe("open");
-  const { error } = await nextState(client, "waiting");
-  expect(error?.message).toMatch(/no data received/);
-  expect(last - start).toBeGreaterThan(400);
-  expect(performance.now() - last).toBeGreaterThan(300);
+  const waiting = nextState(client, "waiting");
+  clock.advance(1);
+  expect((await waiting).error?.message).toMatch(/no data received/);
   await gateway.open();
 });
 
@@ -352,12 +354,14 @@ test("a turn whose clientTurnId is undefined gets one, because it may be sent ag
 
 test("a message that is not answered in time fails, and its late answer disturbs nobody", async () => {
   const gateway = await ScriptedGateway.start();
+  const clock = stopClock();
   const client = testClient(gateway.url, { requestTimeoutMs: 40 });
   void client.connect();
   const connection = await gateway.open();
   await until(() => client.state === "open");
   const answer = rejection(client.ping());
   const ping = await connection.next("ping");
+  clock.advance(40);
   expect(await answer).toBeInstanceOf(RequestTimeoutError);
   connection.send({ type: "pong", ref: ping.ref, ts: 1 });
   const next = client.ping();
@@ -449,6 +453,7 @@ test("a client that waits tries at once when the network is back", async () => {
 test("an open client asks whether its connection still lives when the network is back", async () => {
   const page = pretendWindow();
   const gateway = await ScriptedGateway.start();
+  const clock = stopClock();
   const client = testClient(gateway.url, { silenceGraceMs: 250 });
   void client.connect();
   const connection = await gateway.open();
@@ -456,11 +461,13 @@ test("an open client asks whether its connection still lives when the network is
   page.dispatchEvent(new Event("online"));
   await connection.next("ping");
   connection.send({ type: "pong", ts: 1 });
-  await new Promise((resolve) => setTimeout(resolve, 300));
+  await connection.roundTrip();
+  clock.advance(300);
   expect(client.state).toBe("open");
   const waiting = nextState(client, "waiting");
   page.dispatchEvent(new Event("online"));
   await connection.next("ping");
+  clock.advance(250);
   await waiting;
   client.close();
   page.dispatchEvent(new Event("online"));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { delta, SESSION_ID, snapshotOf } from "../../../testing/scripted-gateway.ts";
 import { ScriptedHttpGateway, type ScriptedRequest } from "../../../testing/scripted-http-gateway.ts";
-import { all, pretendWindow, rejection } from "../testing/test-client.ts";
+import { all, pretendWindow, rejection, stopClock } from "../testing/test-client.ts";
 import type { StreamItem } from "./event-stream.ts";
 import { RestClient } from "./rest-client.ts";
 import type { RestOptions } from "./rest-transport.ts";
@@ -167,15 +167,18 @@ test("a stream that ends with OWNER_UNAVAILABLE is opened again", async () => {
 
 test("a stream that brings nothing after its session was changed is opened again from where it is", async () => {
   const { gateway, rest } = await given({ probeAfterMs: 200 });
+  const clock = stopClock();
   const stream = rest.follow(SESSION_ID, { afterSeq: 0 });
   const begun = take(stream, 2);
   const first = await begin(gateway, 0, { lastSeq: 1 });
   first.write(sse(delta(1)));
   expect(await begun).toEqual(["state_snapshot", 1]);
   const heard = take(stream, 2);
+  clock.advance(1);
   const stopped = rest.sessions.stop({ sessionId: SESSION_ID });
   (await gateway.next()).answer(202, { turnId: "t" });
   await stopped;
+  clock.advance(200);
   const second = await begin(gateway, 1, { lastSeq: 2 });
   expect(second.headers["last-event-id"]).toBe("1");
   await first.gone;

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ScriptedHttpGateway } from "../../../testing/scripted-http-gateway.ts";
 import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
-import { all, rejection } from "../testing/test-client.ts";
+import { all, rejection, stopClock } from "../testing/test-client.ts";
 import { RestClient } from "./rest-client.ts";
 import { RestError } from "./rest-errors.ts";
 import type { RestOptions } from "./rest-transport.ts";
@@ -219,14 +219,17 @@ test("a gateway that is not ready says so in its answer, which is no error", asy
 
 test("a request that is not answered in time fails as late; bytes may come for longer than that", async () => {
   const { gateway, rest } = await given({ requestTimeoutMs: 600 });
-  expect(await rejection(rest.sessions.create({ body: { agentType: "echo" } }))).toBeInstanceOf(RequestTimeoutError);
+  const clock = stopClock();
+  const late = rejection(rest.sessions.create({ body: { agentType: "echo" } }));
   await gateway.next();
+  clock.advance(600);
+  expect(await late).toBeInstanceOf(RequestTimeoutError);
   const asked = rest.sessions.export({ sessionId: SESSION });
   const request = await gateway.next();
   request.begin("text/markdown");
   const { body } = await asked;
   request.write("# A ");
-  await new Promise((resolve) => setTimeout(resolve, 800));
+  clock.advance(800);
   request.write("session");
   request.end();
   expect(await body.text()).toBe("# A session");
@@ -277,27 +280,34 @@ test("what is no URL of a gateway is rejected at once", () => {
 
 test("a request that gets no answer is made again beside, and the first answer counts", async () => {
   const { gateway, rest } = await given({ probeAfterMs: 50 });
+  const clock = stopClock();
   const read = rest.sessions.read({ sessionId: SESSION });
-  const [first, second] = [await gateway.next(), await gateway.next()];
+  const first = await gateway.next();
+  clock.advance(50);
+  const second = await gateway.next();
   second.answer(200, { id: "second" });
   expect((await read).body).toEqual({ id: "second" });
   await first.gone;
 
   const slow = rest.sessions.read({ sessionId: SESSION });
-  const [patient, other] = [await gateway.next(), await gateway.next()];
+  const patient = await gateway.next();
+  clock.advance(50);
+  const other = await gateway.next();
   patient.answer(200, { id: "patient" });
   expect((await slow).body).toEqual({ id: "patient" });
   await other.gone;
 });
 
 test("a POST that gets no answer is made again by its key, until the gateway has done with the first one", async () => {
-  const { gateway, rest } = await given({ probeAfterMs: 50 });
+  const { gateway, rest } = await given({ probeAfterMs: 5000 });
+  const clock = stopClock();
   const turn = rest.sessions.runTurn({ sessionId: SESSION, body: { text: "hello" } });
   const first = await gateway.next();
+  clock.advance(5100);
   const second = await gateway.next();
   second.refuse("CONFLICT");
   first.drop();
-  const third = await gateway.next();
+  const third = await clock.advanceUntil(gateway.next());
   third.answer(202, { turnId: "t" }, { "idempotency-replayed": "true" });
   expect(await turn).toMatchObject({ body: { turnId: "t" }, isReplayed: true });
   const keys = [first, second, third].map(({ headers }) => headers["idempotency-key"]);

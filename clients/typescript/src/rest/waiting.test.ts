@@ -1,7 +1,6 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { ScriptedHttpGateway } from "../../../testing/scripted-http-gateway.ts";
-import { rejection } from "../testing/test-client.ts";
+import { rejection, stopClock } from "../testing/test-client.ts";
 import { RestClient } from "./rest-client.ts";
 
 const body = { text: "Count" };
@@ -10,14 +9,16 @@ const RUNNING = { status: "running" };
 test("a turn is awaited in several requests with one key, beyond the time limit and the retries of one request", async () => {
   const gateway = await ScriptedHttpGateway.start();
   const rest = new RestClient({ url: gateway.url, requestTimeoutMs: 900, probeAfterMs: 300, maxRetries: 1, retry: { minDelayMs: 1 } });
+  const clock = stopClock();
+  const next = () => clock.advanceUntil(gateway.next());
   const result = rest.turns.run({ body });
   const first = await gateway.next();
-  await delay(1000);
+  clock.advance(1000);
   first.answer(202, RUNNING);
-  (await gateway.next()).drop();
-  (await gateway.next()).answer(202, RUNNING, { "idempotency-replayed": "true" });
-  (await gateway.next()).refuse("SHUTTING_DOWN");
-  const last = await gateway.next();
+  (await next()).drop();
+  (await next()).answer(202, RUNNING, { "idempotency-replayed": "true" });
+  (await next()).refuse("SHUTTING_DOWN");
+  const last = await next();
   last.answer(200, { output: 3 }, { "idempotency-replayed": "true" });
   expect(await result).toMatchObject({ body: { output: 3 }, isReplayed: false });
   expect(last.headers).toMatchObject({ prefer: "wait=1", "idempotency-key": first.headers["idempotency-key"] });

@@ -1,15 +1,13 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ScriptedGateway, SESSION_ID } from "../../../testing/scripted-gateway.ts";
-import { nextState, testClient, until } from "../testing/test-client.ts";
+import { nextState, stopClock, testClient, until } from "../testing/test-client.ts";
 import { AnswerWatch } from "./answer-watch.ts";
 import { SilenceLimits } from "./silence-limits.ts";
 
-/** Time limits that are short, but work on a busy machine. */
-const PATIENCE = { probeAfterMs: 100, silenceGraceMs: 400 };
-
 test("an answer that takes long to arrive is a sign of life, though nothing else comes meanwhile", async () => {
   const gateway = await ScriptedGateway.start();
-  const client = testClient(gateway.url, PATIENCE);
+  const clock = stopClock();
+  const client = testClient(gateway.url, { probeAfterMs: 100, silenceGraceMs: 400 });
   const states: string[] = [];
   void client.connect();
   const connection = await gateway.open();
@@ -18,9 +16,8 @@ test("an answer that takes long to arrive is a sign of life, though nothing else
   const answer = client.readFile({ sessionId: SESSION_ID, path: "large" });
   const { ref } = await connection.next("read_file");
   const content = "x".repeat(20_000);
-  const pieces = connection.sendSlowly({ type: "file_content", ref, sessionId: SESSION_ID, path: "large", content }, 15, 100);
+  await connection.sendSlowly({ type: "file_content", ref, sessionId: SESSION_ID, path: "large", content }, 15, () => clock.advance(100));
   expect((await answer).content).toBe(content);
-  await pieces;
   expect(states).toEqual([]);
 });
 
@@ -48,22 +45,21 @@ test("a call that follows an answered one is given up as soon as any other", () 
 
 test("a connection that was taken for dead is given up later when the next one is as silent", async () => {
   const gateway = await ScriptedGateway.start();
+  const clock = stopClock();
   const client = testClient(gateway.url, { probeAfterMs: 50, silenceGraceMs: 100 });
   void client.connect();
-  const silences: number[] = [];
   void client.listSessions().catch(() => undefined);
-  for (let round = 0; round < 3; round++) {
-    const since = performance.now();
-    const connection = await gateway.open();
+  for (const graceMs of [100, 200, 400]) {
+    const connection = await clock.advanceUntil(gateway.open());
     await connection.next("list_sessions");
+    const waiting = nextState(client, "waiting");
+    clock.advance(50);
     await connection.next("ping");
-    const { error } = await nextState(client, "waiting");
-    silences.push(performance.now() - since);
-    expect(error?.message).toMatch(/^Connection timed out: no data received for \d+ ms\.$/);
+    clock.advance(graceMs - 1);
+    expect(client.state).toBe("open");
+    clock.advance(2);
+    expect((await waiting).error?.message).toBe(`Connection timed out: no data received for ${graceMs + 51} ms.`);
   }
-  expect(silences[0]).toBeGreaterThanOrEqual(140);
-  expect(silences[1]).toBeGreaterThanOrEqual(240);
-  expect(silences[2]).toBeGreaterThanOrEqual(440);
 });
 
 test("a client that is told never to ask does not", async () => {

@@ -1,5 +1,6 @@
 import { onTestFinished } from "vitest";
 import { type ClientOptions, type ClientState, DiminuendoClient, type StateChange } from "../index.ts";
+import { StoppedClock } from "./clock.ts";
 
 /** Creates a client with short delays between attempts, without connecting it. It is closed with the test. */
 export function testClient(url: string, options: Partial<ClientOptions> = {}): DiminuendoClient {
@@ -28,6 +29,13 @@ export function pretendWindow(): EventTarget {
     for (const name of names) Reflect.deleteProperty(globalThis, name);
   });
   return page;
+}
+
+/** Stops the clock and the timeouts of this process until the test ends. */
+export function stopClock(): StoppedClock {
+  const clock = new StoppedClock();
+  onTestFinished(() => clock.resume());
+  return clock;
 }
 
 /** Polls until a condition holds, if no event reports it. */
