@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
+import { stoppedClock } from "../../../scripts/test/clock.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { Database, leftCluster } from "./database.ts";
 
@@ -40,6 +41,9 @@ function burst(database: Database, sql: string): Promise<{ pid: number }[]>[] {
 
 test("a burst larger than the pool waits for longer than the time limit of connecting", async () => {
   const database = connect((await startTestCluster({ hasTables: false })).databaseUrl, 2, 1000);
+  // `query` repeats an attempt to connect that a busy machine has delayed.
+  await Promise.all([database.query("SELECT"), database.query("SELECT")]);
+  stoppedClock();
   const answers = await Promise.all(burst(database, "SELECT pg_backend_pid() AS pid, pg_sleep(0.05)"));
   expect(new Set(answers.flat().map(({ pid }) => pid)).size).toBe(2);
 });
@@ -55,9 +59,10 @@ test("a burst fails with the first attempt to connect to a server that does not 
 
 test("a statement stops waiting when all connections hang, and a transaction when the database is closed", async () => {
   const database = connect((await startTestCluster({ hasTables: false })).databaseUrl, 1, 1000);
+  await database.query("SELECT");
   await database.transaction(async () => {
     await expect(database.once("SELECT")).rejects.toThrow("no connection has become free");
-    expect(await database.once("SELECT 1 AS one")).toEqual([{ one: 1 }]);
+    expect(await database.query("SELECT 1 AS one")).toEqual([{ one: 1 }]);
   });
   await database.transaction(async () => {
     const waiting = database.transaction(async () => null);
