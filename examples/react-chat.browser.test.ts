@@ -67,7 +67,7 @@ async function addActionsPage(project: string): Promise<void> {
 
 async function openPage(path: string): Promise<Page> {
   const page = await (await useBrowser()).newPage();
-  page.setDefaultTimeout(100_000);
+  page.setDefaultTimeout(300_000);
   const complaints: string[] = [];
   page.on("pageerror", (error) => complaints.push(error.message));
   // While the gateway restarts, the browser logs each attempt to connect, and the request that asks why it failed.

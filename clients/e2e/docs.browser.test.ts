@@ -107,7 +107,7 @@ test("/docs/rest shows every endpoint, loads nothing from elsewhere, and complai
   const gateway = await sharedGateway();
   const page = await (await useBrowser()).newPage({ reducedMotion: "reduce" });
   // The page is one large script, which a busy machine runs slowly.
-  page.setDefaultTimeout(100_000);
+  page.setDefaultTimeout(300_000);
   const { requested, complaints } = watched(page);
   await page.goto(`${gateway.url}/docs`);
   await page.getByRole("link", { name: "Try REST" }).click();

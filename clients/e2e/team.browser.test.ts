@@ -63,7 +63,7 @@ async function usePasskey(page: Page, url: string): Promise<void> {
   await page.waitForURL(`${url}/`);
 }
 
-test("a team of three starts without an identity provider, and finds in the audit what it did", { timeout: 400_000 }, async () => {
+test("a team of three starts without an identity provider, and finds in the audit what it did", async () => {
   const folder = await mkdtemp(join(tmpdir(), "team-"));
   const { url, link } = await npmStart(folder);
   const browser = await useBrowser();

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ROOT } from "../build/bundles.ts";
 
 /* Makes tests of programs that check something by themselves, so that all checks share one queue and one table of costs. */
@@ -18,6 +18,8 @@ export async function expectSuccess(program: string, ...args: string[]): Promise
 export function testWithPytest(file: string): void {
   const environment = process.env["PYTHON_ENVIRONMENT"] ?? join(ROOT, "clients/python/.venv");
   test(`pytest ${basename(file)}`, async () => {
+    // Without its cache of compiled modules, each start of Python takes seconds.
+    vi.stubEnv("PYTHONDONTWRITEBYTECODE", undefined);
     expect(await expectSuccess(join(environment, "bin/pytest"), "-q", "-rs", file)).not.toContain("SKIPPED");
   });
 }

@@ -3,7 +3,7 @@ import { IdentityGateway, PASSWORD } from "../../../server/test/fixtures/identit
 import { useBrowser } from "../../testing/browser.ts";
 import { addAuthenticator, DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-test("the first owner joins by the printed link, adds a passkey, and signs in with it", { timeout: 400_000 }, async () => {
+test("the first owner joins by the printed link, adds a passkey, and signs in with it", async () => {
   const gateway = await IdentityGateway.start();
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, `${gateway.url}/join#${gateway.ownerToken}`);

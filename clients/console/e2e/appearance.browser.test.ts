@@ -17,7 +17,7 @@ async function sessionOf(client: DiminuendoClient, prompt: string, answers: bool
   return session.id;
 }
 
-test("every page is accessible in both themes, and fits on a phone and on a desk", { timeout: 400_000 }, async () => {
+test("every page is accessible in both themes, and fits on a phone and on a desk", async () => {
   const { url } = await useGateway();
   const client = new DiminuendoClient({ url });
   await client.connect();

@@ -15,7 +15,7 @@ export interface ConsolePage {
 /** Opens a page of the console in its own browser profile, by default without animations: a spinner takes a third of a core. */
 export async function openConsole(browser: Browser, url: string, options: BrowserContextOptions = {}): Promise<ConsolePage> {
   const context = await browser.newContext({ viewport: DESK, reducedMotion: "reduce", ...options });
-  context.setDefaultTimeout(60_000);
+  context.setDefaultTimeout(300_000);
   const page = await context.newPage();
   const complaints: string[] = [];
   // Without the digits of the URL, which tests would mistake for a status.

@@ -3,7 +3,7 @@ import { IdentityGateway, PASSWORD, Person } from "../../../server/test/fixtures
 import { useBrowser } from "../../testing/browser.ts";
 import { openConsole } from "./console-page.ts";
 
-test("a device is allowed only after a recent sign-in, which the page asks for", { timeout: 400_000 }, async () => {
+test("a device is allowed only after a recent sign-in, which the page asks for", async () => {
   const gateway = await IdentityGateway.start();
   await gateway.owner();
   const { body: device } = await new Person(gateway.url).auth("device/code", { client_id: "diminuendo-cli" });

@@ -110,16 +110,14 @@ test("a text of 2,000 words a second stays at its end, and is whole when it is d
   expect(complaints).toEqual([]);
 });
 
-test("a turn of thousands of steps keeps its end on the page, and people get the rest when they scroll up", {
-  timeout: 400_000,
-}, async () => {
+test("a turn of thousands of steps keeps its end on the page, and people get the rest when they scroll up", async () => {
   const { url } = await gateway();
   const browser = await useBrowser();
   const { page, complaints } = await openConsole(browser, url);
   await page.getByLabel("Agent", { exact: true }).selectOption("fast");
   await page.getByRole("textbox", { name: "Describe a task" }).fill("tools 1000 1");
   await page.keyboard.press("Enter");
-  await page.getByText(/^Done ·/).waitFor({ timeout: 200_000 });
+  await page.getByText(/^Done ·/).waitFor();
   const fresh = await openConsole(browser, page.url());
   for (const { page: shown } of [{ page }, fresh]) {
     await shown.getByText("Read 1000 files so far.").waitFor();

@@ -4,9 +4,7 @@ import { startMailServer } from "../../../server/test/fixtures/mail-server.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-test("somebody without an invitation creates an account, and continues after opening the link in the email", {
-  timeout: 400_000,
-}, async () => {
+test("somebody without an invitation creates an account, and continues after opening the link in the email", async () => {
   const mail = await startMailServer();
   mail.accept();
   const gateway = await IdentityGateway.start({ SMTP_URL: mail.url, SIGN_UP: "open" });

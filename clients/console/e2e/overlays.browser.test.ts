@@ -39,7 +39,7 @@ const OPENED: readonly [part: string, open: (page: Page) => Promise<void>][] = [
   ],
 ];
 
-test("questions, the queue and everything that opens over a page are accessible in both themes", { timeout: 200_000 }, async () => {
+test("questions, the queue and everything that opens over a page are accessible in both themes", async () => {
   const { url } = await useGateway();
   const client = new DiminuendoClient({ url });
   await client.connect();

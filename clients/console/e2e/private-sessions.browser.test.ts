@@ -27,7 +27,7 @@ test("a person starts a private session, invites a member, and finds it in the t
   await page.goto(`${gateway.url}/settings/private-sessions`);
   await page.getByRole("button", { name: "Open", exact: true }).waitFor();
   await page.getByRole("radio", { name: "Private" }).click();
-  await expect.poll(async () => (await fetch(`${gateway.url}/api/v1/settings`)).text(), { timeout: 20_000 }).toContain("private");
+  await expect.poll(async () => (await fetch(`${gateway.url}/api/v1/settings`)).text()).toContain("private");
   await expectNoOverflow(page);
   expect(complaints).toEqual([]);
 });

@@ -22,9 +22,7 @@ test("one key finds an old message and opens its turn; the page of all results f
   expect(await findings(page)).toEqual([]);
   await page.keyboard.press("Enter");
   const turn = page.getByRole("article").filter({ hasText: "createReadStream" });
-  await expect
-    .poll(() => turn.evaluate((element) => Math.abs(element.getBoundingClientRect().top - 100) < 100), { timeout: 30_000 })
-    .toBe(true);
+  await expect.poll(() => turn.evaluate((element) => Math.abs(element.getBoundingClientRect().top - 100) < 100)).toBe(true);
 
   await page.keyboard.press("Control+k");
   await field.fill("upload");

@@ -9,7 +9,7 @@ import { CommandProcess } from "../../cli/testing/command-process.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
-test("an owner sets up single sign-on as the manual says, and people sign in by a button", { timeout: 400_000 }, async () => {
+test("an owner sets up single sign-on as the manual says, and people sign in by a button", async () => {
   const gateway = await IdentityGateway.start({ SIGN_IN_PROVIDER_NETWORKS: "127.0.0.1" });
   const owner = await gateway.owner();
   const employee = { sub: "7", email: "jonas@acme.example", name: "Jonas" };

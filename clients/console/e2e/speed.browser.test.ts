@@ -44,7 +44,7 @@ test("while an agent writes 1,000 tokens a second, the page needs less than half
   expect(frames.reduce((sum, ms) => sum + ms)).toBeLessThan(2500);
 });
 
-test("a page that stays open while its session grows does not need more and more memory", { timeout: 400_000 }, async () => {
+test("a page that stays open while its session grows does not need more and more memory", async () => {
   const sessionId = await scenes.createSession();
   const page = await MeasuredPage.open(await useBrowser());
   await page.load(`${scenes.url}/s/${sessionId}`, ".composer");
@@ -53,7 +53,7 @@ test("a page that stays open while its session grows does not need more and more
   const run = async (turns: number) => {
     for (let turn = 0; turn < turns; turn++) await scenes.run(sessionId, { calls: 200 });
     calls += 200 * turns;
-    await page.page.getByText(`Test ${calls} fails`).waitFor({ state: "attached", timeout: 100_000 });
+    await page.page.getByText(`Test ${calls} fails`).waitFor({ state: "attached" });
   };
   /** Returns the least memory during four turns in MiB. The page drops old turns once there are five, and then needs less. */
   const least = async () => {

@@ -1,9 +1,11 @@
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { runSuite } from "../../../conformance/clients/testing/run-suite.ts";
 
 const BIN = fileURLToPath(new URL("./node_modules/.bin/", import.meta.url));
-const DRIVER = fileURLToPath(new URL("../conformance/driver.ts", import.meta.url));
+/** The source. A relative URL would lead to its bundle, which is for Node.js. */
+const DRIVER = join(import.meta.dirname, "../conformance/driver.ts");
 
 test.each([
   ["Bun", `${BIN}bun ${DRIVER}`],
