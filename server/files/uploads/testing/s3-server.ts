@@ -61,7 +61,7 @@ export async function startS3Server(): Promise<S3Server> {
     }
   }
   await stop();
-  throw new Error("SeaweedFS cannot be started. See docs/internals/contributing.md.", { cause: failure });
+  throw new Error("SeaweedFS cannot be started. See docs/internals/testing.md.", { cause: failure });
 }
 
 async function argumentsFor(port: number): Promise<string[]> {
