@@ -43,8 +43,9 @@ const SHARED_PROCESS: Options = {
  */
 const NEEDS_OWN_PROCESS = /\bvi\.(mock|resetModules)\(|process\.memoryUsage\(|getHeapSpaceStatistics|limitFiles\(process\.pid|\.tsx";/;
 
+/** `SUITE=browser` leaves out the other suites. */
 const FILES = Map.groupBy(testFiles(), suiteOf);
-const filesOf = (...suites: Suite[]) => suites.flatMap((suite) => FILES.get(suite) ?? []);
+const filesOf = (...suites: Suite[]) => suites.flatMap((suite) => ((process.env["SUITE"] ?? suite) === suite && FILES.get(suite)) || []);
 
 /** Returns the project `name`, and `name-isolated` for those of its files that need their own process. */
 function withIsolated(name: string, include: string[], setupFiles: string[] = []): Options[] {
