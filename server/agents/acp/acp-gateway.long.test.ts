@@ -3,6 +3,7 @@ import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, inject, test } from "vitest";
 import type { SessionStatus } from "../../../generated/gateway/types.ts";
+import { stoppedClock } from "../../../scripts/test/clock.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
 import { openTestGateway, startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../catalogue.ts";
@@ -167,16 +168,21 @@ test("an agent that comes back after a crash remembers its session, and what it 
 
 test("an agent that is silent for too long fails its turn and is killed with what it started", async () => {
   const { client, run, begin, reached, events } = await stage("impatient");
+  const runClock = stoppedClock();
   await begin("leave attached");
   const { text } = await client.next("text_delta");
   const pid = Number(text);
   await client.next("turn_complete");
   expect(isRunning(pid)).toBe(true);
-  expect(await run("hang")).toMatchObject({ type: "turn_error", code: "UPSTREAM_TIMEOUT" });
+  const hanging = await begin("hang");
+  await client.next("text_delta");
+  runClock(2001);
+  expect(await client.turnEnd(hanging)).toMatchObject({ type: "turn_error", code: "UPSTREAM_TIMEOUT" });
   await reached("inactive");
   expect(isRunning(pid)).toBe(false);
   expect(await run("say back")).toMatchObject({ finalText: "back" });
   // An agent is not silent while it sends something, even if none of it becomes an event.
+  runClock(2500);
   expect(await run("fidget 3000")).toMatchObject({ type: "turn_complete" });
   events();
 });

@@ -3,13 +3,19 @@ import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { type ClusterGateway, startTestCluster } from "../testing/test-cluster.ts";
 import { ADA, ask } from "../work/testing/two-gateways.ts";
 
-/** Returns the fewest statements that a gateway sends during a request. Those of work in the background fall into only some repetitions. */
-async function fewestStatements({ cluster: { database } }: ClusterGateway, request: () => Promise<unknown>): Promise<number> {
+/** Statements that timers send: notifications, the readers of the journal, and the feed of the configuration. */
+const IN_BACKGROUND = /pg_notify|journal_readers|config_state/;
+
+/** Returns the median number of statements that a gateway sends for a request. Rarer work in the background falls into few repetitions. */
+async function usualStatements({ cluster: { database, changes } }: ClusterGateway, request: () => Promise<unknown>): Promise<number> {
+  // A poll sends the same statement as a request, and a gateway that is alone needs none.
+  changes.poll = () => undefined;
   const once = database.once.bind(database);
   let count = 0;
-  database.once = (...statement) => {
-    count++;
-    return once(...statement);
+  database.once = (sql, params, answerMs) => {
+    const isTick = typeof sql !== "string" && sql.name === "tick";
+    if (isTick || !IN_BACKGROUND.test(JSON.stringify([sql, params]))) count++;
+    return once(sql, params, answerMs);
   };
   const counts: number[] = [];
   for (let time = 0; time < 20; time++) {
@@ -18,7 +24,7 @@ async function fewestStatements({ cluster: { database } }: ClusterGateway, reque
     counts.push(count);
   }
   database.once = once;
-  return Math.min(...counts);
+  return counts.sort((one, other) => one - other)[counts.length / 2] ?? 0;
 }
 
 test("a turn takes three round trips, one more to reserve credits, and a list of sessions two", async () => {
@@ -32,7 +38,7 @@ test("a turn takes three round trips, one more to reserve credits, and a list of
     const client = await gateway.connect(ADA);
     const sessionId = await client.createSession(agentType);
     await client.join(sessionId);
-    expect(await fewestStatements(gateway, () => client.runTurn(sessionId, "Hello")), agentType).toBe(trips);
+    expect(await usualStatements(gateway, () => client.runTurn(sessionId, "Hello")), agentType).toBe(trips);
     // The reply comes first, although one commit has the turn and its start.
     const types = client.heard.map(({ type }) => type).filter((type) => type === "ack" || type === "turn_started");
     expect(types.join(" ")).toMatch(/^(ack turn_started ?)+$/);
@@ -40,5 +46,5 @@ test("a turn takes three round trips, one more to reserve credits, and a list of
   expect(await ask(gateway, "GET", "/billing/balance")).toMatchObject({ available: "80" });
 
   const client = await gateway.connect(ADA);
-  expect(await fewestStatements(gateway, () => client.request({ type: "list_sessions" }, "session_list"))).toBe(2);
+  expect(await usualStatements(gateway, () => client.request({ type: "list_sessions" }, "session_list"))).toBe(2);
 });
