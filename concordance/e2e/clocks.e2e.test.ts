@@ -68,6 +68,6 @@ test("a lock survives a restart of the machine with its clock ahead, and then en
   await expect.poll(() => rest(node.address, "GET", "/api/v1/ready")).toMatchObject({ status: 200 });
   expect(await lock(node, "long", 60_000)).toMatchObject({ status: 409 });
   expect(await lock(node, "new", 60_000)).toMatchObject({ status: 200 });
-  await expect.poll(() => held(node, "brief"), { timeout: 30_000 }).toBe(false);
+  await expect.poll(() => held(node, "brief")).toBe(false);
   expect([await held(node, "long"), await held(node, "new")]).toEqual([true, true]);
 });

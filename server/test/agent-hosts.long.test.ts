@@ -84,7 +84,7 @@ test("an agent that writes without end waits for the next gateway, and all of it
     written = writtenBy(agent);
     return written === before;
   };
-  await expect.poll(isWaiting, { timeout: 60_000, interval: 300 }).toBe(true);
+  await expect.poll(isWaiting, { interval: 300 }).toBe(true);
   expect(written).toBeLessThan(FLOOD_BYTES);
   expect(residentMib(hosts()[0])).toBeLessThan(400);
   await gateway.restart();
@@ -106,7 +106,7 @@ test("a host that is suspended delays its turn, and does not keep the next gatew
   const { next } = await rejoin();
   expect(await next.next("turn_error")).toMatchObject({ code: "GATEWAY_RESTARTED" });
   process.kill(host, "SIGCONT");
-  await expect.poll(() => [...agents(), ...hosts()], { timeout: 20_000 }).toEqual([]);
+  await expect.poll(() => [...agents(), ...hosts()]).toEqual([]);
 });
 
 test("a turn ends if the agent catalogue no longer lets its agent outlive the gateway", async () => {

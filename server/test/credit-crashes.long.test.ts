@@ -40,14 +40,14 @@ test("kills at any moment leave no reservation, and charge each turn that was co
     // The gateway is killed before it has answered all of them.
     const turns = created.map(({ id }) => call("POST", `sessions/${id}/turns`, { text: "one two three four" }).catch(() => undefined));
     await Promise.race([Promise.all(turns), setTimeout(delay)]);
-    if (delay === 200) await expect.poll(spending, { timeout: 60_000 }).toHaveLength(1);
+    if (delay === 200) await expect.poll(spending).toHaveLength(1);
     await gateway.kill();
     await Promise.all(turns);
     await gateway.restart();
   }
 
   const balance = () => call<{ available: string; reserved: string }>("GET", "billing/balance");
-  await expect.poll(async () => (await balance()).reserved, { timeout: 60_000 }).toBe("0");
+  await expect.poll(async () => (await balance()).reserved).toBe("0");
   const completed = new Map<string, string>();
   for (const id of sessions) {
     const log = await fetch(`${gateway.url}/api/v1/sessions/${id}/export`);

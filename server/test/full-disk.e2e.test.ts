@@ -151,7 +151,7 @@ testWith("prlimit")("an idle tenant holds no open files, and stays readable on a
     return paths.filter((path) => /\/(tenants|sessions)\//.test(path));
   };
   expect(await openFiles()).not.toEqual([]);
-  await expect.poll(openFiles, { timeout: 20_000 }).toEqual([]);
+  await expect.poll(openFiles).toEqual([]);
 
   limitFiles(gateway.pid, 1);
   const late = await TestClient.connect(gateway.url);

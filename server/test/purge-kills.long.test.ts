@@ -16,7 +16,6 @@ const sample = useSample();
 /** Numbers of completed steps, up to more than a purge has. */
 const KILL_AFTER = sample.oneIn(4, range(0, 100));
 const MARKER = "zqmarkerofacme";
-const WAIT = { timeout: 120_000 };
 
 test("a purge that is killed in each of its steps ends the agents, and leaves nothing of the tenant", async () => {
   const folder = await temporaryFolder();
@@ -43,9 +42,9 @@ test("a purge that is killed in each of its steps ends the agents, and leaves no
   // The agent runs in an agent host, which outlives the gateway.
   expect(startedWith(mark)).toHaveLength(1);
   await operator("POST", "tenants/acme/suspend");
-  await expect.poll(() => startedWith(mark), WAIT).toEqual([]);
+  await expect.poll(() => startedWith(mark)).toEqual([]);
   await operator("POST", "tenants/acme/resume");
-  await expect.poll(() => startedWith(mark), WAIT).toHaveLength(1);
+  await expect.poll(() => startedWith(mark)).toHaveLength(1);
   await operator("PATCH", "tenants/acme", { name: MARKER });
   // The kill may precede the answer.
   await operator("POST", "tenants/acme/purge", { name: MARKER }).catch(() => undefined);
@@ -53,7 +52,7 @@ test("a purge that is killed in each of its steps ends the agents, and leaves no
   const stored = () => readRows<{ state: string; purged_steps: string }>(join(dataDir, "platform.db"), "SELECT * FROM tenants")[0];
   const killedAfter: string[][] = [];
   for (;;) {
-    await expect.poll(() => !isRunning(gateway.pid) || stored()?.state === "purged", WAIT).toBe(true);
+    await expect.poll(() => !isRunning(gateway.pid) || stored()?.state === "purged").toBe(true);
     if (stored()?.state === "purged") break;
     killedAfter.push(JSON.parse(stored()?.purged_steps ?? ""));
     // It may die before it reports that it listens.
@@ -66,7 +65,7 @@ test("a purge that is killed in each of its steps ends the agents, and leaves no
   expect(filesWith(dataDir, MARKER)).toEqual([]);
   expect(filesWith(dataDir, "acme").filter((path) => !path.startsWith("platform.db"))).toEqual([]);
   expect(startedWith(mark)).toEqual([]);
-  await expect.poll(async () => (await apiOf(gateway.url, ada)("GET", "me")).status, WAIT).toBe(410);
+  await expect.poll(async () => (await apiOf(gateway.url, ada)("GET", "me")).status).toBe(410);
   expect((await apiOf(gateway.url, gil)("GET", "settings")).body).toEqual({ settings: { kept: "zqneighbour" } });
   expect(JSON.stringify((await apiOf(gateway.url, gil)("GET", `sessions/${neighbour.sessionId}/events`)).body)).toContain("zqneighbour");
   await gateway.end("SIGTERM");

@@ -21,12 +21,12 @@ test("a gateway that is killed while an agent waits tells people after its next 
   await gateway.kill();
   await gateway.restart();
   const inbox = async () => (await (await fetch(`${gateway.url}/api/v1/inbox`)).json()) as { items: object[]; unread: number };
-  await expect.poll(inbox, { timeout: 30_000 }).toMatchObject({ items: [{ sessionId, requestId, closedAt: null }], unread: 1 });
+  await expect.poll(inbox).toMatchObject({ items: [{ sessionId, requestId, closedAt: null }], unread: 1 });
 
   const after = await TestClient.connect(gateway.url);
   await after.join(sessionId);
   await after.request({ type: "answer_question", sessionId, requestId, optionId: "yes" }, "ack");
   await gateway.kill();
   await gateway.restart();
-  await expect.poll(inbox, { timeout: 30_000 }).toMatchObject({ items: [{ requestId, closedAt: expect.any(String) }], unread: 0 });
+  await expect.poll(inbox).toMatchObject({ items: [{ requestId, closedAt: expect.any(String) }], unread: 0 });
 });

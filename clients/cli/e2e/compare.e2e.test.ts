@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { gatewayOfTest } from "../../testing/new-tenants.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
-test("two attempts are compared, a cell and their difference are read, and one is kept", { timeout: 120_000 }, async () => {
+test("two attempts are compared, a cell and their difference are read, and one is kept", async () => {
   const { url } = await gatewayOfTest();
   const run = (...args: string[]) => new CommandProcess([...args, "--url", url]).result;
   const folder = await mkdtemp(join(tmpdir(), "compare-"));

@@ -25,7 +25,7 @@ test("drain waits for the running turn, on the host and through the API, and the
   expect(await run("drain", "nobody")).toMatchObject({ code: 1, errors: expect.stringContaining("No gateway nobody is running.") });
 
   const onHost = run("drain", "--data-dir", gateway.dataDir);
-  await expect.poll(async () => (await fetch(`${gateway.url}/ready`)).status, { timeout: 60_000 }).toBe(503);
+  await expect.poll(async () => (await fetch(`${gateway.url}/ready`)).status).toBe(503);
   expect(JSON.parse((await run("drain", name, "--no-wait", "--json")).output)).toMatchObject({ name, ended: false });
   await answer(client, turn);
   expect((await client.turnEnd(turn.turnId)).type).toBe("turn_complete");

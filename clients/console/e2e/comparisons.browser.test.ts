@@ -47,7 +47,7 @@ test("a developer sees without a diff which of three attempts missed an edge cas
   expect(await findings(page)).toEqual([]);
   await button("Start 3 attempts").click();
 
-  await page.getByRole("heading", { name: "Ready to compare" }).waitFor({ timeout: 200_000 });
+  await page.getByRole("heading", { name: "Ready to compare" }).waitFor();
   expect(await attempt("careful").locator(".bad").count()).toBe(0);
   expect(await attempt("reckless").innerText()).toContain("1 test deleted: “the quantity is optional”");
   await expectGoodPage(opened);

@@ -46,7 +46,7 @@ test("an agent deletes its sessions after a rewind and after a deletion", async 
   await client.runTurn(sessionId, "crash 1");
   await client.runTurn(sessionId, "say again");
   await client.request({ type: "delete_session", sessionId }, "session_deleted");
-  await expect.poll(async () => new Set(await requests()).size, { timeout: 30_000 }).toBe(3);
+  await expect.poll(async () => new Set(await requests()).size).toBe(3);
 });
 
 test("a running terminal is background work, and an agent that has lost its session needs a restart", async () => {

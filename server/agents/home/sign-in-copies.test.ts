@@ -22,7 +22,7 @@ test("a refreshed token reaches the original and other sessions, and no key or t
   const [{ copies }] = await Promise.all([opened(folder, one), opened(folder, other)]);
   expect(await readdir(join(one, ".codex"))).toEqual([]);
   await writeHomeFile(one, path, signIn("new"));
-  await expect.poll(() => readHomeFile(other, path), { timeout: 30_000 }).toBe(signIn("new"));
+  await expect.poll(() => readHomeFile(other, path)).toBe(signIn("new"));
   await copies.close();
   expect(await readHomeFile(one, path)).toBeNull();
 });

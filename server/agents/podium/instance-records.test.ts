@@ -49,7 +49,7 @@ test("gateways that share the folder delete each other's instances, and only tho
   await lost.close();
   await other.releaseSession("ended");
   await other.open();
-  await expect.poll(() => readdir(join(folder, "podium")), { timeout: 30_000 }).toHaveLength(1);
+  await expect.poll(() => readdir(join(folder, "podium"))).toHaveLength(1);
   await other.close();
   expect([...new Set(deleted)].sort()).toEqual(["of deleted", "of ended", "of moved", "of released"]);
 });

@@ -46,9 +46,7 @@ test.each(["the database", "Concordance"])("with %s, gateways read, push and rec
   expect([updatesOf(again), updatesOf(late)]).toEqual([updatesOf(ada), updatesOf(ada)]);
   expect(await ada.refusal("config/get", { scope, key: "brief" })).toBe("NOT_FOUND");
 
-  await expect
-    .poll(async () => (await auditOf(first, "brief")).map(({ actor }) => actor), { timeout: 30_000 })
-    .toEqual(["user:ada", "system"]);
+  await expect.poll(async () => (await auditOf(first, "brief")).map(({ actor }) => actor)).toEqual(["user:ada", "system"]);
   const entries = await auditOf(second, "turns");
   expect(entries.map(({ data }) => (data as { version: number }).version)).toEqual(Array.from({ length: 14 }, (_, index) => index + 1));
   const actors = entries.map(({ actor, address }) => `${actor} ${address}`);

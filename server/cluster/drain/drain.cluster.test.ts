@@ -4,7 +4,6 @@ import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import { SessionsService } from "../../sessions/sessions-service.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
-const WAIT = { timeout: 60_000 };
 const AT_ONCE = { config: { drainDelay: 0 } };
 
 test("a drained gateway finishes its turn for a client at another gateway, which runs the queued turn", async () => {
@@ -32,7 +31,7 @@ test("a drained gateway finishes its turn for a client at another gateway, which
     ["/ready", "/health", "/api/v1/sessions"].map(async (path) => (await old.request("GET", path)).status),
   );
   expect(statuses).toEqual([503, 200, 503]);
-  await expect.poll(owners, WAIT).toEqual({ [sessionId]: old.cluster.id });
+  await expect.poll(owners).toEqual({ [sessionId]: old.cluster.id });
 
   const moved = await other.connect();
   await moved.join(resting);
@@ -73,7 +72,7 @@ test("a session moves only after the request that changes it has ended", async (
   const archived = api("POST", `sessions/${changed}/archive`);
   await begun.promise;
   old.app.drain.begin();
-  await expect.poll(() => old.cluster.claims.keys, WAIT).not.toContain(`session/${resting}`);
+  await expect.poll(() => old.cluster.claims.keys).not.toContain(`session/${resting}`);
   expect(old.cluster.claims.keys).toContain(`session/${changed}`);
   permitted.resolve();
   expect((await archived).status).toBe(200);
@@ -87,7 +86,7 @@ test("the last gateway keeps its clients until another one serves", async () => 
   const client = await last.connect();
   const turn = await startWaitingTurn(client);
   last.app.drain.begin();
-  await expect.poll(() => last.cluster.isDraining, WAIT).toBe(true);
+  await expect.poll(() => last.cluster.isDraining).toBe(true);
   expect(await client.refusal({ type: "run_turn", sessionId: await client.createSession(), text: "New" })).toBe("SHUTTING_DOWN");
 
   const next = await cluster.start();

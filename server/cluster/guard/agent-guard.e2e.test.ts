@@ -70,7 +70,7 @@ describe("the guard of agents", () => {
     expire();
     const waiting = [writeWorkspaceFile(workspace, "written", ""), run(`touch ${workspace}/started`).then(({ ended }) => ended)];
     await untilAll(pids, "ended");
-    await expect.poll(() => logged, { timeout: 30_000 }).toContain("held agents were killed");
+    await expect.poll(() => logged).toContain("held agents were killed");
     expect(await readdir(workspace)).toEqual([]);
     confirm();
     await Promise.all(waiting);

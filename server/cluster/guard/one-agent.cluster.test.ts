@@ -23,7 +23,7 @@ const AGENTS = {
   demoted: TICKING,
   scripted: { ...TICKING, args: [SCRIPTED] },
 };
-const PATIENCE = { timeout: 60_000, interval: 50 };
+const PATIENCE = { interval: 50 };
 const EXIT_FENCED = 75;
 
 /** A session whose agent works. */

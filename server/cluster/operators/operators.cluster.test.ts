@@ -8,8 +8,6 @@ import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
-const WAIT = { timeout: 60_000 };
-
 test("operators see the gateways, their claims, and where the sessions of a lost one went", async () => {
   const cluster = await startTestCluster();
   const [lost, other] = await Promise.all([cluster.start(), cluster.start()]);
@@ -40,7 +38,7 @@ test("operators see the gateways, their claims, and where the sessions of a lost
   expect((await operator("POST", `gateways/${listed.id}/drain`)).body.code).toBe("CONFLICT");
   await cluster.declareGone(lost);
   const receivers = [{ id: other.cluster.id, count: 2 }];
-  await expect.poll(() => pages("takeovers"), WAIT).toMatchObject([{ gateway, cause: "lost", receivers }]);
+  await expect.poll(() => pages("takeovers")).toMatchObject([{ gateway, cause: "lost", receivers }]);
   expect(await pages(`takeovers/${listed.id}/moves`)).toMatchObject(ids.map((id) => ({ id, to: { id: other.cluster.id } })));
   expect((await operator("GET", `gateways/${listed.id}`)).status).toBe(404);
   expect((await operator("GET", `takeovers/${crypto.randomUUID()}/moves`)).status).toBe(404);
@@ -58,7 +56,7 @@ test("/ready and doctor report a database that is away, and a shared folder that
   };
   const failed = async () =>
     (await checkCluster(gateway.cluster.config)).flatMap(({ check, status }) => (status === "failed" ? check : []));
-  await expect.poll(unready, WAIT).toEqual([]);
+  await expect.poll(unready).toEqual([]);
   expect(await failed()).toEqual([]);
 
   await rename(join(cluster.filesDir, "cluster-id"), join(cluster.filesDir, "other"));
@@ -67,11 +65,11 @@ test("/ready and doctor report a database that is away, and a shared folder that
   await rename(join(cluster.filesDir, "other"), join(cluster.filesDir, "cluster-id"));
 
   proxy.cut();
-  await expect.poll(unready, WAIT).toEqual(["database"]);
+  await expect.poll(unready).toEqual(["database"]);
   expect(await failed()).toEqual(["database"]);
   expect((await gateway.request("GET", "/health")).status).toBe(200);
   proxy.restore();
-  await expect.poll(unready, WAIT).toEqual([]);
+  await expect.poll(unready).toEqual([]);
 });
 
 test("commands of operators change the shared data, and after a restore clients start over", async () => {

@@ -53,7 +53,7 @@ test("the access of a relayed client is that of its key or token, and follows re
   await weakened.request({ type: "authenticate", token: blind["key"] }, "authenticated");
   await call(owner, ADA, "DELETE", `api-keys/${writer["id"]}`);
   expect(await client.closed).toMatchObject({ code: 4401 });
-  await expect.poll(async () => (await direct.join(sessionId)).participants, { interval: 500, timeout: 20_000 }).toBe(1);
+  await expect.poll(async () => (await direct.join(sessionId)).participants, { interval: 500 }).toBe(1);
   expect(await weakened.refusal({ type: "join_session", sessionId })).toBe("FORBIDDEN");
 });
 

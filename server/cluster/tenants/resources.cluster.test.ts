@@ -14,4 +14,4 @@ test("concurrent writes through two gateways lose no update, and one of those wi
     await expectOneWinner(tenant, endpoint, urls);
     if (endpoint.method !== "DELETE") await expectNoLostUpdate(tenant, endpoint, urls);
   }
-}, 120_000);
+});

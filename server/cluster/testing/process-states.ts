@@ -13,5 +13,5 @@ export async function stateOf(pid: number): Promise<ProcessState> {
 
 /** Resolves when all processes are in a state. */
 export async function untilAll(pids: readonly number[], state: ProcessState): Promise<void> {
-  await expect.poll(() => Promise.all(pids.map(stateOf)), { timeout: 40_000, interval: 20 }).toEqual(pids.map(() => state));
+  await expect.poll(() => Promise.all(pids.map(stateOf)), { interval: 20 }).toEqual(pids.map(() => state));
 }

@@ -39,4 +39,4 @@ test("a comparison is started, read and decided at another gateway than that of 
   expect(await call(other, `${path}/keep`, { sessionId: three?.sessionId })).toHaveProperty("state", "kept");
   expect(await call(owner, `sessions/${two?.sessionId}`)).toHaveProperty("archived", true);
   expect(await call(owner, `sessions/${three?.sessionId}`)).toHaveProperty("archived", false);
-}, 120_000);
+});

@@ -72,13 +72,10 @@ test("the write-ahead log of a registry is emptied while changes continue, and w
   expect(largest).toBeLessThan(36 * MB);
   // It is reused from its beginning by the first commit after the pause.
   await expect
-    .poll(
-      async () => {
-        await delay(1100);
-        await storage.transact(registry, [add(`late-${Math.random()}`)]);
-        return logBytes();
-      },
-      { timeout: 10_000 },
-    )
+    .poll(async () => {
+      await delay(1100);
+      await storage.transact(registry, [add(`late-${Math.random()}`)]);
+      return logBytes();
+    })
     .toBeLessThan(MB);
 });

@@ -26,7 +26,7 @@ test("settings, projects and devices are in the journal, without their values", 
     return items.filter(({ subject }) => subject !== "members/ada").map(({ type, subject }) => `${type} ${subject}`);
   };
   await expect
-    .poll(read, { timeout: 10_000 })
+    .poll(read)
     .toEqual([
       "setting.changed settings/journal.retentionDays",
       "setting.changed settings/journal.retentionDays",
@@ -51,7 +51,7 @@ test("entries say who changed the configuration from where, and the values befor
     expect(JSON.stringify(page)).not.toContain("SECRET");
     return page.items;
   };
-  await expect.poll(async () => (await read()).length, { timeout: 10_000 }).toBe(5);
+  await expect.poll(async () => (await read()).length).toBe(5);
   const items = await read();
   expect(items.map(({ type, before, after }) => [type, before, after])).toEqual([
     ["setting.changed", null, { value: 5 }],

@@ -83,7 +83,7 @@ test("no turn starts for a member who is removed while the forks are cloned", as
     await cloned.promise;
   });
   const { id } = await ben.start(origin, "Hello", ["echo", "echo"]);
-  await expect.poll(() => waiting.size, { timeout: 10_000 }).toBe(2);
+  await expect.poll(() => waiting.size).toBe(2);
   await ada.call("DELETE", "/members/ben");
   cloned.resolve();
   expect((await ada.until(id)).attempts).toMatchObject([{ state: "failed" }, { state: "failed" }]);

@@ -4,7 +4,7 @@ import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { ADA, startTwoGateways } from "../../cluster/work/testing/two-gateways.ts";
 import { comparisonClient, shellTeam, tableOf, taskOf, WORK } from "./testing/test-comparisons.ts";
 
-test("one gateway runs the jobs of a comparison whose sessions another one owns", { timeout: 120_000 }, async () => {
+test("one gateway runs the jobs of a comparison whose sessions another one owns", async () => {
   const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
   const { owner, worker } = await startTwoGateways({ catalogue: new AgentCatalogue(shellTeam()), config, logLevel: "error" });
   const origin = await comparisonClient(owner, ADA).open();

@@ -7,15 +7,13 @@ import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { CORRECT, comparisonClient, PATIENT, shellTeam, tableOf, taskOf, WORK } from "./testing/test-comparisons.ts";
 
-const SLOW = { timeout: 120_000 };
-
 async function start() {
   const catalogue = new AgentCatalogue({ ...shellTeam(), broken: { runtime: "acp", command: "false" } });
   const gateway = await startTestGateway({ catalogue, config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] } });
   return { gateway, ...comparisonClient(gateway) };
 }
 
-test("three attempts test each other, one gets feedback, and one is kept", SLOW, async () => {
+test("three attempts test each other, one gets feedback, and one is kept", async () => {
   const { gateway, ...api } = await start();
   const origin = await api.open();
   const { id, attempts } = await api.start(origin, taskOf(WORK), ["a", "b", "c"]);
@@ -59,7 +57,7 @@ test("three attempts test each other, one gets feedback, and one is kept", SLOW,
   await expect.poll(async () => (await api.events(origin, "comparison.updated")).at(-1), PATIENT).toMatchObject({ state: "kept" });
 });
 
-test("without a test command, changes are compared; a retest follows rewinds, deletions and a new command", SLOW, async () => {
+test("without a test command, changes are compared; a retest follows rewinds, deletions and a new command", async () => {
   const api = await start();
   const origin = await api.open({});
   const { id } = await api.start(origin, taskOf({ ...WORK, b: `git worktree add -q --detach nested\n${WORK.b}` }), ["a", "b", "broken"]);
@@ -83,7 +81,7 @@ test("without a test command, changes are compared; a retest follows rewinds, de
   expect(await api.call("GET", `/comparisons/${id}`)).toMatchObject({ code: "NOT_FOUND" });
 });
 
-test("stop ends turns and test runs, and the deletion of the session ends test runs", SLOW, async () => {
+test("stop ends turns and test runs, and the deletion of the session ends test runs", async () => {
   const api = await start();
   const { id } = await api.start(await api.open({ testCommand: "sleep 300" }), taskOf({ ...WORK, b: "sleep 300" }));
   const { attempts } = await api.until(id, ({ base }) => base.tests.length === 2 && base.tests[0]?.status === "running");

@@ -7,7 +7,7 @@ import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { comparisonClient, PATIENT, shellTeam, tableOf, taskOf, WORK } from "./testing/test-comparisons.ts";
 
-test("kills during a fork, the turns and the test runs repeat no fork and no prompt", { timeout: 240_000 }, async () => {
+test("kills during a fork, the turns and the test runs repeat no fork and no prompt", async () => {
   const dataDir = await temporaryFolder();
   const agents = join(dataDir, "agents.json");
   await writeFile(agents, JSON.stringify(shellTeam()));

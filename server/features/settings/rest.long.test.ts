@@ -207,5 +207,5 @@ test("the configuration of a session goes when the session is deleted", async ()
   const caller = testCaller("ada", store.tenantId);
   await config.set({ ...target, key: "draft", value: "x" }, caller);
   expect((await ask("DELETE", `/sessions/${body.id}`)).status).toBe(204);
-  await expect.poll(async () => (await config.list({ ...target, prefix: "", limit: 10 }, caller)).items, { timeout: 20_000 }).toEqual([]);
+  await expect.poll(async () => (await config.list({ ...target, prefix: "", limit: 10 }, caller)).items).toEqual([]);
 });

@@ -40,5 +40,5 @@ test("a gateway that is killed while skills change loses none, doubles none, and
   await gateway.restart();
   const archives = items.map(({ hash }) => `${hash}.zip`).toSorted();
   const folder = join(gateway.dataDir, "tenants", "dev", "skills");
-  await expect.poll(async () => (await readdir(folder)).toSorted(), { timeout: 20_000 }).toEqual(archives);
+  await expect.poll(async () => (await readdir(folder)).toSorted()).toEqual(archives);
 }, 300_000);

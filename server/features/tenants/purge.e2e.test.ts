@@ -68,7 +68,7 @@ test("a purge waits for a separate configuration store that is down, and then de
 
   await operator("POST", "tenants/acme/purge", { name: "acme" });
   const progress = async () => (await operator("GET", "tenants/acme")).body.purge;
-  await expect.poll(progress, { timeout: 60_000 }).toEqual({ step: "configuration", error: expect.stringContaining("unavailable") });
+  await expect.poll(progress).toEqual({ step: "configuration", error: expect.stringContaining("unavailable") });
   await nodes[0]?.start();
   await whenPurged(operator, "acme");
   const { items } = await store.mget([...own, ...others].map((namespace) => ({ namespace, key: "a" })));

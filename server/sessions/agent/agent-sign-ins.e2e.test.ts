@@ -32,8 +32,7 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
   const start = async (methodId: string, agentType = "agent", isPersonal = false) => {
     const { id: signInId } = await signIns.start({ agentType, methodId }, { caller: ADA, isPersonal }, BY_GATEWAY);
     const owner = isPersonal ? ADA : null;
-    const reaches = (state: object) =>
-      expect.poll(() => signIns.handle({ signInId, owner, action: "read" }), { timeout: 30_000 }).toMatchObject(state);
+    const reaches = (state: object) => expect.poll(() => signIns.handle({ signInId, owner, action: "read" })).toMatchObject(state);
     return { signInId, reaches, enter: (code: string) => signIns.handle({ signInId, owner, action: "code", code }) };
   };
   const check = () => new AgentChecks({ ...options, provisions: new Provisions() }).check("agent", ADA);

@@ -36,7 +36,7 @@ test("a private home has the gateway's tools, passes its conversation to a fork,
   const other = await gateway.request("POST", `/api/v1/sessions/${session.id}/fork`, { token: "acme~ada", body: { agentType: "echo" } });
   expect([other.status, existsSync(layout.agentMemory(((await other.json()) as { id: string }).id))]).toEqual([201, false]);
   await session.client.request({ type: "rewind_session", sessionId: session.id, turnId: first.turnId }, "ack");
-  await expect.poll(() => readdir(join(layout.home(session.id), ".codex/sessions")), { timeout: 30_000 }).toEqual([]);
+  await expect.poll(() => readdir(join(layout.home(session.id), ".codex/sessions"))).toEqual([]);
   await fork.delete();
   await expect.poll(() => existsSync(layout.home(fork.id))).toBe(false);
   expect(await readdir(join(home, ".codex"))).toEqual(["auth.json"]);

@@ -35,7 +35,7 @@ test("a session from before sandboxes keeps its conversation and the developer's
   await session.run("cd ~/.claude; sed s/old/new/ .credentials.json > next; mv next .credentials.json");
   await session.delete();
   expect(await readFile(join(home, ".claude/.credentials.json"), "utf8")).toBe('{"accessToken":"new"}');
-  await expect.poll(() => readdir(join(home, ".codex/sessions")), { timeout: 30_000 }).toEqual([]);
+  await expect.poll(() => readdir(join(home, ".codex/sessions"))).toEqual([]);
   // The program that can write to the gateway's home does not come from the cache of the sessions.
   expect(await readdir(layout.tenantCaches("dev"))).toEqual(["deletions", "shared"]);
 });

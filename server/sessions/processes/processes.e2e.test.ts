@@ -100,5 +100,5 @@ test("the terminals of somebody who cannot see a session any longer end", async 
   await TestTerminal.open(gateway.url, ada, sessionId, { token });
   await gateway.request("PATCH", `/api/v1/sessions/${sessionId}`, { token, body: { visibility: "private" } });
   const listed = async () => (await gateway.request("GET", `/api/v1/sessions/${sessionId}/processes`, { token })).json();
-  await expect.poll(listed, { timeout: 15_000 }).toMatchObject({ items: [{ createdBy: "ada" }] });
+  await expect.poll(listed).toMatchObject({ items: [{ createdBy: "ada" }] });
 });

@@ -44,7 +44,7 @@ test("a turn that a kill has ended is rewound, a rewind that is killed is comple
   sh(bin, "touch hold fail");
   client.send({ type: "rewind_session", sessionId, turnId });
   expect(await client.next("session_rewound")).not.toHaveProperty("filesLeft");
-  await expect.poll(() => existsSync(join(bin, "reached")), { timeout: 30_000 }).toBe(true);
+  await expect.poll(() => existsSync(join(bin, "reached"))).toBe(true);
   await killAndJoin();
   expect(state()).toEqual(before);
   expect(existsSync(new Layout(dataDir).rewindStep(sessionId))).toBe(false);

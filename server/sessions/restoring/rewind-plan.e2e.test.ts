@@ -18,7 +18,7 @@ import { TestClient } from "../../test/fixtures/test-client.ts";
 async function run(work: Work, command: string): Promise<{ turnId: string; changes: string[] }> {
   // A file from the tick of the clock in which a turn starts counts as one of that turn.
   const now = Date.now();
-  await expect.poll(() => fileSystemTime(work.gateway.dataDir), { interval: 2, timeout: 30_000 }).toBeGreaterThan(now);
+  await expect.poll(() => fileSystemTime(work.gateway.dataDir), { interval: 2 }).toBeGreaterThan(now);
   await work.turn(async () => execFileSync("sh", ["-ec", command], { cwd: work.at("") }));
   const events = work.client.eventsOf(work.sessionId);
   const { turnId } = events.findLast(({ type }) => type === "turn_complete") as TurnComplete;

@@ -42,7 +42,7 @@ async function setUp(visibility: "tenant" | "private") {
   /** Resolves with the export, once it has ended. */
   const exported = async (user: string) => {
     const { id } = (await as(user, "POST", "exports", { what: "sessions" })).body;
-    await expect.poll(async () => (await as(user, "GET", `exports/${id}`)).body.report, { timeout: 30_000 }).toBeDefined();
+    await expect.poll(async () => (await as(user, "GET", `exports/${id}`)).body.report).toBeDefined();
     return (await as(user, "GET", `exports/${id}`)).body;
   };
   return { gateway, agents, ada, pia, ben, eve, sessionId, path: `sessions/${sessionId}`, as, stream, upload, attach, exported };
@@ -92,17 +92,17 @@ test("a session that becomes private leaves the search, the journal and the file
     const answers = await Promise.all(paths.map((one) => as(user, "GET", one)));
     return answers.map(({ body }) => body.total ?? body.items.length);
   };
-  await expect.poll(() => seenBy("ben"), { timeout: 20_000 }).not.toContain(0);
+  await expect.poll(() => seenBy("ben")).not.toContain(0);
   await as("pia", "PATCH", path, { visibility: "private" });
   expect((await ben.next("session_deleted")).sessionId).toBe(sessionId);
   expect(await seenBy("ben")).toEqual([0, 0, 0, 0, 0, 0]);
-  await expect.poll(() => seenBy("pia"), { timeout: 20_000 }).not.toContain(0);
+  await expect.poll(() => seenBy("pia")).not.toContain(0);
   expect((await as("ben", "GET", `files/${fileId}/content`)).status).toBe(404);
   const turn = { type: "run_turn", sessionId: await ben.createSession("coding-agent"), text: "Show", attachments: [{ fileId }] };
   expect(await ben.refusal(turn)).toBe("FILE_NOT_FOUND");
 
   await as("pia", "PUT", `${path}/members/eve`);
-  await expect.poll(() => seenBy("eve"), { timeout: 20_000 }).not.toContain(0);
+  await expect.poll(() => seenBy("eve")).not.toContain(0);
   await as("ada", "POST", `private-sessions/${sessionId}/open`);
   expect((await as("ada", "DELETE", path)).status).toBe(204);
   for (const one of paths) expect((await as("ben", "GET", one)).text, one).not.toMatch(new RegExp(`${SECRET}|${sessionId}`));
@@ -117,7 +117,7 @@ test.each(["tenant", "private"] as const)(
     const seen = async () => (await Promise.all(paths.map((one) => as("ada", "GET", one)))).map(({ body }) => body.items.length);
     expect(await seen()).toEqual([0, 0, 0]);
     await attach(fileId);
-    await expect.poll(seen, { timeout: 20_000 }).toEqual(paths.map(() => (visibility === "tenant" ? 1 : 0)));
+    await expect.poll(seen).toEqual(paths.map(() => (visibility === "tenant" ? 1 : 0)));
   },
 );
 
@@ -188,7 +188,7 @@ test("an export has only the sessions that its caller sees, and an import keeps 
   ]);
   await as("pia", "POST", "imports", { fileId: ofPia.file.id, copyExisting: true });
   const listed = async (user: string) => (await as(user, "GET", "sessions")).body.items;
-  await expect.poll(() => listed("pia"), { timeout: 30_000 }).toHaveLength(2);
+  await expect.poll(() => listed("pia")).toHaveLength(2);
   expect(await listed("ben")).toEqual([]);
 });
 
@@ -204,10 +204,10 @@ test("private sessions start no automations, and webhooks only learn of an openi
   await pia.join(open);
   await pia.runTurn(open, "open");
   const runs = async () => (await as("ben", "GET", `automations/${automation.id}/runs`)).body.items;
-  await expect.poll(runs, { timeout: 20_000 }).not.toHaveLength(0);
+  await expect.poll(runs).not.toHaveLength(0);
   expect(await runs()).toHaveLength(1);
   const deliveries = async () => (await as("ada", "GET", `webhooks/${webhook.id}/deliveries`)).body.items;
-  await expect.poll(async () => (await deliveries()).length, { timeout: 20_000 }).toBeGreaterThan(1);
+  await expect.poll(async () => (await deliveries()).length).toBeGreaterThan(1);
   expect((await deliveries()).at(-1)).toMatchObject({ type: "session.opened" });
 });
 
@@ -263,7 +263,7 @@ test("an auditor learns no setting, key or MCP server of a private session befor
   await editor.result("config/set", { scope: "session", sessionId, key: "payday", value: 1 });
   const read = async (path: string) => (await as("ada", "GET", path)).text;
   const found = async () => (await as("ada", "GET", "search?q=payday")).body.total;
-  await expect.poll(found, { timeout: 20_000 }).toBe(1);
+  await expect.poll(found).toBe(1);
   await as("pia", "PATCH", `sessions/${sessionId}`, { visibility: "private" });
   for (const path of ["journal", "audit", "audit/export?format=csv", "audit/export"]) {
     expect(await read(path), path).toContain("session.access_changed");
@@ -285,5 +285,5 @@ test("a run does not show the answer from a session that has become private mean
   const run = async () => (await as("ben", "GET", `automations/${id}/runs`)).body.items[0];
   await as("ada", "PATCH", `sessions/${(await run()).sessionId}`, { visibility: "private" });
   turn.complete();
-  await expect.poll(run, { timeout: 20_000 }).toMatchObject({ status: "failed", error: { code: "INVALID_STATE" } });
+  await expect.poll(run).toMatchObject({ status: "failed", error: { code: "INVALID_STATE" } });
 });

@@ -10,7 +10,7 @@ import { Page } from "./page.ts";
 
 const PAGE = await Page.read("docs/guides/recipes.md");
 const BURST = 20;
-const PATIENT = { timeout: 60_000, interval: 100 };
+const PATIENT = { interval: 100 };
 
 /** Follows the recipe, with an agent as the default one, and lets a burst of turns fail. */
 async function burstOfFailures(defaultAgent: "assistant" | "broken") {

@@ -37,7 +37,7 @@ const call = (name: string, input: object, index: number): Reply => ({
   steps: [{ text: "Let me look." }, { call: `call_${index}`, name, input: JSON.stringify(input) }],
 });
 
-test("the triage gets 20 issues within a second and is killed, and each issue gets exactly one comment", { timeout: 240_000 }, async () => {
+test("the triage gets 20 issues within a second and is killed, and each issue gets exactly one comment", async () => {
   const { gateway, threads, model, id, runsOf } = await follow("Triage new issues", (prompt, outputs) => {
     if (outputs.length === 0) return call("list_files", {}, 0);
     // The agent also asks for something that nobody is there to permit.

@@ -11,7 +11,6 @@ import { startTestGateway, type TestGatewayOptions } from "../fixtures/test-gate
 import { Page } from "./page.ts";
 
 const PAGE = await Page.read("docs/guides/recipes.md");
-const PATIENT = { timeout: 60_000 };
 const COMMIT = "git -c user.name=Agent -c user.email=agent@example.com commit -q --allow-empty";
 
 /**
@@ -39,7 +38,7 @@ async function follow(heading: string, commandFor: (prompt: string) => string, c
     (await (await gateway.request(method, `/api/v1/${path}`, body && { body })).json()) as Body;
   const until = async (runId: string, status: string) => {
     const read = () => call<RecordedRun>("GET", `automation-runs/${runId}`);
-    await expect.poll(read, PATIENT).toMatchObject({ status });
+    await expect.poll(read).toMatchObject({ status });
     return read();
   };
   return {

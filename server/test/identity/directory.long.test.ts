@@ -131,7 +131,7 @@ test("Okta pages through users, replaces them, and gives them roles by groups", 
   await scim("PUT", `Users/${ids[0]}`, { ...plainUser("ola"), active: true, title: "Clerk" });
   expect(await roleOf("ola")).toBeNull();
   await api("DELETE", "members/ola@acme.example/account");
-  await expect.poll(async () => (await scim("GET", `Users/${ids[0]}`)).status, { timeout: 20_000 }).toBe(404);
+  await expect.poll(async () => (await scim("GET", `Users/${ids[0]}`)).status).toBe(404);
   // Okta still lists the erased user.
   const group = (await scim("POST", "Groups", { displayName: "Former", members })).body;
   expect([group.members.length, await roleOf("otto.berg")]).toEqual([2, "member"]);

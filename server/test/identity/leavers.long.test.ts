@@ -43,7 +43,7 @@ test("an account is erased although the gateway is killed, and its address is fr
   await gateway.process.restart();
   await gateway.ready();
   const accounts = () => readRows(join(gateway.process.dataDir, "identity/identity.db"), `SELECT id FROM "user" WHERE id = '${userId}'`);
-  await expect.poll(accounts, { timeout: 30_000 }).toEqual([]);
+  await expect.poll(accounts).toEqual([]);
   await new Person(gateway.url).join(await owner.invite("ben@example.com", "member"), "ben@example.com");
   expect((await ada("GET", "members/ben@example.com")).body.userId).not.toBe(userId);
 });

@@ -49,4 +49,4 @@ test.each([
 
 test("the generated TypeScript has no type errors", async () => {
   expect(await folder.typeErrors()).toBe("");
-}, 60_000);
+});

@@ -76,7 +76,7 @@ function withSecrets(value: unknown): unknown {
 
 test("the generated TypeScript has no type errors", async () => {
   expect(await folder.typeErrors()).toBe("");
-}, 60_000);
+});
 
 test("everything that the spec names is written, in unions, records, tuples, subtypes and objects without a name", () => {
   expect(JSON.parse(serializers.serializeSeen(HELD))).toEqual({ type: "seen", ...SEEN });

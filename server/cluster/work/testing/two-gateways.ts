@@ -4,7 +4,7 @@ import { type ClusterGateway, startTestCluster, type TestCluster } from "../../t
 
 export const ADA = "acme~ada";
 /** Options of `expect.poll` for a busy machine. */
-export const PATIENT = { timeout: 30_000, interval: 25 };
+export const PATIENT = { interval: 25 };
 /** Time by which the clock of a gateway that takes no jobs is behind, in ms. */
 export const BEHIND_MS = 60 * 60 * 1000;
 

@@ -13,7 +13,7 @@ async function runOnce(gateway: TestGateway, fields: object): Promise<RecordedRu
   const { id } = await post<Automation>(gateway, "automations", { name: "Test", agentType: "shell", ...fields });
   const run = await post<RecordedRun>(gateway, `automations/${id}/run`);
   const read = async () => (await (await gateway.request("GET", `/api/v1/automation-runs/${run.id}`)).json()) as RecordedRun;
-  await expect.poll(read, { timeout: 60_000 }).toHaveProperty("endedAt");
+  await expect.poll(read).toHaveProperty("endedAt");
   return read();
 }
 

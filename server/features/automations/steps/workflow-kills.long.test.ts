@@ -34,10 +34,10 @@ test("a workflow whose gateway is killed again and again ends as if it was not, 
     }
   };
   await killSome();
-  await expect.poll(async () => (await read()).status, { timeout: 60_000 }).toBe("waiting");
+  await expect.poll(async () => (await read()).status).toBe("waiting");
   await call("POST", `/automation-runs/${runId}/steps/decide/decide`, { approved: true, comment: "D" });
   await killSome();
-  await expect.poll(async () => (await read()).status, { timeout: 60_000 }).toBe("succeeded");
+  await expect.poll(async () => (await read()).status).toBe("succeeded");
   const { steps = [], answer } = await read();
   expect(answer).toBe("ABCDE");
   for (const { sessionId, name } of steps.filter(({ type }) => type === "agent")) {

@@ -8,7 +8,7 @@ import { isRunnerFile, settingsMerge } from "./runner-settings.ts";
 import { affectsSetup } from "./setup-inputs.ts";
 import { startRuns } from "./testing/test-runs.ts";
 
-test("runs combine code and tests, share only valid set-ups, and leave nothing behind", { timeout: 120_000 }, async () => {
+test("runs combine code and tests, share only valid set-ups, and leave nothing behind", async () => {
   const script = "cat .env installed code.js test/*; echo spoiled > installed; echo spoiled > test/left.js";
   const location = await createRepository({
     ".gitignore": ".env",
@@ -38,7 +38,7 @@ test("runs combine code and tests, share only valid set-ups, and leave nothing b
 
   const stop = new AbortController();
   const stopped = run(base, base, { command: `sleep 60 & echo $! > pid; mv pid ${pid}; wait`, signal: stop.signal });
-  await expect.poll(() => existsSync(pid), { timeout: 30_000 }).toBe(true);
+  await expect.poll(() => existsSync(pid)).toBe(true);
   stop.abort();
   expect(await stopped).toMatchObject({ status: "cancelled" });
   expect(await groupOf(Number(await readFile(pid, "utf8")))).toBeNull();

@@ -3,7 +3,7 @@ import type { AcpAgent, Comparison } from "../../../../generated/gateway/types.t
 import { SHELL_AGENT } from "../../../agents/sandbox/testing/shell-agent-entry.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 
-export const PATIENT = { timeout: 90_000, interval: 50 };
+export const PATIENT = { interval: 50 };
 export const TEST_COMMAND = 'for file in tests/*.sh; do sh -exc ". ./slug.sh; . $file" || exit 1; done';
 
 /** Agents that run their prompt in a shell, in which `$WHO` is their name. */

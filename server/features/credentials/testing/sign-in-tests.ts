@@ -20,9 +20,9 @@ export function testStoredSignIns(sandbox: "off" | "required"): void {
     const signIn = async (token: string, resource: string, code: string) => {
       const { id } = (await (await call(token, "POST", resource, { agentType: "agent", methodId: "printed" })).json()) as AgentSignIn;
       const read = async () => (await call(token, "GET", `${resource}/${id}`)).json();
-      await expect.poll(read, { timeout: 30_000 }).toMatchObject({ needsCode: true });
+      await expect.poll(read).toMatchObject({ needsCode: true });
       await call(token, "POST", `${resource}/${id}/code`, { code });
-      await expect.poll(read, { timeout: 30_000 }).toMatchObject({ status: "complete" });
+      await expect.poll(read).toMatchObject({ status: "complete" });
     };
     /** Creates a session. The returned function runs a turn, and returns its answer or its error. */
     const session = async (token: string) => {
@@ -61,6 +61,6 @@ export function testStoredSignIns(sandbox: "off" | "required"): void {
     const modes = [folder, join(folder, name, ".sign-in-agent/account.json")].map(async (path) => (await stat(path)).mode & 0o777);
     expect(await Promise.all(modes)).toEqual([0o700, 0o600]);
     await (await gateway.connect(ADA)).ask({ type: "manage_members", action: "remove", userId: "bob" });
-    await expect.poll(() => readdir(folder), { timeout: 30_000 }).toEqual([]);
+    await expect.poll(() => readdir(folder)).toEqual([]);
   });
 }

@@ -27,7 +27,7 @@ export async function fillAndFreeQuota(first: TransferClient, kill: () => Promis
   await client.call("POST", "rooms", { id: "chat", name: "Chat", events: keeping(10) });
   expect([await send(), await send()]).toEqual([undefined, undefined]);
   client = await kill();
-  await expect.poll(storedMessages, { timeout: 30_000 }).toBe(2);
+  await expect.poll(storedMessages).toBe(2);
   const { roomHistoryBytes, ...rest } = await usage();
   expect(rest).toMatchObject({ importedSessionBytes: 2 * ofOne, totalBytes: rest.usedBytes + 2 * ofOne + roomHistoryBytes });
   expect((await Promise.all([send(), send(), send()])).sort()).toEqual(["QUOTA_EXCEEDED", "QUOTA_EXCEEDED", undefined]);

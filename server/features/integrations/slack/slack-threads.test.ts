@@ -81,7 +81,7 @@ test("in Enterprise Grid, people of other workspaces of the organization are mem
     for (const message of [fake, real]) await slack.deliver(message, "message", envelope);
     return slack.notices.length > 0 && slack.answersIn(real).length > 0;
   };
-  await expect.poll(deliver, { timeout: 10_000 }).toBe(true);
+  await expect.poll(deliver).toBe(true);
   expect(await sessionsOf(gateway)).toMatchObject([{ createdBy: "ada", name: "real" }]);
 });
 

@@ -196,6 +196,6 @@ test.each([1, 0])("a direct message can become private, and shows nothing after 
   await ada.request({ type: "manage_members", action: "remove", userId: "bob" }, "member_list");
   await ada.join(sessionId);
   const { seq } = await ada.runTurn(sessionId, "afterwards");
-  await expect.poll(() => readRows(registry, `SELECT 1 FROM conversations WHERE shown_seq >= ${seq}`), { timeout: 20_000 }).toHaveLength(1);
+  await expect.poll(() => readRows(registry, `SELECT 1 FROM conversations WHERE shown_seq >= ${seq}`)).toHaveLength(1);
   expect(slack.answersIn(message).map(shownText).join()).not.toContain("afterwards");
 });

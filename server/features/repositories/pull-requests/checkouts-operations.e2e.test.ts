@@ -31,4 +31,4 @@ test("a session without a mirror or checkpoints gets a pull request, and a secon
   expect(await git(github.pathOf("acme", "website"), "rev-parse", `diminuendo/${id.slice(0, 8)}`)).toBe(commit);
   const { pullRequest } = (await (await gateway.request("GET", `/api/v1/sessions/${id}`)).json()) as Session;
   expect(pullRequest).toMatchObject({ number: 1, title: "Two", commit });
-}, 120_000);
+});

@@ -7,7 +7,7 @@ import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 export const ADA = "acme~ada";
 /** Options of waits that also end on a busy machine. */
-export const PATIENT = { timeout: 50_000, interval: 50 };
+export const PATIENT = { interval: 50 };
 
 type Parameters = Readonly<Record<string, string>>;
 

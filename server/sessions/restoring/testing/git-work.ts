@@ -76,7 +76,7 @@ export class GitWork {
     const { work } = this;
     // A file from the tick of the clock in which a turn starts counts as one of that turn.
     const now = Date.now();
-    await expect.poll(() => fileSystemTime(work.gateway.dataDir), { interval: 2, timeout: 30_000 }).toBeGreaterThan(now);
+    await expect.poll(() => fileSystemTime(work.gateway.dataDir), { interval: 2 }).toBeGreaterThan(now);
     const changes = await work.turn(async () => sh(this.workspace, script));
     const { turnId } = work.client.eventsOf(work.sessionId).findLast(({ type }) => type === "turn_complete") as TurnComplete;
     return { turnId, changed: changes.map(({ path }) => path) };

@@ -3,7 +3,7 @@ import type { Automation, GithubPost, GithubResults, RecordedRun } from "../../.
 import { GITHUB_TOKEN, MockGithub } from "../../../../test/fixtures/mock-github.ts";
 import { MockThreads } from "../../../../test/fixtures/mock-github-threads.ts";
 
-export const PATIENT = { timeout: 60_000, interval: 50 };
+export const PATIENT = { interval: 50 };
 
 /** Connects a gateway to a mock of GitHub. @param token of the member who acts; none in dev mode */
 export async function withGithub(gateway: { readonly url: string }, token?: string) {

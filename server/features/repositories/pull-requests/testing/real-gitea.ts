@@ -47,7 +47,7 @@ ENABLED = false
     const response = await fetch(`${url}/api/v1${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
     expect(response.ok, await response.text()).toBe(true);
   };
-  await expect.poll(() => call("GET", "/user").then(() => true), { timeout: 60_000 }).toBe(true);
+  await expect.poll(() => call("GET", "/user").then(() => true)).toBe(true);
   await call("POST", "/user/repos", { name: "website", private: true, auto_init: true, readme: "Default", default_branch: "main" });
   return {
     kind: "gitea",
