@@ -14,9 +14,9 @@ const UNUSED = new Set([".ts", ".md"]);
 
 const run = promisify(execFile);
 
-/** Compiles a project. @param config path of its tsconfig file in the repository */
+/** Compiles a project without checking its types. @param config path of its tsconfig file in the repository */
 export async function compile(config: string): Promise<void> {
-  await run(process.execPath, [TSC, "-p", join(ROOT, config)]).catch((error: { stdout: string }) => {
+  await run(process.execPath, [TSC, "-p", join(ROOT, config), "--noCheck"]).catch((error: { stdout: string }) => {
     throw new Error(`Compiling ${config} failed:\n${error.stdout}`);
   });
 }
