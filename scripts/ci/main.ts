@@ -1,6 +1,6 @@
 import { suiteOf, testFiles } from "../test/suites.ts";
 import { countSlices, readCosts, referenceFiles, scaleOf, withMeasured, writeCosts } from "./costs.ts";
-import { problemsOf, sliceOf, testsOfChanges } from "./plan.ts";
+import { overrunsOf, problemsOf, sliceOf, testsOfChanges } from "./plan.ts";
 import { installPrograms } from "./programs.ts";
 import { verifyRelease } from "./release.ts";
 import { checkSubmission } from "./submission.ts";
@@ -42,7 +42,9 @@ async function record(paths: readonly string[]): Promise<void> {
   const next = withMeasured(costs, files, new Map(passed.map(([path, usage]) => [path, { ...usage, cpu: usage.cpu * scale }])));
   writeCosts(next);
   console.log(`Recorded ${passed.length} files in .ci/costs.tsv.`);
-  finish(run.passed, [...run.failures, ...problemsOf(next, files)]);
+  const overruns = overrunsOf(next);
+  const concerned = new Set(passed.flatMap(([path]) => [path, next.get(path)?.schedule ?? "unit"]));
+  finish(run.passed, [...run.failures, ...problemsOf(next, files), ...[...concerned].flatMap((key) => overruns.get(key) ?? [])]);
 }
 
 async function main(command: string | undefined, args: readonly string[]): Promise<void> {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
 import { type Costs, formatCosts, parseCosts, type Schedule, scaleOf, withMeasured } from "./costs.ts";
-import { describeDeferred, planTurn, problemsOf, testsOfChanges } from "./plan.ts";
+import { describeDeferred, overrunsOf, planTurn, problemsOf, testsOfChanges } from "./plan.ts";
 import { batchesOf, resume } from "./release.ts";
 
 const usage = (cpu: number, gateways = 0) => ({ cpu, gateways, hosts: 0, processes: 0 });
@@ -80,7 +80,7 @@ test.each<[string, Costs, string[]?]>([
   ['"1" take 630 CPU-seconds, and the budget is 600', many(41, (index) => [1 + (index % 2), 30])],
   ['"journey" take 330 CPU-seconds, and the budget is 300', many(11, () => ["journey", 30])],
 ])("a table is rejected: %s", (message, costs, files = [...costs.keys()]) => {
-  expect(problemsOf(costs, files)).toEqual([expect.stringContaining(message)]);
+  expect([...problemsOf(costs, files), ...overrunsOf(costs).values()]).toEqual([expect.stringContaining(message)]);
 });
 
 test("the table is read as it was written, also with the line ends of Windows, and an invalid row is named", () => {

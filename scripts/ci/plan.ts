@@ -28,25 +28,33 @@ export function limitOf(path: string): number {
   return suiteOf(path) === "unit" ? 5 : 30;
 }
 
-/** Returns the reasons why the table does not schedule every file within the budgets. @param files all test files */
+/** Returns the reasons why the table does not schedule every file. @param files all test files */
 export function problemsOf(costs: Costs, files: readonly string[]): string[] {
   const problems: string[] = [];
   for (const path of new Set([...files, ...costs.keys()])) {
-    const { schedule = "unit", cpu = 0 } = costs.get(path) ?? {};
+    const schedule = costs.get(path)?.schedule ?? "unit";
     if (!files.includes(path)) problems.push(`${path} has a cost, but does not exist. Run: npm run test:record`);
     else if ((schedule === "unit") !== (suiteOf(path) === "unit")) problems.push(`${path} is not scheduled. Run: npm run test:record`);
-    else if (cpu > limitOf(path) && schedule !== "release") {
-      problems.push(`${path} takes ${cpu} CPU-seconds, and the limit is ${limitOf(path)}. Make it cheaper, or split it.`);
-    }
   }
   const slices = countSlices(costs);
   if (slices > MAX_SLICES) problems.push(`There are ${slices} slices, and the limit is ${MAX_SLICES}. Make tests cheaper, or delete some.`);
+  return problems;
+}
+
+/** Returns a message for each file and each schedule whose recorded CPU time exceeds its budget, by the path or the schedule. */
+export function overrunsOf(costs: Costs): Map<string | number, string> {
+  const overruns = new Map<string | number, string>();
   for (const schedule of new Set(costs.values().map((cost) => cost.schedule))) {
     if (schedule === "release") continue;
     const [cpu, budget] = [Math.round(cpuOf(costs, schedule)), BUDGETS[typeof schedule === "number" ? "slice" : schedule]];
-    if (cpu > budget) problems.push(`The files scheduled as "${schedule}" take ${cpu} CPU-seconds, and the budget is ${budget}.`);
+    if (cpu > budget) overruns.set(schedule, `The files scheduled as "${schedule}" take ${cpu} CPU-seconds, and the budget is ${budget}.`);
   }
-  return problems;
+  for (const [path, { schedule, cpu }] of costs) {
+    if (cpu > limitOf(path) && schedule !== "release") {
+      overruns.set(path, `${path} takes ${cpu.toFixed(1)} CPU-seconds, and the limit is ${limitOf(path)}.`);
+    }
+  }
+  return overruns;
 }
 
 /** Returns the slice that a turn runs. Both count from 1. */

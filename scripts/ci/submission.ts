@@ -4,7 +4,7 @@ import { cpuSeconds } from "../test/usage.ts";
 import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
 import { installAndCheck } from "./checks.ts";
 import { readCosts, scaleOf } from "./costs.ts";
-import { describeDeferred, planTurn, problemsOf } from "./plan.ts";
+import { describeDeferred, overrunsOf, planTurn, problemsOf } from "./plan.ts";
 import { printSection } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";
 import { changesOf, readTurn } from "./turn.ts";
@@ -50,6 +50,7 @@ export async function checkSubmission(): Promise<void> {
     "the most expensive files, in CPU-s",
     expensive.map(([path, { cpu }]) => `${cpu.toFixed(0).padStart(5)}  ${path}`),
   );
+  printSection("recorded costs above their budgets", [...overrunsOf(costs).values()]);
   printSection("budgets", describeBudgets(plan, costs, run.measured, scale, { checks, unit: npmTest.cpu, total: cpuSeconds() }));
   printSection(
     "passed only when repeated",

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from "node:fs";
 
 /** Numbers of the starts that make tests expensive. */
 export interface Starts {
-  /** Gateways, in the test's process or in their own. */
+  /** Gateways, in the test's process or in their own, and nodes of Concordance that start from `serve.js`. */
   gateways: number;
   /** Agent hosts of the gateways in the test's process. */
   hosts: number;
-  /** Other Node.js processes, such as Concordance, the CLI and agents. */
+  /** Other Node.js processes, such as the CLI and agents. */
   processes: number;
 }
 
