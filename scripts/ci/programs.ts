@@ -12,6 +12,7 @@ const DEBIAN: Readonly<Record<string, string>> = {
   bubblewrap: "command -v bwrap",
   "build-essential": "command -v cc",
   chromium: "command -v chromium",
+  curl: "command -v curl",
   "etcd-server": "command -v etcd",
   fish: "command -v fish",
   "git-lfs": "command -v git-lfs",
@@ -19,7 +20,9 @@ const DEBIAN: Readonly<Record<string, string>> = {
   "nats-server": "command -v nats-server",
   pgbouncer: "command -v pgbouncer",
   postgresql: "ls /usr/lib/postgresql/*/bin/initdb || command -v initdb",
+  procps: "command -v ps",
   "python3-venv": "python3 -c 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))'",
+  systemd: "command -v systemd-analyze",
   "util-linux": "command -v unshare",
   zsh: "command -v zsh",
 };
