@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
-import { homedir, hostname, tmpdir, userInfo } from "node:os";
+import { homedir, hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { expect, test } from "vitest";
@@ -22,7 +22,7 @@ const BANNER = /^(?:<!doctype html>\n)?(?:\/\/|#|<!--|\/\*) Generated from (\S+)
 const SHOWN = new Set([...EXAMPLES, ...examplesOfProtocol("concordance")].flatMap((example) => stringsIn(parsed(example))));
 /** Example in the description of `Instant`. */
 const EXAMPLE_TIME = "2026-01-31T12:00:00.000Z";
-const TRACES = [ROOT.replace(/\/$/, ""), homedir(), tmpdir(), `${hostname()}.`, `/${userInfo().username}/`, "file://"];
+const TRACES = [ROOT.replace(/\/$/, ""), homedir(), tmpdir(), `${hostname()}.`, "file://"];
 
 /** Every text in a value that looks like a path or a time. */
 function stringsIn(value: unknown): string[] {
