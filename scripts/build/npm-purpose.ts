@@ -4,7 +4,7 @@ import { relative } from "node:path";
 const LOCAL_COMMANDS = new Set(["ci", "install", "install-ci-test", "install-test", "run", "run-script"]);
 
 /**
- * Tells whether npm runs `prepare` to work in the checkout, and not to make a package of it. In doubt the answer is no, because a
+ * Returns whether npm runs `prepare` to work in the checkout, and not to make a package of it. In doubt the answer is no, because a
  * package without `dist` is unusable, while a checkout can run its sources.
  *
  * @param env variables that npm sets for a script

@@ -1,5 +1,5 @@
+import { BUDGETS, type Costs, totalOf } from "../test/costs.ts";
 import { KINDS_OF_START, type Usage } from "../test/usage.ts";
-import { BUDGETS, type Costs, totalOf } from "./costs.ts";
 import { limitOf, type Part, type Plan } from "./plan.ts";
 
 /* Compares a run with the recorded costs. Counts of starts do not depend on the machine; CPU times are scaled by `scaleOf`. */

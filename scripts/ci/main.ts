@@ -1,11 +1,11 @@
+import { countSlices, readCosts, referenceFiles, scaleOf, withMeasured, writeCosts } from "../test/costs.ts";
 import { suiteOf, testFiles } from "../test/suites.ts";
-import { countSlices, readCosts, referenceFiles, scaleOf, withMeasured, writeCosts } from "./costs.ts";
+import { advanceTurn, changesOf, readTurn } from "../test/turn.ts";
 import { overrunsOf, problemsOf, sliceOf, testsOfChanges } from "./plan.ts";
 import { installPrograms } from "./programs.ts";
 import { verifyRelease } from "./release.ts";
 import { checkSubmission } from "./submission.ts";
 import { finish, TestRun } from "./test-run.ts";
-import { advanceTurn, changesOf, readTurn } from "./turn.ts";
 
 const USAGE = `Usage:
   .ci/run                            run everything that a submission has to pass in its turn

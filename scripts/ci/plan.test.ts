@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { type Costs, formatCosts, parseCosts, type Schedule, scaleOf, withMeasured } from "../test/costs.ts";
 import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
-import { type Costs, formatCosts, parseCosts, type Schedule, scaleOf, withMeasured } from "./costs.ts";
 import { describeDeferred, overrunsOf, planTurn, problemsOf, testsOfChanges } from "./plan.ts";
 import { batchesOf, resume } from "./release.ts";
 

@@ -1,6 +1,6 @@
 import { dirname } from "node:path/posix";
+import { BUDGETS, type Costs, countSlices, cpuOf, MAX_SLICES, type Schedule } from "../test/costs.ts";
 import { suiteOf } from "../test/suites.ts";
-import { BUDGETS, type Costs, countSlices, cpuOf, MAX_SLICES, type Schedule } from "./costs.ts";
 
 /** A group of test files with a budget. */
 export type Part = Exclude<keyof typeof BUDGETS, "checks">;
@@ -17,9 +17,6 @@ export interface Plan {
 
 /** Folders of the separate products. A change in one concerns all of its tests. */
 const PRODUCTS = [["concordance/", "clients/concordance/"], ["spec/protocol/"], ["packages/rooms/"], ["clients/python/"]];
-
-/** Large, so that ranges of seeds do not overlap, and prime, so that successive seeds have every remainder. */
-const SEED_STEP = 100_003;
 
 /** Returns the most CPU-seconds that a test file may take. */
 export function limitOf(path: string): number {
@@ -60,12 +57,6 @@ export function overrunsOf(costs: Costs): Map<string | number, string> {
 /** Returns the slice that a turn runs. Both count from 1. */
 export function sliceOf(turn: number, costs: Costs): number {
   return ((turn - 1) % countSlices(costs)) + 1;
-}
-
-/** Returns the seed of a file's samples. It advances with each run of the file, which for a slice is once in a round of turns. */
-export function seedOf(turn: number, costs: Costs, path: string): number {
-  const turnsPerRun = typeof costs.get(path)?.schedule === "number" ? countSlices(costs) : 1;
-  return Math.ceil(turn / turnsPerRun) * SEED_STEP;
 }
 
 /**

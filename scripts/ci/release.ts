@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { resolve } from "node:path";
 import { ROOT } from "../build/bundles.ts";
 import { suiteOf, testFiles } from "../test/suites.ts";
+import { git } from "../test/turn.ts";
 import { installAndCheck } from "./checks.ts";
 import { runStep } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";
-import { git } from "./turn.ts";
 
 /** The state of a verification, from which another run resumes. */
 export interface Progress {

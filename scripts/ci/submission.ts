@@ -1,13 +1,13 @@
+import { readCosts, scaleOf } from "../test/costs.ts";
 import { untestedDenials } from "../test/denials.ts";
 import { testFiles } from "../test/suites.ts";
+import { changesOf, readTurn } from "../test/turn.ts";
 import { cpuSeconds } from "../test/usage.ts";
 import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
 import { installAndCheck } from "./checks.ts";
-import { readCosts, scaleOf } from "./costs.ts";
 import { describeDeferred, overrunsOf, planTurn, problemsOf } from "./plan.ts";
 import { printSection } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";
-import { changesOf, readTurn } from "./turn.ts";
 
 /** More failed files than this are no accident, and are not repeated. */
 const MAX_REPEATED = 10;

@@ -2,10 +2,10 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, sy
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { ROOT } from "../build/bundles.ts";
+import { totalOf } from "../test/costs.ts";
 import type { FileResult } from "../test/results-reporter.ts";
 import { suiteOf } from "../test/suites.ts";
 import type { Usage } from "../test/usage.ts";
-import { totalOf } from "./costs.ts";
 import { runStep, type Step } from "./steps.ts";
 
 const REPORTERS = ["--reporter=dot", "--reporter=./scripts/test/results-reporter.ts", "--silent=passed-only"];

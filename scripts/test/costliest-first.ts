@@ -1,7 +1,7 @@
 import { relative } from "node:path";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { ROOT } from "../build/bundles.ts";
-import { readCosts } from "../ci/costs.ts";
+import { readCosts } from "./costs.ts";
 
 /** Starts expensive files first, so that none runs alone at the end. Files of a project stay together, because they share workers. */
 export class CostliestFirst extends BaseSequencer {

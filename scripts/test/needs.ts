@@ -27,7 +27,7 @@ const CHECKS = {
 /** A program, a property of the machine, or in capitals a variable that names a program. */
 export type Need = Program | keyof typeof CHECKS;
 
-/** Tells whether the machine meets a need. For hooks; a test uses `testWith`, so that it never drops out silently. */
+/** Returns whether the machine meets a need. For hooks; a test uses `testWith`, so that it never drops out silently. */
 export function has(need: Need): boolean {
   return need in CHECKS ? CHECKS[need as keyof typeof CHECKS]() : isOnPath(need);
 }

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { seedOf } from "../ci/plan.ts";
-import { currentSample, range, Sample } from "./sample.ts";
+import { currentSample, range, Sample, seedOf } from "./sample.ts";
 
 const ITEMS = range(0, 23);
 

@@ -1,9 +1,8 @@
 import { relative } from "node:path";
 import { beforeAll, beforeEach, expect } from "vitest";
 import { ROOT } from "../build/bundles.ts";
-import { readCosts } from "../ci/costs.ts";
-import { seedOf } from "../ci/plan.ts";
-import { readTurn } from "../ci/turn.ts";
+import { type Costs, countSlices, readCosts } from "./costs.ts";
+import { readTurn } from "./turn.ts";
 
 /** The part of a statistical suite that one run covers. */
 export class Sample {
@@ -37,7 +36,15 @@ export class Sample {
   }
 }
 
+/** Large, so that ranges of seeds do not overlap, and prime, so that successive seeds have every remainder. */
+const SEED_STEP = 100_003;
 const [TURN, COSTS] = [readTurn(), readCosts()];
+
+/** Returns the seed of a file's samples. It advances with each run of the file, which for a slice is once in a round of turns. */
+export function seedOf(turn: number, costs: Costs, path: string): number {
+  const turnsPerRun = typeof costs.get(path)?.schedule === "number" ? countSlices(costs) : 1;
+  return Math.ceil(turn / turnsPerRun) * SEED_STEP;
+}
 
 /** Returns the sample of the test file that is running, in the turn of `.ci/turn`. */
 export function currentSample(): Sample {

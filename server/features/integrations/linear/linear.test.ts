@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import { expect, test } from "vitest";
 import type { Session } from "../../../../generated/gateway/types.ts";
-import { type Config } from "../../../core/config/environment.ts";
+import type { Config } from "../../../core/config/environment.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { BOT, MockLinear } from "./testing/mock-linear.ts";

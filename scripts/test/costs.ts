@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../build/bundles.ts";
-import { suiteOf } from "../test/suites.ts";
-import { KINDS_OF_START, type Usage } from "../test/usage.ts";
+import { suiteOf } from "./suites.ts";
+import { KINDS_OF_START, type Usage } from "./usage.ts";
 
 /**
  * The runs that include a file. `unit`, `sweep` and `journey` always run, a number is a slice, and `release` is for tests of tools, which
@@ -27,7 +27,7 @@ const COLUMNS = ["file", "schedule", "cpu", ...KINDS_OF_START];
 const ROW = /^(\S+)\s+(unit|sweep|journey|release|[1-9]\d*)\s+(\d+(?:\.\d)?)\s+(\d+)\s+(\d+)\s+(\d+)$/;
 /** Shorter CPU times, in seconds, are mostly noise. */
 const MIN_SECONDS = 1;
-/** With fewer files, a test that became slower cannot be told from a slower machine. */
+/** With fewer files, a test that became slower cannot be distinguished from a slower machine. */
 const MIN_FILES_FOR_SCALE = 9;
 
 /** @throws Error for an invalid row */
