@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { eventually } from "../../../scripts/test/eventually.ts";
 import { announcesSteering, type Delivery, Steering } from "./steering.ts";
 
 /** Creates a running turn whose agent answers `_session/steering` with `answer`. */
@@ -62,7 +63,7 @@ test.each([
 
 test("a stop does not wait for the agent to accept guidance", async () => {
   const { turn, kept, prompts, steering } = running(never);
-  await vi.waitFor(() => expect(prompts.steer).toHaveBeenCalled());
+  await eventually(() => expect(prompts.steer).toHaveBeenCalled());
   turn.isCancelled = true;
   turn.cancelRequests();
   await steering.delivered;

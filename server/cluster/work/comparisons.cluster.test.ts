@@ -1,5 +1,6 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { Comparison, Session } from "../../../generated/gateway/types.ts";
+import { eventually } from "../../../scripts/test/eventually.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { SHELL_AGENT } from "../../agents/sandbox/testing/shell-agent-entry.ts";
 import { createRepository, registerRepository } from "../../test/fixtures/git-repository.ts";
@@ -23,7 +24,7 @@ test("a comparison is started, read and decided at another gateway than that of 
   const text = `echo $VALUE > value; echo 'test $(cat value) -ge' $VALUE >> tests/value.sh`;
   const attempts = [{ agentType: "two" }, { agentType: "three" }];
   const path = `comparisons/${(await call<Comparison>(other, `sessions/${origin.id}/comparisons`, { text, attempts })).id}`;
-  await vi.waitFor(async () => expect(await call(other, path)).toHaveProperty("state", "ready"), { timeout: 90_000, interval: 200 });
+  await eventually(async () => expect(await call(other, path)).toHaveProperty("state", "ready"));
 
   const ready = await call<Comparison>(other, path);
   expect(await call(owner, path)).toEqual(ready);

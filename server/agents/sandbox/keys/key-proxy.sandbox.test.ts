@@ -1,8 +1,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { AcpAgent, AgentPricing } from "../../../../generated/gateway/types.ts";
+import { eventually } from "../../../../scripts/test/eventually.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
@@ -54,7 +55,7 @@ test("the model receives the key and the sandbox never does, and billed tokens e
   await client.next("usage.updated");
   await gateway.kill();
   await writeFile(join(workspace, "away"), "");
-  await vi.waitFor(() => readFile(join(workspace, "asked")), 20_000);
+  await eventually(() => readFile(join(workspace, "asked")));
   expect(provider.requests).toHaveLength(3);
   await gateway.restart();
   const next = await TestClient.connect(gateway.url);
@@ -85,7 +86,7 @@ test("a check, a failed turn and a request between turns are charged, and parall
   expect(first).toMatchObject({ usage: { credits: "1" } });
   await writeFile(join(workspace, "later"), "");
   const { turnId } = await client.next("turn_started", ({ startedBy }) => startedBy === "agent");
-  await vi.waitFor(async () => expect(await readFile(join(workspace, "second"), "utf8")).toContain("Hello"), 20_000);
+  await eventually(async () => expect(await readFile(join(workspace, "second"), "utf8")).toContain("Hello"));
   await client.request({ type: "stop_turn", sessionId }, "ack");
   expect(await client.turnEnd(turnId)).toMatchObject({ usage: { inputTokens: 2000, credits: "2" } });
 
@@ -100,7 +101,7 @@ test("a check, a failed turn and a request between turns are charged, and parall
 test("a request that is open when its session is deleted is charged", async () => {
   const { rest, client, sessionId, workspace } = await start(PRICING, "100");
   await client.request({ type: "run_turn", sessionId, text: `${ASK_ENDLESSLY} > answer` }, "ack");
-  await vi.waitFor(async () => expect(await readFile(join(workspace, "answer"), "utf8")).toContain("message_start"), 20_000);
+  await eventually(async () => expect(await readFile(join(workspace, "answer"), "utf8")).toContain("message_start"));
   await rest(`/sessions/${sessionId}`, undefined, "DELETE");
   expect(await rest("/billing/balance")).toMatchObject({ available: "99", reserved: "0" });
 });
@@ -112,7 +113,7 @@ test("a turn that ends with the gateway is charged what the proxy has counted", 
   await gateway.kill();
   await gateway.restart();
   await (await TestClient.connect(gateway.url)).join(sessionId);
-  await vi.waitFor(async () => expect(await rest("/billing/balance")).toMatchObject({ available: "99", reserved: "0" }), 20_000);
+  await eventually(async () => expect(await rest("/billing/balance")).toMatchObject({ available: "99", reserved: "0" }));
 });
 
 /** Starts a gateway without a network for its sandboxes, whose agent takes a tenant's key for the mock provider. */
@@ -164,18 +165,18 @@ test.each([
   const { provider, gateway, rest, client, sessionId, workspace } = await start(PRICING, "100");
   const text = `${first} touch begun; until test -e away; do sleep 0.02; done; ${ASK}; ${ASK}; sleep 60`;
   await client.request({ type: "run_turn", sessionId, text }, "ack");
-  await vi.waitFor(() => readFile(join(workspace, "begun")), 20_000);
+  await eventually(() => readFile(join(workspace, "begun")));
   await client.next("session_state", ({ status }) => status === "running");
   const hosts = runningWith(gateway.dataDir);
   expect(hosts).toHaveLength(1);
   await gateway.kill();
   await writeFile(join(workspace, "away"), "");
   const record = new Layout(gateway.dataDir).usageRecord(sessionId);
-  await vi.waitFor(async () => expect(await readFile(record, "utf8")).toContain(`"inputTokens":${count}000`), 20_000);
+  await eventually(async () => expect(await readFile(record, "utf8")).toContain(`"inputTokens":${count}000`));
   for (const pid of hosts) process.kill(pid, "SIGKILL");
   await gateway.restart();
   await (await TestClient.connect(gateway.url)).join(sessionId);
   const balance = { available: String(100 - count), reserved: "0" };
-  await vi.waitFor(async () => expect(await rest("/billing/balance")).toMatchObject(balance), 20_000);
+  await eventually(async () => expect(await rest("/billing/balance")).toMatchObject(balance));
   expect(provider.requests).toHaveLength(count);
 });

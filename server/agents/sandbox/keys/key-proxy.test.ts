@@ -4,8 +4,9 @@ import { type IncomingMessage, request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { zstdCompressSync } from "node:zlib";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import type { AcpAgent, ModelUsage } from "../../../../generated/gateway/types.ts";
+import { eventually } from "../../../../scripts/test/eventually.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { readHomeFile, writeHomeFile } from "../../home/home-files.ts";
 import { type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
@@ -145,7 +146,7 @@ test.each([
   expect(Buffer.from((await reader?.read())?.value ?? []).toString()).toContain("12345678");
   await reader?.cancel();
   isGone.resolve();
-  await vi.waitUntil(() => used.length > 0, 10_000);
+  await eventually(() => expect(used).not.toEqual([]));
   expect(used).toMatchObject([usage]);
 });
 

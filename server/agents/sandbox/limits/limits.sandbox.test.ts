@@ -2,7 +2,8 @@ import { once } from "node:events";
 import { readdir, writeFile } from "node:fs/promises";
 import { getPriority } from "node:os";
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
+import { eventually } from "../../../../scripts/test/eventually.ts";
 import type { SandboxLimits } from "../../process/isolation.ts";
 import { type TestSandbox, testIsolation, testSandbox } from "../testing/test-sandbox.ts";
 import { readTree } from "./process-tree.ts";
@@ -13,7 +14,7 @@ const WHOLE_DISK = 2 ** 50;
 const limited = (limits: Partial<SandboxLimits>) => testSandbox({ isolation: { limits: { ...testIsolation().limits, ...limits } } });
 /** Returns a command that keeps some memory. */
 const holding = (mib: number) => `${process.execPath} -e 'globalThis.kept = Buffer.alloc(${mib * MIB}, 1); setTimeout(() => {}, 60000)'`;
-const firstEvent = ({ events }: TestSandbox) => vi.waitUntil(() => events[0], { timeout: 20_000 });
+const firstEvent = ({ events }: TestSandbox) => eventually(() => events[0] ?? expect.fail("There is no event yet."));
 
 const COMMAND = "bwrap --unshare-all --ro-bind / / --proc /proc --dev /dev --bind {workspace} {workspace} {node} {runner}";
 
@@ -92,6 +93,6 @@ test("below the reserve, space that is allocated without writing is found in the
 test("the tree is the same without the kernel's lists of children", async () => {
   await (await limited({})).start("sleep 60");
   const ids = async (listsChildren: boolean) => (await readTree(process.pid, 1_000, listsChildren)).map(({ pid }) => pid).sort();
-  await vi.waitFor(async () => expect(await ids(false)).toEqual(await ids(true)));
+  await eventually(async () => expect(await ids(false)).toEqual(await ids(true)));
   expect((await ids(false)).length).toBeGreaterThanOrEqual(5);
 });

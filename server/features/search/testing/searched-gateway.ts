@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, vi } from "vitest";
+import { expect } from "vitest";
 import type { MarkedText, SearchPage, SearchSuggestions } from "../../../../generated/gateway/types.ts";
+import { eventually } from "../../../../scripts/test/eventually.ts";
 import { type SharedGatewayOptions, useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
@@ -18,14 +19,14 @@ export function bracketed(pieces: readonly MarkedText[]): string {
 
 /** Repeats a query until the index is complete. @param path `/search` or `/search/suggest` */
 export function ask<Body = SearchPage>(url: string, path: string, parameters: Parameters, token = ADA): Promise<Body> {
-  return vi.waitFor(async () => {
+  return eventually(async () => {
     const response = await fetch(`${url}/api/v1${path}?${new URLSearchParams(parameters)}`, {
       headers: { authorization: `Bearer ${token}` },
     });
     const body = await response.json();
     expect(body).toMatchObject({ complete: true });
     return body as Body;
-  }, PATIENT);
+  });
 }
 
 /** Returns the bytes of the files of the index of `acme`, as a text. */

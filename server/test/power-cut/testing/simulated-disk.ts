@@ -2,8 +2,9 @@ import { execFileSync } from "node:child_process";
 import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, vi } from "vitest";
+import { expect } from "vitest";
 import { readBootId } from "../../../../packages/event-log/boot-id.ts";
+import { eventually } from "../../../../scripts/test/eventually.ts";
 
 const RECORDER = fileURLToPath(new URL("record-syncs.c", import.meta.url));
 const PAGE_BYTES = 4096;
@@ -38,7 +39,7 @@ export class SimulatedDisk {
   }
 
   async whenSynced(paths: RegExp): Promise<void> {
-    await vi.waitFor(() => expect(this.unsynced(paths)).toEqual([]), 10_000);
+    await eventually(() => expect(this.unsynced(paths)).toEqual([]));
   }
 
   /** Returns a new data folder with what the next boot would find after a power cut now. Nothing may write meanwhile. */

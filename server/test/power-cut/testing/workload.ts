@@ -2,10 +2,11 @@ import { type ChildProcess, fork } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
-import { expect, onTestFinished, vi } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import type { DataSync } from "../../../../packages/event-log/data-sync.ts";
 import { lastUnambiguousSeq } from "../../../../packages/event-log/epoch.ts";
 import { SECTION } from "../../../../packages/event-log/wal-format.ts";
+import { eventually } from "../../../../scripts/test/eventually.ts";
 import { Storage } from "../../../core/storage/storage.ts";
 import { storedEvents } from "../../../core/storage/testing/test-storage.ts";
 import { newRecord } from "../../../sessions/session-record.ts";
@@ -117,12 +118,9 @@ export class Workload {
   async #whileStopped<T>(run: () => T): Promise<T> {
     const threads = `/proc/${this.#child.pid}/task`;
     this.#child.kill("SIGSTOP");
-    await vi.waitFor(
-      () => {
-        for (const id of readdirSync(threads)) expect(readFileSync(`${threads}/${id}/stat`, "utf8")).toContain(") T ");
-      },
-      { interval: 2, timeout: 10_000 },
-    );
+    await eventually(() => {
+      for (const id of readdirSync(threads)) expect(readFileSync(`${threads}/${id}/stat`, "utf8")).toContain(") T ");
+    });
     const result = run();
     this.#child.kill("SIGCONT");
     return result;

@@ -2,6 +2,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { assert, onTestFinished, vi } from "vitest";
 import type { NewRepository } from "../../../../../generated/gateway/types.ts";
+import { eventually } from "../../../../../scripts/test/eventually.ts";
 import { SandboxPolicy } from "../../../../agents/sandbox/policy/sandbox-policy.ts";
 import { createLogger } from "../../../../core/observability/logger.ts";
 import { Layout } from "../../../../core/storage/layout.ts";
@@ -30,7 +31,7 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
   const { gateway, open } = await startClones(env);
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", ...repository });
   const { id, workspace } = await open({ source: { repositoryId } });
-  const [tenantId, session] = await vi.waitFor(() => spies.checkpoints.mock.lastCall ?? assert.fail("The clone has no checkpoint."));
+  const [tenantId, session] = await eventually(() => spies.checkpoints.mock.lastCall ?? assert.fail("The clone has no checkpoint."));
   const checkpoints = part<Checkpoints>("checkpoints");
   const runner = new TestRunner(
     { storage: { layout: new Layout(gateway.dataDir) }, config: { devMode: true }, log: createLogger("warn") },
