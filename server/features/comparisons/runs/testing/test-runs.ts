@@ -10,6 +10,7 @@ import { Provisions } from "../../../../sessions/agent/provisions.ts";
 import { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import { commitFiles, git, registerRepository, shellAgents } from "../../../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { SessionClones } from "../../../repositories/clones/session-clones.ts";
 import { startClones } from "../../../repositories/clones/testing/test-clones.ts";
 import { WorkspaceFiller } from "../../../repositories/clones/workspace-filler.ts";
@@ -28,7 +29,8 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
     clones: vi.spyOn(SessionClones.prototype, "begin"),
   };
   const part = <Part>(name: keyof typeof spies) => spies[name].mock.contexts[0] as Part;
-  const { gateway, open } = await startClones(env);
+  // A data folder makes the gateway private. A shared one has called some parts before the test.
+  const { gateway, open } = await startClones(env, await temporaryFolder());
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", ...repository });
   const { id, workspace } = await open({ source: { repositoryId } });
   const [tenantId, session] = await eventually(() => spies.checkpoints.mock.lastCall ?? assert.fail("The clone has no checkpoint."));
