@@ -14,8 +14,13 @@ export interface PreviewPage {
   readonly body: string;
 }
 
-export const NOT_OPEN = noticePage(401, "This preview is not open", "Open it again from its session. Each link works only once.");
-export const FOREIGN = noticePage(403, "Request rejected", "Pages of other sites cannot use this preview.");
+export function notOpenPage(): PreviewPage {
+  return noticePage(401, "This preview is not open", "Open it again from its session. Each link works only once.");
+}
+
+export function foreignPage(): PreviewPage {
+  return noticePage(403, "Request rejected", "Pages of other sites cannot use this preview.");
+}
 
 /** Returns the page for a port without a server. */
 export function waitingPage(port: number): PreviewPage {

@@ -9,7 +9,7 @@ import { LINK_PATH } from "../../sessions/previews/previews-operations.ts";
 import { toProblem } from "../http/problem.ts";
 import { forwardRequest, forwardUpgrade, headOf } from "./forward.ts";
 import { cookieHeader, isForeign, secretsOf } from "./preview-headers.ts";
-import { FOREIGN, NOT_OPEN, noticePage, type PreviewPage, waitingPage } from "./preview-pages.ts";
+import { foreignPage, noticePage, notOpenPage, type PreviewPage, waitingPage } from "./preview-pages.ts";
 import { sendFile } from "./send-file.ts";
 
 export interface PreviewServerOptions {
@@ -88,7 +88,7 @@ export class PreviewServer {
 
   #openLink(secret: string, hostName: string): PreviewPage {
     const opened = this.#options.grants.redeem(secret, hostName);
-    if (opened === null) return NOT_OPEN;
+    if (opened === null) return notOpenPage();
     const location = new URL(`${opened.grant.origin}${opened.grant.page}`).href;
     return { status: 303, headers: { location, "set-cookie": cookieHeader(opened.cookie), "cache-control": "no-store" }, body: "" };
   }
@@ -97,8 +97,8 @@ export class PreviewServer {
   async #serve(hostName: string, { request, client, sendFile, forward }: Exchange): Promise<PreviewPage | null> {
     const { grants, targets } = this.#options;
     const [grant] = secretsOf(request.headers).flatMap((secret) => grants.byCookie(secret, hostName) ?? []);
-    if (grant === undefined) return NOT_OPEN;
-    if (isForeign(request.headers, grant)) return FOREIGN;
+    if (grant === undefined) return notOpenPage();
+    if (isForeign(request.headers, grant)) return foreignPage();
     if (!request.url?.startsWith("/")) throw new GatewayError("INVALID_MESSAGE", "The address is not valid.");
     const closing = new AbortController();
     const close = () => closing.abort();

@@ -26,10 +26,14 @@ export class UpgradeGuard {
 
   /** @throws GatewayError SHUTTING_DOWN, FORBIDDEN */
   check(request: IncomingMessage): void {
-    const { origins, lifecycle } = this.#options;
-    lifecycle.check();
-    const error = origins.originError(request);
+    this.checkLifecycle();
+    const error = this.#options.origins.originError(request);
     if (error !== null) throw error;
+  }
+
+  /** @throws GatewayError SHUTTING_DOWN */
+  checkLifecycle(): void {
+    this.#options.lifecycle.check();
   }
 
   /** Returns the client's IP address. */

@@ -51,7 +51,7 @@ export class AcpWebSocketBinding implements WebSocketEndpoint {
     const address = guard.callerOf(request);
     const [authenticated, gateway] = await Promise.all([guard.authenticate(request, negotiated.token, address), this.#options.gateway()]);
     // The gateway may have started to shut down in the meantime.
-    guard.check(request);
+    guard.checkLifecycle();
     const clientId = randomUUID();
     return {
       headers: { [CONNECTION_HEADER]: clientId },
