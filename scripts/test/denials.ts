@@ -9,9 +9,18 @@ import { DENIAL_CODES } from "./denial-recorder.ts";
  * A site is the creation of an error with a code of denial, or a call of a guard. The patterns rely on Biome's formatting.
  */
 
+const RACE = "`excludes` has been checked before. It rejects only if the creator's agent claims the session at the same moment.";
+
 /** Sites that no test in the gateway's process can reach: the start of the path, a part of the line, and the reason. */
 const EXCEPTIONS: readonly (readonly [path: string, code: string, reason: string])[] = [
   ["server/identity/provider/", "", "The identity provider is a separate process. The tests in server/test/identity/ cover it."],
+  ["server/transports/acp/forwarded-requests.ts", "scope.admit", RACE],
+  ["server/transports/acp/session-methods.ts", "scope.admit(director)", RACE],
+  [
+    "server/transports/socket-io/gateway-host.ts",
+    ".then(() => this.#check(name))",
+    "Only a cluster has peers. One gateway calls the same guard.",
+  ],
 ];
 
 const SOURCE = /^server\/(?!test\/|dist\/)(?!.*(\/testing\/|\.test\.ts$)).*\.ts$/;
@@ -24,7 +33,9 @@ const DENIAL = new RegExp(String.raw`(?:${CODE})(?<=(?:\w\(\s*|\b(?:code|status)
 const CANDIDATE =
   /^(?:(export )?(?:async )?function ((?:require|check|admit)\w*).*?^\}$| {2}(?:async )?(#(?:require|check|admit)\w*)\(.*?^ {2}\}$)/gms;
 /** Guards that are public methods. Their names are ambiguous, so the receiver is part of the pattern. */
-const PUBLIC_GUARDS = String.raw`(?:scope|approvers|targets)\.admit|(?:access|guard)\.check(?:Visible)?|turn\.admit\w+`;
+const PUBLIC_GUARD = /\b(?:(?:scope|approvers|targets)\.admit|(?:access|guard)\.check(?:Visible)?|turn\.admit\w+)$/;
+/** The name in a call that may be that of a guard. The group is its receiver. It comes second, because that is much faster. */
+const CALL = /(?:require|check|admit)\w*(?=\()(?<=(?<![\w.#]|function )((?:#?\w+\.)*#?)(?:require|check|admit)\w*)/g;
 
 /** A place in a source at which access is denied. */
 interface Site {
@@ -47,10 +58,10 @@ export class DenialSites {
     // A guard may only call another one, so repeat until no further one is found.
     for (let count = 0; count !== candidates.length; ) {
       count = candidates.length;
-      candidates = candidates.filter(({ path, match: [body, exported, name, method = ""] }) => {
+      candidates = candidates.filter(({ path, match: [body, exported, name, method] }) => {
         if (this.#find(path, body).length === 0) return true;
         const scope = exported === undefined ? path : "";
-        this.#guards.set(scope, (this.#guards.get(scope) ?? new Set<string>()).add(name ?? method));
+        this.#guards.set(scope, (this.#guards.get(scope) ?? new Set<string>()).add(name ?? `this.${method}`));
         return false;
       });
     }
@@ -75,14 +86,12 @@ export class DenialSites {
   }
 
   #find(path: string, source: string): Site[] {
-    const names = ["", path].flatMap((scope) => [...(this.#guards.get(scope) ?? [])]);
-    const callees = [String.raw`(?:#?\w+\.)*#?(?:${PUBLIC_GUARDS})`, ...names.map((name) => name.replace("#", String.raw`this\.#`))];
-    const call = new RegExp(String.raw`(?<![\w.#]|function )(?:${callees.join("|")})(?=\()`, "g");
-    const calls = /require|check|admit/.test(source) ? [...source.matchAll(call)] : [];
-    return [...calls, ...source.matchAll(DENIAL)]
-      .map((match) => ({ offset: match.index, text: match[0], isCall: calls.includes(match) }))
-      .filter(({ offset }) => !/^(\/?\*|\/\/)/.test(textAt(source, offset)))
-      .sort((a, b) => a.offset - b.offset);
+    const isGuard = (callee: string) => PUBLIC_GUARD.test(callee) || ["", path].some((scope) => this.#guards.get(scope)?.has(callee));
+    const calls = [...source.matchAll(CALL)].flatMap(({ 0: name, 1: receiver = "", index }) =>
+      isGuard(receiver + name) ? [{ offset: index - receiver.length, text: receiver + name, isCall: true }] : [],
+    );
+    const denials = [...source.matchAll(DENIAL)].map(({ 0: text, index: offset }) => ({ offset, text, isCall: false }));
+    return [...calls, ...denials].filter(({ offset }) => !/^(\/?\*|\/\/)/.test(textAt(source, offset))).sort((a, b) => a.offset - b.offset);
   }
 }
 
