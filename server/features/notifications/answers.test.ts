@@ -40,15 +40,18 @@ test("a link in an email shows everything, answers once the person confirms, and
   expect((await send(pathname, { choice })).status).toBe(404);
 });
 
-test("a link shows nothing to somebody who may not read sessions any more", async () => {
+test("a link answers nothing for a viewer, and shows nothing to somebody who may not read sessions any more", async () => {
   const { gateway, client, mails, ask } = await notifiedPerson();
   const { request } = await ask();
   await expect.poll(() => mails.messages.length).toBe(1);
-  const { pathname } = new URL(linksIn(mails.messages[0]).get("Do not run it") ?? "");
+  const { pathname, search } = new URL(linksIn(mails.messages[0]).get("Do not run it") ?? "");
   await client.request({ type: "manage_members", action: "add", userId: "bob", role: "owner" }, "member_list");
   const body = { permissions: ["member:read"] };
   expect((await gateway.request("PUT", "/api/v1/roles/keeper", { token: "acme~bob", body })).status).toBe(201);
   const bob = await gateway.connect("acme~bob");
+  await bob.request({ type: "manage_members", action: "set_role", userId: "ada", role: "viewer" }, "member_list");
+  expect((await fetch(`${gateway.url}${pathname}${search}`, { method: "POST", body: new URLSearchParams(search) })).status).toBe(403);
+  expect(await (await fetch(`${gateway.url}${pathname}`)).text()).toContain("node hello.mjs");
   await bob.request({ type: "manage_members", action: "set_role", userId: "ada", customRole: "keeper" }, "member_list");
   const page = await fetch(`${gateway.url}${pathname}`);
   expect(page.status).toBe(404);

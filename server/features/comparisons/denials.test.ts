@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import type { Member } from "../../core/request/membership.ts";
+import { expectNeeds, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { Approvers } from "../../sessions/approvers.ts";
+import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
+import { callFor } from "./comparison-parts.ts";
+import { ComparisonsOperations } from "./comparisons-operations.ts";
+
+/** Returns the operations on a comparison whose attempt has ended. Only owners approve requests. */
+async function prepared(permissions: "ask" | "allow") {
+  const { session, storage } = await openTestSessions();
+  const sessionId = session.record.id;
+  const approvers = new Approvers();
+  approvers.listOf = async () => ["role:owner"];
+  const progress = { keptSessionId: null, attempts: [{ sessionId, fork: "done", step: null }] };
+  const operations = new ComparisonsOperations(
+    stub({
+      storage,
+      store: { read: async () => ({ id: "comparison", sessionId, task: { permissions }, progress }), change: pass },
+      sessions: { approvers, records: { find: async () => session }, forker: { check: async () => undefined } },
+      files: async () => ({ feedback: async () => "A test fails." }),
+      terms: { checkCredits: pass },
+    }),
+  );
+  const [input, body] = [stub({ comparisonId: "comparison", body: { sessionId } }), { permissions, attempts: [{ agentType: "echo" }] }];
+  return {
+    session,
+    approvers,
+    create: (membership: Member) => operations.create(stub({ sessionId, body }), stub({ membership, session })),
+    feedback: (membership: Member) => operations.feedback(input, stub({ membership })),
+    keep: (membership: Member) => operations.keep(input, stub({ membership })),
+  };
+}
+
+test("starting a comparison, keeping an attempt and each later step need session:write", async () => {
+  const { session, create, keep } = await prepared("ask");
+  const step = (member: Member) =>
+    callFor(stub({ memberOf: async () => member }), stub({}), { userId: "bob", isAutomatic: false }, session);
+  for (const call of [create, keep, step]) await expectNeeds(["session:write"], call);
+  session.record.visibility = "private";
+  expect(await outcomeOf(() => step(memberWithout()))).toMatch(/^SESSION_NOT_FOUND/);
+});
+
+test.each(["create", "feedback"] as const)("only approvers start turns whose requests are all allowed: %s", async (name) => {
+  const [asking, allowing] = [await prepared("ask"), await prepared("allow")];
+  expect(await outcomeOf(() => asking[name](memberWithout()))).toBe("passed");
+  expect(await outcomeOf(() => allowing[name](memberWithout()))).toMatch(/^FORBIDDEN: .*only these can approve requests/);
+  allowing.approvers.roleOf = async () => "owner";
+  expect(await outcomeOf(() => allowing[name](memberWithout()))).toBe("passed");
+});
+
+test("only its creator sends feedback to an attempt that uses a personal key", async () => {
+  const { session, feedback } = await prepared("ask");
+  session.record.credentialScope = "personal";
+  expect(await outcomeOf(() => feedback(memberWithout()))).toMatch(/^FORBIDDEN: .*personal key/);
+  Object.assign(session.record, { createdBy: "bob" });
+  expect(await outcomeOf(() => feedback(memberWithout()))).toBe("passed");
+});

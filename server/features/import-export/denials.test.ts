@@ -1,0 +1,94 @@
+import { randomUUID } from "node:crypto";
+import { expect, test } from "vitest";
+import type { Import, Permission } from "../../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Member } from "../../core/request/membership.ts";
+import { expectNeeds, expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
+import { importedRecord } from "../rooms/room-changes.ts";
+import { runExport } from "./export-job.ts";
+import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
+import { archiveOf, tenantOf } from "./testing/archives.ts";
+import { TransferClient } from "./testing/transfer-client.ts";
+import { accessOf, requireImporting } from "./transfer-access.ts";
+
+const ID = randomUUID();
+const ACTING = ["session:create", "session:write"] as const;
+const ROOM = { id: "chat", name: "Chat", agents: [{ agentType: "echo", events: ["message"], answerEvent: "message" }] };
+
+/** Imports an item up to the first access to its store. */
+async function importItem(name: string, item: object, membership: Member): Promise<void> {
+  const none = async () => [];
+  const context = {
+    ...{ membership, tenantId: "acme", folder: "unused", knownEntries: [], sessions: new Map([[ID, ID]]), authorOf: () => "bob" },
+    catalogue: new AgentCatalogue(),
+    call: async (method: string) => (method === "roomEvents" ? ["{}"] : pass()),
+    configStore: { mayHaveEntries: async () => false, tenant: async () => ({ readNow: pass }) },
+    uploads: { usage: async () => ({ quotaBytes: 100, totalBytes: 0 }), rows: pass },
+    automations: { automations: { list: none, read: pass } },
+    repositories: { store: { all: none }, registration: { locationOf: pass } },
+    rooms: { exists: async () => false, create: pass },
+  };
+  const plan = await [...FIRST_PARTS, ...PARTS].find((part) => part.name === name)?.importer(stub(context));
+  const write = await plan?.(stub(item), { warn: () => undefined, wasBegun: false });
+  await write?.();
+}
+
+test.each<[string, object, Permission[]]>([
+  ["automations", { id: ID }, ["automation:write", ...ACTING]],
+  ["files", { id: ID }, ["file:write"]],
+  ["repositories", { id: ID }, ["integration:manage"]],
+  ["rooms", ROOM, ["room:create", "room:write", ...ACTING]],
+  ["settings", { scope: "session", id: ID, key: `skill:${ID}`, value: true }, ["config:write", "skill:write"]],
+  ["skills", { id: ID }, ["skill:write"]],
+])("importing %s needs the permissions that creating them needs", async (name, item, permissions) => {
+  await expectNeeds(permissions, (member) => importItem(name, item, member));
+});
+
+test("a room is imported only if its caller may still create rooms", async () => {
+  await expectNeeds(["room:create"], (caller) => importedRecord(ROOM, "bob", { caller, catalogue: new AgentCatalogue() }));
+});
+
+test("an export checks again when it runs that its caller may read all that it contains", async () => {
+  const exporting = (what: string) => (membership: Member) =>
+    runExport(stub({ what }), stub({ membership, job: {}, uploads: { rows: pass } }));
+  const parts = ["file", "config", "project", "skill", "automation", "room", "member", "credential"] as const;
+  const permissions = parts.map((part) => `${part}:read` as const);
+  await expectNeeds(["session:read", ...permissions], exporting("tenant"));
+  await expectNeeds(["session:read"], exporting("sessions"));
+  expect(await outcomeOf(() => exporting("sessions")(memberWithout(...permissions)))).toBe("passed");
+});
+
+test("a job has the permissions that both the member and the API key of its request have", async () => {
+  await expectNeedsMember(async (memberOf) => accessOf(stub({ key: null }), await memberOf()));
+  const access = accessOf(stub({ key: { id: "key", permissions: ["file:read", "room:read"] } }), memberWithout("room:read"));
+  expect(access.identity.permissions).toEqual(["file:read"]);
+});
+
+test("importing the file of another user needs file:read", async () => {
+  const tenant = await AccessTenant.open();
+  const fileId = await new TransferClient(tenant.gateway).upload("[]");
+  await tenant.limitBob("file:read");
+  await tenant.expectDenied("bob", ["POST imports", { fileId }], "does not include file:read", "jobs");
+  await expectNeeds(["file:read"], (member) => requireImporting(member, stub({ createdBy: "ada" })));
+  expect(await outcomeOf(() => requireImporting(memberWithout("file:read"), stub({ createdBy: "bob" })))).toBe("passed");
+});
+
+test.each([
+  // A batch has at most 100 sessions.
+  ["its next sessions", 101],
+  ["its next item", 1],
+])("an import ends before %s when its caller loses access", async (_what, count) => {
+  const catalogue = new AgentCatalogue();
+  const tenant = await AccessTenant.open({ catalogue });
+  // An import looks up the agent after it has stored its first sessions.
+  catalogue.of = async (_tenantId, agentType) => {
+    if (agentType === "echo") await tenant.limitBob("session:create");
+    return catalogue;
+  };
+  const bob = new TransferClient(tenant.gateway, "acme~bob");
+  const { id } = await bob.call("POST", "imports", { fileId: await bob.upload(await archiveOf(await tenantOf(count))) });
+  expect(await bob.ended<Import>(`imports/${id}`)).toMatchObject({ state: "failed", error: expect.stringContaining("session:create") });
+  expect((await bob.sessions()).length).toBeLessThan(Math.max(2, count));
+  expect(await bob.items("projects")).toEqual([]);
+});

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import type { Member } from "../../core/request/membership.ts";
+import { expectNeeds, expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { unattendedProposals } from "./pull-requests/unattended-proposals.ts";
+import { RepositoriesOperations } from "./repositories-operations.ts";
+
+test.each(["create", "update"] as const)("choosing the server that receives a credential needs credential:manage: %s", async (name) => {
+  const operations = new RepositoriesOperations(
+    stub({
+      registration: { locationOf: async () => "location" },
+      store: { read: async () => ({ kind: "git", version: 1 }), all: pass, update: pass },
+      hasCredential: async () => true,
+      now: Date.now,
+    }),
+  );
+  const send = (membership: Member, body: object) => operations[name](stub({ body: { kind: "git", ...body } }), stub({ membership }));
+  await expectNeeds(["credential:manage"], (member) => send(member, { credential: "TOKEN" }));
+  expect(await outcomeOf(() => send(memberWithout("credential:manage"), {}))).toBe("passed");
+});
+
+test("an automation proposes work only for a member, and none of a private session", async () => {
+  const run = (name: "commit" | "propose", visibility: string, memberOf: () => Promise<Member | null>) => {
+    const define = (_name: string, operation: (...call: unknown[]) => unknown) => (work: unknown) =>
+      operation({ record: { visibility } }, work);
+    const parts = { owners: { define }, memberOf, comparisons: { ofBranch: pass }, pullRequests: { propose: pass } };
+    return unattendedProposals(stub(parts))[name](stub({ commit: "commit" }));
+  };
+  await expectNeedsMember((memberOf) => run("propose", "tenant", memberOf));
+  for (const name of ["commit", "propose"] as const) {
+    expect(await outcomeOf(() => run(name, "private", async () => memberWithout()))).toMatch(/private/);
+    expect(await outcomeOf(() => run(name, "tenant", async () => memberWithout()))).toBe("passed");
+  }
+});

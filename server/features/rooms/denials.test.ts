@@ -1,0 +1,90 @@
+import { expect, test } from "vitest";
+import type { Member } from "../../core/request/membership.ts";
+import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { AccessTenant, type ApiRequest } from "../../test/fixtures/access-tenant.ts";
+import { answerJob } from "./agents/answer-job.ts";
+import { NO_EVENTS } from "./agents/backlog.ts";
+import { RoomChanges } from "./room-changes.ts";
+import { nextEvent, openSocket } from "./testing/socket-io-client.ts";
+
+const ACTING = ["session:create", "session:write"] as const;
+const AGENT = { agentType: "echo", events: ["message"], answerEvent: "message" };
+const ROOM = { id: "chat", name: "Chat", events: [{ name: "message" }] };
+
+test("changing the room of another user needs room:manage, and leaving it does not", async () => {
+  const tenant = await AccessTenant.open();
+  await tenant.ok("eve", "POST rooms", { ...ROOM, members: ["ada", "bob"] });
+  await tenant.limitBob("room:create", "room:manage");
+  await tenant.ok("bob", "DELETE rooms/chat/members/bob");
+  await tenant.expectNeeds(["room:create", "room:manage"], ["DELETE rooms/chat/members/ada"], "rooms/chat");
+  const requests: ApiRequest[] = [["PUT rooms/chat/members/ada"], ["PATCH rooms/chat", { name: "Talk" }], ["DELETE rooms/chat"]];
+  for (const request of requests) await tenant.expectNeeds(["room:manage"], request, "rooms/chat");
+});
+
+test("giving a room agents needs the permissions of their sessions, and keeping or removing them does not", async () => {
+  const tenant = await AccessTenant.open();
+  await tenant.expectNeeds(ACTING, ["POST rooms", { ...ROOM, agents: [AGENT] }], "rooms");
+  await tenant.expectNeeds(ACTING, ["PATCH rooms/chat", { agents: [{ ...AGENT, instructions: "Be brief." }] }], "rooms/chat");
+  await tenant.limitBob(...ACTING);
+  for (const body of [{ name: "Talk" }, { agents: [] }]) await tenant.ok("bob", "PATCH rooms/chat", body);
+});
+
+test.each(["update", "delete"] as const)("nobody changes a predefined room: %s", async (name) => {
+  const change = (definition: object) => {
+    const tenant = { rooms: { get: () => ({ definition }), find: () => undefined }, stored: { update: pass, delete: pass } };
+    const changes = new RoomChanges(stub(tenant), memberWithout(), stub({}));
+    return outcomeOf(() => (name === "update" ? changes.update("chat", {}, {}) : changes.delete("chat", {})));
+  };
+  expect([await change({}), await change({ createdBy: "bob" })]).toEqual([expect.stringMatching(/^FORBIDDEN: .*predefined/), "passed"]);
+});
+
+test("only its owner reads an inbox", async () => {
+  const tenant = await AccessTenant.open();
+  await tenant.ok("ada", "POST rooms/inbox:eve/events", { event: "note", data: "Hello" });
+  expect((await tenant.call("ada", "GET rooms/inbox:eve/events")).body).toMatchObject({ code: "JOIN_DENIED" });
+  expect(await tenant.ok("eve", "GET rooms/inbox:eve/events")).toMatchObject({ items: [{ data: "Hello" }] });
+});
+
+test("a client of Socket.IO needs room:read or room:write to connect", async () => {
+  const tenant = await AccessTenant.open();
+  const connect = () => openSocket(tenant.gateway.url, { auth: { token: "acme~bob" }, transports: ["websocket"] });
+  await tenant.limitBob("room:read", "room:write");
+  expect(await nextEvent(connect(), "connect_error")).toMatchObject({ data: { code: "PERMISSION_DENIED" } });
+  await tenant.limitBob("room:read");
+  const socket = connect();
+  await nextEvent(socket, "connect");
+  expect(await socket.emitWithAck("dialogue:listRooms")).toMatchObject({ code: "PERMISSION_DENIED" });
+});
+
+/** Runs the job of an agent whose last turn was for a user. Returns the sessions of its turns, and the statements of its end as text. */
+async function answer(owner: Member | null, lastUserId = "bob") {
+  const sessions: unknown[] = [];
+  const { signal } = new AbortController();
+  const turn = { jobId: "job", events: NO_EVENTS };
+  const job = answerJob(
+    stub({
+      store: { change: async () => undefined, read: async () => ({ turn, session: { id: "last", userId: lastUserId } }) },
+      agents: {
+        whileSeated: (_tenantId: string, _key: unknown, run: (removed: AbortSignal) => unknown) => run(signal),
+        find: async () => ({ resource: ROOM, agent: AGENT }),
+      },
+      turns: {
+        run: async ({ sessionId }: { sessionId: unknown }) => {
+          sessions.push(sessionId);
+          return { outcome: "stopped" };
+        },
+      },
+      ownerOf: async () => owner,
+      now: Date.now,
+    }),
+  );
+  return { sessions, end: JSON.stringify(await job.run(stub({}), stub({ job: { id: "job" }, signal }))) };
+}
+
+test("an agent works only while the user who has added it may, and not in the session of another user", async () => {
+  for (const owner of [null, memberWithout("room:write"), memberWithout("session:write")]) {
+    expect(await answer(owner)).toEqual({ sessions: [], end: expect.stringContaining("FORBIDDEN") });
+  }
+  expect((await answer(memberWithout())).sessions).toEqual(["last"]);
+  expect((await answer(memberWithout(), "eve")).sessions).toEqual([null]);
+});

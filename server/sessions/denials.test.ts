@@ -1,0 +1,111 @@
+import { expect, test } from "vitest";
+import { ScriptedAgents, scriptedSettings } from "../agents/testing/scripted-agents.ts";
+import type { Member } from "../core/request/membership.ts";
+import { expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../core/request/testing/access-checks.ts";
+import { AccessTenant, type ApiRequest } from "../test/fixtures/access-tenant.ts";
+import { RawClient } from "../transports/acp/testing/raw-client.ts";
+import { EffectRunner } from "./effect-runner.ts";
+import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
+import { backgroundSessions } from "./owners/background-sessions.ts";
+
+test("only its creator directs a session with a personal key, on every interface", async () => {
+  const agents = new ScriptedAgents(["TOKEN"]);
+  agents.firstSettings = scriptedSettings();
+  const tenant = await AccessTenant.open({ catalogue: agents.catalogue });
+  await tenant.ok("bob", "PUT me/credentials/TOKEN", { value: "of-bob" });
+  const { id: sessionId } = await tenant.ok("bob", "POST sessions", { agentType: "scripted" });
+  const path = `sessions/${sessionId}`;
+  const requests: ApiRequest[] = [
+    [`PATCH ${path}/queue/${sessionId}`, { text: "go" }],
+    [`POST ${path}/answers`, { requestId: sessionId, dismissed: true }],
+    [`GET ${path}/rewind?turnId=${sessionId}`],
+    [`POST ${path}/files/restore`, { path: "a.txt", iteration: 1 }],
+    [`DELETE ${path}/mcp-servers/tool`],
+    [`POST ${path}/commits`, { message: "Work", tree: "0".repeat(40) }],
+  ];
+  for (const request of requests) await tenant.expectDenied("ada", request, "personal key", path);
+  const ada = await tenant.gateway.connect("acme~ada");
+  const messages = [
+    { type: "set_mode", sessionId, modeId: "auto" },
+    { type: "set_option", sessionId, optionId: "loud", value: true },
+  ];
+  for (const message of messages) expect(await ada.refusal(message), message.type).toBe("FORBIDDEN");
+  const editor = await RawClient.initialized(tenant.gateway.url, { token: "acme~ada" });
+  await editor.result("session/load", { sessionId, cwd: "/", mcpServers: [{ name: "tool", command: "/bin/true", args: [], env: [] }] });
+  const calls = {
+    "session/set_mode": { modeId: "auto" },
+    "session/set_config_option": { configId: "model", value: "large" },
+    "session/prompt": { prompt: [{ type: "text", text: "go" }] },
+  };
+  for (const [method, params] of Object.entries(calls))
+    expect(await editor.refusal(method, { sessionId, ...params }), method).toBe("FORBIDDEN");
+  expect(agents.started).toBe(0);
+
+  // The requests name things that the session does not have.
+  for (const request of requests) expect([404, 409], request[0]).toContain((await tenant.call("bob", ...request)).status);
+  const bob = await tenant.gateway.connect("acme~bob");
+  for (const message of messages) await bob.request(message, "ack");
+});
+
+test("a call of a turn needs the permissions of all that it does", async () => {
+  const tenant = await AccessTenant.open();
+  const turn: ApiRequest = ["POST turns", { agentType: "echo", text: "Hello" }];
+  const { sessionId } = await tenant.expectNeeds(["session:read", "session:create"], turn, "sessions");
+  await tenant.limitBob("session:create");
+  await tenant.ok("bob", "POST turns", { sessionId, text: "Hello" });
+});
+
+test("setting MCP servers needs session:write, because they run programs", async () => {
+  const tenant = await AccessTenant.open({ catalogue: new ScriptedAgents().catalogue });
+  const tool = { command: "env" };
+  const create = (fields: object): ApiRequest => ["POST sessions", { agentType: "scripted", ...fields }];
+  await tenant.limitBob("session:write");
+  await tenant.expectDenied("bob", create({ mcpServerNames: ["shared"] }), "does not include session:write", "sessions");
+  await tenant.ok("bob", ...create({}));
+  await tenant.expectNeeds(["session:write"], create({ mcpServers: { tool } }), "sessions");
+  await tenant.expectNeeds(["session:write"], ["PUT agents/scripted/mcp-servers/tool", tool], "agents/scripted/mcp-servers");
+});
+
+test("an MCP server of a tenant has a command only if commands run in a sandbox", async () => {
+  const write = (permitsCommands: boolean) => {
+    const servers = new TenantMcpServers(stub({ store: { seal: pass }, permitsCommands }));
+    return outcomeOf(() => servers.write(stub({ membership: memberWithout() }), "tool", { command: "env" }, {}));
+  };
+  expect([await write(false), await write(true)]).toEqual([expect.stringMatching(/^FORBIDDEN: .*sandbox/), "passed"]);
+});
+
+test.each([
+  [{ userId: "bob" }, ["prompt"]],
+  [{ userId: "ben" }, ["finished FORBIDDEN"]],
+  [{ userId: "system", startedBy: "agent", chargedTo: "bob" }, ["prompt"]],
+  [{ userId: "system", startedBy: "agent", chargedTo: "ben" }, ["prompt", "stop"]],
+])("a turn without reserved credits ends if its user, ben, was removed: %j", async (fields, expected) => {
+  const turn = { turnId: "turn", ...fields };
+  const steps: string[] = [];
+  const ignore = () => undefined;
+  const dispatch = ({ kind, outcome }: { kind: string; outcome?: { code: string } }) =>
+    steps.push(outcome ? `${kind} ${outcome.code}` : kind);
+  const runner = new EffectRunner(
+    stub({
+      loop: { state: { active: { turn } }, dispatch },
+      log: { whenCommitted: ignore },
+      driver: { prompt: () => steps.push("prompt"), reportUnpromptedActivity: ignore },
+      charges: { has: () => false, reserve: ignore, prompted: ignore },
+      beforeTurn: () => null,
+      hasLeft: async (userId: string) => userId === "ben",
+      access: { createdBy: "ada" },
+    }),
+  );
+  runner.run([stub({ kind: "prompt", turn })]);
+  await expect.poll(() => steps).toEqual(expected);
+});
+
+test.each(["runTurn", "answer"] as const)("`%s` in the background needs a member who sees the session", async (name) => {
+  const send = (visibility: string, memberOf: () => Promise<Member | null>) => {
+    const session = { record: { id: "session", createdBy: "ada", visibility } };
+    const define = (_name: string, operation: (...call: unknown[]) => unknown) => (request: unknown) => operation(session, request);
+    return backgroundSessions(stub({ owners: { define }, memberOf, turns: { runTurn: pass, answerQuestion: pass } }))[name](stub({}));
+  };
+  await expectNeedsMember((memberOf) => send("tenant", memberOf));
+  expect(await outcomeOf(() => send("private", async () => memberWithout()))).toMatch(/^SESSION_NOT_FOUND/);
+});

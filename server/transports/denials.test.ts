@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { AccessTenant } from "../test/fixtures/access-tenant.ts";
+import { RawClient } from "./acp/testing/raw-client.ts";
+
+const INITIALIZE = { jsonrpc: "2.0", id: 1, method: "initialize", params: { protocolVersion: 1 } };
+
+test("a page of another origin does not reach /acp, even with a valid token", async () => {
+  const { gateway } = await AccessTenant.open();
+  const [token, origin] = ["acme~ada", "https://other.example"];
+  await expect(RawClient.open(gateway.url, { token, origin })).rejects.toThrow("403");
+  await RawClient.open(gateway.url, { token });
+  const post = async (headers: Record<string, string>) =>
+    (await gateway.request("POST", "/acp", { token, headers, body: INITIALIZE })).status;
+  expect([await post({ origin }), await post({})]).toEqual([403, 200]);
+});
+
+test("REST and /acp need a token, and a notification needs the permission of its method", async () => {
+  const tenant = await AccessTenant.open();
+  const { gateway } = tenant;
+  expect(await (await gateway.request("GET", "/api/v1/sessions")).json()).toMatchObject({ code: "UNAUTHENTICATED" });
+  const editor = await RawClient.initialized(gateway.url);
+  expect(await editor.refusal("session/list")).toBe("UNAUTHENTICATED");
+  const { id: sessionId } = await tenant.ok("ada", "POST sessions", { agentType: "echo" });
+  await tenant.limitBob("session:write");
+  await editor.result("authenticate", { methodId: "token", _meta: { token: "acme~bob" } });
+  expect(await editor.result("session/list")).toMatchObject({ sessions: [{ sessionId }] });
+  editor.notify("session/cancel", { sessionId });
+  await expect
+    .poll(() => tenant.ok("ada", "GET journal?type=access."))
+    .toMatchObject({ items: [{ actor: "user:bob", data: { action: "session/cancel" } }] });
+  expect(await editor.refusal("session/prompt", { sessionId, prompt: [{ type: "text", text: "go" }] })).toBe("FORBIDDEN");
+});
