@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { scriptedSettings } from "../../agents/testing/scripted-agents.ts";
 import type { Member } from "../../core/request/membership.ts";
 import { expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import type { Statement } from "../../core/storage/requests.ts";
 import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
 import { AccessTenant, type ApiRequest } from "../../test/fixtures/access-tenant.ts";
 import { postJob } from "./github/post-job.ts";
@@ -80,7 +81,8 @@ test("a run fails and pauses its automation if the creator is no longer a member
   const automation = { id: "automation", createdBy: "bob", state: "active", definition: { triggers: [] }, version: 1 };
   const runs = { read: async () => ({ id: "run", automationId: automation.id, endedAt: null, definition: automation.definition }) };
   const job = runJob(stub({ runs, automations: { read: async () => automation }, memberOf: async () => null, now: Date.now }));
-  const values = (await job.run({ runId: "run" }, stub({ tenantId: "acme" })))?.flatMap(({ params }) => params);
+  const statements = (await job.run({ runId: "run" }, stub({ tenantId: "acme" }))) as readonly Statement[];
+  const values = statements.flatMap(({ params }) => params);
   expect(values).toEqual(expect.arrayContaining(["failed", WITHOUT_OWNER, expect.stringContaining('"state":"paused"')]));
 });
 
