@@ -62,7 +62,8 @@ async function remove(gateway: TestGateway, sessionId: string): Promise<void> {
 test("an agent on Podium answers, is asked again with the conversation, and is replaced if it dies before a turn", async () => {
   const { coordinator, client, sessionId, at } = await begin();
   const events = await turn(client, sessionId, "greet");
-  expect(typesIn(events)).toEqual([
+  // Deltas are merged only if they arrive together.
+  expect(typesIn(events).filter((type, index, types) => type !== "text_delta" || type !== types[index - 1])).toEqual([
     "turn_started",
     "thinking.start",
     "thinking.progress",

@@ -26,7 +26,7 @@ const FOLDERS = [
   "server",
   "spec",
 ];
-const SKIPPED = /^(?:node_modules|dist|released|\..*|registries\.test\.ts)$/;
+const SKIPPED = /^(?:node_modules|dist|released|\..*|registries\.e2e\.test\.ts)$/;
 const TEXT = /(?:\.(?:md|html|txt|json|ya?ml|toml|tsx?|tsp|m?js|py|sh|service)|Dockerfile)$/;
 
 /** Returns the first instruction of each kind that fetches one of our packages from a registry. */
