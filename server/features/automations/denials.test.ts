@@ -81,7 +81,7 @@ test("a run fails and pauses its automation if the creator is no longer a member
   const automation = { id: "automation", createdBy: "bob", state: "active", definition: { triggers: [] }, version: 1 };
   const runs = { read: async () => ({ id: "run", automationId: automation.id, endedAt: null, definition: automation.definition }) };
   const job = runJob(stub({ runs, automations: { read: async () => automation }, memberOf: async () => null, now: Date.now }));
-  const statements = (await job.run({ runId: "run" }, stub({ tenantId: "acme" }))) as readonly Statement[];
+  const statements = (await job.run({ runId: "run", automationId: automation.id }, stub({ tenantId: "acme" }))) as readonly Statement[];
   const values = statements.flatMap(({ params }) => params);
   expect(values).toEqual(expect.arrayContaining(["failed", WITHOUT_OWNER, expect.stringContaining('"state":"paused"')]));
 });
