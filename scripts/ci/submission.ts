@@ -19,8 +19,8 @@ export async function checkSubmission(): Promise<void> {
   const problems = problemsOf(costs, files);
   if (problems.length > 0) return finish(0, problems);
   const plan = planTurn(turn.number, costs, files, changesOf(turn));
-  const { unit, ...others } = plan.parts;
-  const slow = Object.values(others).flat();
+  const { unit, sweep, journey, changed, slice } = plan.parts;
+  const slow = [...sweep, ...journey, ...changed, ...slice];
   // `.ci/run` has become this process, so the time so far is that of `npm ci`.
   console.log(`npm ci took ${Math.round(cpuSeconds())} CPU-s. Turn ${turn.number} runs slice ${plan.slice}.`);
 
@@ -29,20 +29,19 @@ export async function checkSubmission(): Promise<void> {
   run.note(steps);
   const checks = cpuSeconds();
   const npmTest = await run.runNpmTest(unit);
-  const skipped = unit.filter((path) => run.results.get(path)?.failures.length === 0 && run.results.get(path)?.skips.length !== 0);
-  await run.run("slow tests, and those that npm test skipped", [...slow, ...skipped]);
+  const withAllPrograms = [...slow, ...run.onlySkipped(unit)];
+  await run.run("slow tests, and those that npm test skipped", withAllPrograms);
 
   const scale = scaleOf(costs, run.measured) ?? 1;
-  const problemsOfFile = (path: string) => {
-    const result = run.results.get(path);
-    return [...(result === undefined ? [] : failuresOf(result)), ...(slower.has(path) ? [slower.get(path) ?? ""] : [])];
-  };
-  let slower = slowerFiles(costs, run.measured, scale);
-  const failed = new Map(
-    [...run.results.keys()].map((path) => [path, problemsOfFile(path)] as const).filter(([, { length }]) => length > 0),
-  );
-  if (failed.size <= MAX_REPEATED) await run.run("failed files, again", [...failed.keys()]);
-  slower = slowerFiles(costs, run.measured, scale);
+  const failed = failedFiles(run, slowerFiles(costs, run.measured, scale));
+  if (failed.size <= MAX_REPEATED) {
+    // A file that failed for lack of a program has to fail again.
+    const bare = [...failed.keys()].filter((path) => !withAllPrograms.includes(path));
+    if (bare.length > 0) await run.runNpmTest(bare, bare);
+    await run.run("failed files, again", [...withAllPrograms.filter((path) => failed.has(path)), ...run.onlySkipped(bare)]);
+  }
+  const slower = slowerFiles(costs, run.measured, scale);
+  const stillFailed = failedFiles(run, slower);
 
   const expensive = [...run.measured].sort(([, left], [, right]) => right.cpu - left.cpu).slice(0, FILES_SHOWN);
   printSection("deferred", describeDeferred(plan));
@@ -54,11 +53,19 @@ export async function checkSubmission(): Promise<void> {
   printSection("budgets", describeBudgets(plan, costs, run.measured, scale, { checks, unit: npmTest.cpu, total: cpuSeconds() }));
   printSection(
     "passed only when repeated",
-    [...failed].flatMap(([path, before]) => (problemsOfFile(path).length === 0 ? before : [])),
+    [...failed].flatMap(([path, failures]) => (stillFailed.has(path) ? [] : failures)),
   );
-  const always = [...unit, ...plan.parts.sweep, ...plan.parts.journey];
-  const untested = untestedDenials(always.flatMap((path) => run.results.get(path)?.denials ?? []));
-  run.errors.push(...untested.map((site) => `No test that always runs makes this access check reject: ${site}`));
-  const passedSteps = steps.filter(({ isPassed }) => isPassed).length;
-  finish(run.passed + passedSteps, [...run.failures, ...slower.values(), ...excessStarts(plan, costs, run.measured)]);
+  const untested = untestedDenials([...unit, ...sweep, ...journey].flatMap((path) => run.results.get(path)?.denials ?? []));
+  finish(run.passed + steps.filter(({ isPassed }) => isPassed).length, [
+    ...run.failures,
+    ...slower.values(),
+    ...excessStarts(plan, costs, run.measured),
+    ...untested.map((site) => `No test that always runs makes this access check reject: ${site}`),
+  ]);
+}
+
+/** Returns the failures of each file that has failed or become slower. */
+function failedFiles(run: TestRun, slower: ReadonlyMap<string, string>): Map<string, string[]> {
+  const all = [...run.results].map(([path, result]): [string, string[]] => [path, failuresOf(result).concat(slower.get(path) ?? [])]);
+  return new Map(all.filter(([, failures]) => failures.length > 0));
 }

@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { ROOT } from "../build/bundles.ts";
@@ -29,15 +29,24 @@ export class TestRun {
     process.once("exit", () => rmSync(this.folder, { recursive: true, force: true }));
   }
 
-  /** Runs `npm test` with a `PATH` that has only Node.js, npm and git. Tests that need more are skipped. */
-  runNpmTest(files: readonly string[]): Promise<Step> {
-    const bare = join(this.folder, "bare");
-    mkdirSync(bare);
+  /**
+   * Runs `npm test` with a `PATH` that has only Node.js, npm and git. Tests that need more are skipped.
+   *
+   * @param files the files that have to run
+   * @param filters select some files; by default all run
+   */
+  runNpmTest(files: readonly string[], filters: readonly string[] = []): Promise<Step> {
+    const bare = mkdtempSync(join(this.folder, "path-"));
     const folders = (process.env["PATH"] ?? "").split(delimiter);
     for (const name of BARE_PROGRAMS) {
       symlinkSync(folders.map((folder) => join(folder, name)).find(existsSync) ?? name, join(bare, name));
     }
-    return this.#runVitest("npm test", ["npm", "test", "--", ...REPORTERS], files, { PATH: bare });
+    return this.#runVitest("npm test", ["npm", "test", "--", ...REPORTERS, ...filters], files, { PATH: bare });
+  }
+
+  /** Returns those of the files that have skipped tests, and no failed ones. */
+  onlySkipped(files: readonly string[]): string[] {
+    return files.filter((path) => this.results.get(path)?.failures.length === 0 && this.results.get(path)?.skips.length !== 0);
   }
 
   /** Runs files in one queue. Tests of sandboxes then run as the other user, because root gets a sandbox in another way. */
