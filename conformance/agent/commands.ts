@@ -1,9 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { type AgentContext, type ContentBlock, methods, type PromptResponse, type SessionUpdate } from "@agentclientprotocol/sdk";
+import type { ContentBlock, CreateTerminalResponse, PromptResponse, SessionUpdate } from "@agentclientprotocol/sdk";
+import type { Connection } from "./connection.ts";
 
 /** Context of a command in a prompt. */
 export interface CommandContext {
-  readonly client: AgentContext;
+  readonly client: Connection;
   readonly sessionId: string;
   /** Workspace of the session. */
   readonly folder: string;
@@ -70,13 +71,13 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   /** Writes a file in the workspace: `write a.txt some text`. */
   async write({ client, sessionId, folder }, rest) {
     const [name = "", content = ""] = rest.split(/ (.*)/s);
-    await client.request(methods.client.fs.writeTextFile, { sessionId, path: `${folder}/${name}`, content });
+    await client.request("fs/write_text_file", { sessionId, path: `${folder}/${name}`, content });
     return undefined;
   },
   /** Writes a file with this number of bytes: `fill big.bin 5000000`. */
   async fill({ client, sessionId, folder }, rest) {
     const [name = "", bytes = ""] = rest.split(" ");
-    await client.request(methods.client.fs.writeTextFile, { sessionId, path: `${folder}/${name}`, content: "x".repeat(Number(bytes)) });
+    await client.request("fs/write_text_file", { sessionId, path: `${folder}/${name}`, content: "x".repeat(Number(bytes)) });
     return undefined;
   },
   /** Runs a shell command in a terminal, as a tool call. */
@@ -90,16 +91,16 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       status: "in_progress",
       rawInput: { command: rest },
     });
-    const terminal = await client.createTerminal({ sessionId, command: "sh", args: ["-c", rest] });
-    await update({ sessionUpdate: "tool_call_update", toolCallId, content: [{ type: "terminal", terminalId: terminal.id }] });
-    await terminal.waitForExit();
-    await terminal.release();
+    const { terminalId } = (await client.request("terminal/create", { sessionId, command: "sh", args: ["-c", rest] })) as CreateTerminalResponse;
+    await update({ sessionUpdate: "tool_call_update", toolCallId, content: [{ type: "terminal", terminalId }] });
+    await client.request("terminal/wait_for_exit", { sessionId, terminalId });
+    await client.request("terminal/release", { sessionId, terminalId });
     await update({ sessionUpdate: "tool_call_update", toolCallId, status: "completed" });
     return undefined;
   },
   async permission({ client, sessionId, say }, rest) {
     const toolCall = { toolCallId: nextCall(), title: rest, kind: "edit" as const };
-    const answer = await client.request(methods.client.session.requestPermission, { sessionId, toolCall, options: OPTIONS });
+    const answer = await client.request("session/request_permission", { sessionId, toolCall, options: OPTIONS });
     await say(JSON.stringify(answer));
     return undefined;
   },
@@ -129,7 +130,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       locations: [{ path }],
       content,
     };
-    const answer = await client.request(methods.client.session.requestPermission, { sessionId, toolCall, options: OPTIONS });
+    const answer = await client.request("session/request_permission", { sessionId, toolCall, options: OPTIONS });
     await say(JSON.stringify(answer));
     return undefined;
   },
@@ -159,7 +160,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     return undefined;
   },
   async ask({ client, sessionId, say }, rest) {
-    const answer = await client.request(methods.client.elicitation.create, {
+    const answer = await client.request("elicitation/create", {
       mode: "form",
       sessionId,
       message: rest,
