@@ -5,7 +5,7 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { OutputOptions, RolldownOutput } from "rolldown";
 import { digestOf, isCurrent, timesOf } from "../../packages/bundle/bundle.js";
-import { type Bundle, fileOf, ROOT, relocate } from "./bundles.ts";
+import { type Bundle, fileOf, ROOT, relocate, tuned } from "./bundles.ts";
 
 /** Native modules, and optional ones that are not installed. */
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
@@ -107,9 +107,8 @@ async function combine(
   const transform = (code: string, id: string) => {
     // The files of a package change only with its version.
     if (id.startsWith(ROOT)) read.add(relative(ROOT, PACKAGE.exec(id)?.[0].concat("package.json") ?? id));
-    // The router would compile a function for each shorter part of a path, which takes 5% of the start.
-    if (id.endsWith("/find-my-way/lib/node.js")) return { code: code.replace(/(?<=LONG_PREFIX_MIN_LENGTH = )16/, " 2"), map: null };
-    return code.includes("import.meta.url") ? { code: relocate(code, id, dir, [bundle]), map: null } : null;
+    const changed = code.includes("import.meta.url") ? relocate(code, id, dir, [bundle]) : tuned(code, id);
+    return changed === null ? null : { code: changed, map: null };
   };
   const { output } = await build({
     input: paths.map((path) => join(ROOT, path)),

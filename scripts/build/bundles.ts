@@ -46,7 +46,8 @@ export const TEST_PROGRAMS: Bundle = {
   modules: [],
   stages: [],
   programs: [
-    ["server/agents/acp/testing/test-agent.ts", "conformance/agent/main.ts"],
+    ["server/agents/acp/testing/test-agent.ts"],
+    ["conformance/agent/main.ts"],
     ["server/core/storage/testing/reusable-thread.ts"],
     ["clients/cli/main.ts"],
     ["clients/cli/chat.ts"],
@@ -75,4 +76,10 @@ export function relocate(code: string, file: string, folder: string, bundles: re
     const path = relative(folder, fileOf(relative(ROOT, join(file, "..", target)), bundles)) || ".";
     return `new URL(${JSON.stringify(`./${path}${target.endsWith("/") ? "/" : ""}`)}, import.meta.url)`;
   });
+}
+
+/** Returns the code of a module of a package, changed where that shortens the start of a gateway; or null if it stays as it is. */
+export function tuned(code: string, file: string): string | null {
+  // The router would compile a function for each shorter part of a path, which takes 5% of the start.
+  return file.endsWith("/find-my-way/lib/node.js") ? code.replace(/(?<=LONG_PREFIX_MIN_LENGTH = )16/, " 2") : null;
 }
