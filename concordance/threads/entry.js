@@ -5,6 +5,4 @@ import { workerData } from "node:worker_threads";
 
 // A thread does not share compiled code with its creator but can use the cache.
 enableCompileCache();
-// Diagnostic reports have a part for each thread, with the keys in the environment.
-process.report.excludeEnv = true;
 await import(workerData.module);

@@ -29,6 +29,8 @@ export class Thread<C extends ThreadContract> {
     this.#options = options;
     this.#worker = new Worker(ENTRY, {
       name: options.name,
+      // Diagnostic reports have a part for each thread, with the keys in the environment.
+      execArgv: ["--report-exclude-env"],
       workerData: { module: module.href, data: options.data },
       ...(options.resourceLimits === undefined ? {} : { resourceLimits: options.resourceLimits }),
     });

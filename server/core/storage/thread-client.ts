@@ -1,5 +1,5 @@
 import type { EventEmitter } from "node:events";
-import { type MessagePort, Worker } from "node:worker_threads";
+import { type MessagePort, type ResourceLimits, Worker } from "node:worker_threads";
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { TransferredError } from "./fault.ts";
@@ -20,8 +20,9 @@ export type Thread = Pick<EventEmitter, "on"> & Pick<Worker, "postMessage" | "te
 export type StartThread = (options: ThreadOptions) => Thread;
 
 /** Starts a new worker thread. */
-export function startWorker(options: Pick<ThreadOptions, "module">): Worker {
-  return new Worker(ENTRY, { workerData: options });
+export function startWorker(options: Pick<ThreadOptions, "module">, resourceLimits: ResourceLimits = {}): Worker {
+  // Diagnostic reports have a part for each thread, with the keys in the environment. The flag also covers a thread that is starting.
+  return new Worker(ENTRY, { workerData: options, resourceLimits, execArgv: ["--report-exclude-env"] });
 }
 
 /** Calls functions in a worker thread. */

@@ -5,6 +5,4 @@ const { workerData } = process.getBuiltinModule("node:worker_threads");
 
 // A thread does not share the compiled code of the one that started it, but can keep its own.
 enableCompileCache();
-// Diagnostic reports have a part for each thread, with the keys in the environment.
-process.report.excludeEnv = true;
 await import(workerData.module);

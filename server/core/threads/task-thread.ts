@@ -1,9 +1,8 @@
-import { Worker } from "node:worker_threads";
+import type { Worker } from "node:worker_threads";
 import { GatewayError } from "../request/gateway-error.ts";
+import { startWorker } from "../storage/thread-client.ts";
 import { type TaskReply, type TaskRequest, toCpuMs } from "./messages.ts";
 import { TaskLimitError } from "./task-limit-error.ts";
-
-const ENTRY = new URL("../storage/thread-entry.js", import.meta.url);
 
 /** Interval at which the time and memory of a running task are checked, in ms. */
 const CHECK_MS = 50;
@@ -28,7 +27,7 @@ export class TaskThread {
       maxYoungGenerationSizeMb: YOUNG_GENERATION_MIB,
     };
     this.#heapMib = heapMib;
-    this.#worker = new Worker(ENTRY, { workerData: { module: module.href }, resourceLimits });
+    this.#worker = startWorker({ module: module.href }, resourceLimits);
     this.#worker.on("message", (reply: TaskReply) => this.#reply.resolve(reply));
     this.#worker.on("messageerror", (error) => void this.end(error));
     this.#worker.on("exit", () => void this.end());

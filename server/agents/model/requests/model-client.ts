@@ -1,5 +1,6 @@
-import { Worker } from "node:worker_threads";
+import type { Worker } from "node:worker_threads";
 import { PendingCalls } from "../../../../packages/async/pending-calls.ts";
+import { startWorker } from "../../../core/storage/thread-client.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import type {
   FromModelThread,
@@ -14,7 +15,6 @@ import type {
 } from "../model-request.ts";
 import { PROVIDERS } from "../providers/providers.ts";
 
-const ENTRY = new URL("../../../core/storage/thread-entry.js", import.meta.url);
 const MODULE = new URL("./model.worker.ts", import.meta.url);
 /** Processed text is reported in steps of this size, in UTF-16 units. */
 const REPORT_UNITS = 64 * 1024;
@@ -106,7 +106,7 @@ export class ModelClient {
   }
 
   #start(): Worker {
-    const worker = new Worker(ENTRY, { workerData: { module: MODULE.href } });
+    const worker = startWorker({ module: MODULE.href });
     // The connections of the clients keep the gateway running.
     worker.unref();
     worker.on("message", (message: FromModelThread) => this.#receive(message));
