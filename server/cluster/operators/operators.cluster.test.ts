@@ -73,7 +73,7 @@ test("/ready and doctor report a database that is away, and a shared folder that
 });
 
 test("commands of operators change the shared data, and after a restore clients start over", async () => {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasTables: false });
   const run = (name: string, argument = "", env = {}) => runInCluster({ ...cluster.env, ...env }, { name, argument, tenantId: "dev" });
   await expect(run("list")).rejects.toThrow("No gateway has used this database.");
   const before = await cluster.start();
