@@ -1,10 +1,11 @@
-import { accessSync, constants } from "node:fs";
-import { delimiter, join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { onTestFinished } from "vitest";
+import { onPath } from "../../scripts/test/find-programs.ts";
 
-/** Names of the browser's executable in different distributions. */
-const NAMES = ["chromium", "chromium-browser", "google-chrome"];
+/** Names of the whole browser in different distributions. */
+const WHOLE = ["chromium", "chromium-browser", "google-chrome"];
+/** Chromium without windows and notifications, which needs a fifth less time. */
+const SHELL = "chromium-headless-shell";
 
 /** Work that Chromium does for each window or navigation, such as loading its toolbar. It takes longer than a page of the console. */
 const UNUSED_FEATURES = [
@@ -41,6 +42,8 @@ const DISTURBING_FEATURES = [
 const FLAGS = [
   // An emulated GPU is slower than none.
   "--disable-gpu",
+  // Pages are closed before optimized code pays off.
+  "--js-flags=--max-opt=1 --single-threaded-gc",
   // Nobody sees the animations of the window. Pages have their own setting, `reducedMotion`.
   "--force-prefers-reduced-motion",
   "--animation-duration-scale=0",
@@ -48,39 +51,23 @@ const FLAGS = [
   `--disable-features=${[...UNUSED_FEATURES, ...DISTURBING_FEATURES].join(",")}`,
 ];
 
-let shared: Browser | undefined;
+const browsers = new Map<string, Browser>();
 
-/** Returns the headless browser of this process, which ends with it. The pages and profiles that a test opens end with the test. */
-export async function useBrowser(): Promise<Browser> {
-  if (!shared?.isConnected()) shared = await launch();
-  const browser = shared;
+/**
+ * Returns a headless browser of this process, which ends with it. The pages and profiles that a test opens end with the test.
+ *
+ * @throws Error if there is no browser. The test must then fail, not be skipped.
+ */
+export async function useBrowser({ withNotifications = false } = {}): Promise<Browser> {
+  const executablePath = withNotifications ? onPath(...WHOLE) : onPath(SHELL, ...WHOLE);
+  if (executablePath === null) throw new Error(`No browser found on PATH (${WHOLE.join(", ")}). Install Debian's package chromium.`);
+  // Chromium's sandbox does not run as root. The tests open only the project's own pages.
+  const args = process.getuid?.() === 0 ? [...FLAGS, "--no-sandbox"] : FLAGS;
+  const running = browsers.get(executablePath);
+  const browser = running?.isConnected() ? running : await chromium.launch({ executablePath, args });
+  browsers.set(executablePath, browser);
   onTestFinished(async () => {
     for (const context of browser.contexts()) await context.close();
   });
   return browser;
-}
-
-function launch(): Promise<Browser> {
-  // Chromium's sandbox does not run as root. The tests open only the project's own pages.
-  return chromium.launch({ executablePath: browserPath(), args: process.getuid?.() === 0 ? [...FLAGS, "--no-sandbox"] : FLAGS });
-}
-
-/** @throws Error if there is no browser. The test must then fail, not be skipped. */
-function browserPath(): string {
-  for (const folder of (process.env["PATH"] ?? "").split(delimiter)) {
-    for (const name of NAMES) {
-      const path = join(folder, name);
-      if (isProgram(path)) return path;
-    }
-  }
-  throw new Error(`No browser found on PATH (${NAMES.join(", ")}). Install Debian's package chromium.`);
-}
-
-function isProgram(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -1,5 +1,5 @@
 import { type Browser, type CDPSession, chromium, type Page } from "playwright-core";
-import { onPath } from "./processes.ts";
+import { onPath } from "../test/find-programs.ts";
 
 /** Viewport of a desk. */
 const VIEWPORT = { width: 1440, height: 900 };
@@ -28,7 +28,7 @@ export class MeasuredPage {
     const context = await browser.newContext({ viewport: VIEWPORT });
     const page = await context.newPage();
     const devtools = await context.newCDPSession(page);
-    await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
+    await devtools.send("Performance.enable");
     return new MeasuredPage(page, browser, devtools);
   }
 
@@ -47,11 +47,6 @@ export class MeasuredPage {
       const files = performance.getEntriesByType("resource") as PerformanceResourceTiming[];
       return files.filter(({ name }) => name.endsWith(".js")).reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0);
     });
-  }
-
-  /** Returns the CPU time that the page has used so far, in ms. Other programs do not change it, as they do the time that passes. */
-  async cpuMs(): Promise<number> {
-    return (await this.#metric("TaskDuration")) * 1000;
   }
 
   /** Returns the number of nodes of the document, including those that scripts keep after their removal. */

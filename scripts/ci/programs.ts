@@ -12,6 +12,7 @@ const DEBIAN: Readonly<Record<string, string>> = {
   bubblewrap: "command -v bwrap",
   "build-essential": "command -v cc",
   chromium: "command -v chromium",
+  "chromium-headless-shell": "command -v chromium-headless-shell",
   curl: "command -v curl",
   "etcd-server": "command -v etcd",
   fish: "command -v fish",

@@ -1,8 +1,9 @@
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { ROOT } from "../build/bundles.ts";
 import { totalOf } from "../test/costs.ts";
+import { onPath } from "../test/find-programs.ts";
 import type { FileResult } from "../test/results-reporter.ts";
 import { suiteOf } from "../test/suites.ts";
 import type { Usage } from "../test/usage.ts";
@@ -37,10 +38,7 @@ export class TestRun {
    */
   runNpmTest(files: readonly string[], filters: readonly string[] = []): Promise<Step> {
     const bare = mkdtempSync(join(this.folder, "path-"));
-    const folders = (process.env["PATH"] ?? "").split(delimiter);
-    for (const name of BARE_PROGRAMS) {
-      symlinkSync(folders.map((folder) => join(folder, name)).find(existsSync) ?? name, join(bare, name));
-    }
+    for (const name of BARE_PROGRAMS) symlinkSync(onPath(name) ?? name, join(bare, name));
     return this.#runVitest("npm test", ["npm", "test", "--", ...REPORTERS, ...filters], files, { PATH: bare });
   }
 

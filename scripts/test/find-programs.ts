@@ -9,6 +9,11 @@ export function findPrograms(name: string, path: string = process.env["PATH"] ??
     .filter(isExecutable);
 }
 
+/** Returns the first program on the `PATH` that has one of the names, which are tried in order; or null. */
+export function onPath(...names: string[]): string | null {
+  return names.flatMap((name) => findPrograms(name))[0] ?? null;
+}
+
 function isExecutable(file: string): boolean {
   try {
     const facts = statSync(file);

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { type TestAPI, test } from "vitest";
 import { oldNode } from "../../clients/cli/testing/old-node.ts";
-import { findPrograms } from "./find-programs.ts";
+import { onPath } from "./find-programs.ts";
 
 /* A test that needs more than Node.js, npm and git declares it here, and is skipped with that reason where it is missing. */
 
@@ -10,7 +10,7 @@ type Program = "bash" | "cc" | "etcd" | "fish" | "prlimit" | "ps" | "python3" | 
 
 const succeeds = (command: string, ...args: string[]): boolean => spawnSync(command, args, { stdio: "ignore" }).status === 0;
 const isSet = (variable: string): boolean => Boolean(process.env[variable]);
-const isOnPath = (program: string): boolean => findPrograms(program).length > 0;
+const isOnPath = (program: string): boolean => onPath(program) !== null;
 
 /** Needs that are more than a program on the `PATH`. */
 const CHECKS = {

@@ -3,7 +3,8 @@ import { copyFile, mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { startGateway } from "../bench/gateway-process.ts";
-import { inTemporaryFolder, onPath } from "../bench/processes.ts";
+import { inTemporaryFolder } from "../bench/processes.ts";
+import { onPath } from "../test/find-programs.ts";
 import { LANGUAGES, type Language } from "./languages.ts";
 
 /*

@@ -7,7 +7,7 @@ import { nextNotification } from "./next-notification.ts";
 
 test("a hidden page notifies of a request, and a tap on the notification opens its session", async () => {
   const gateway = await useGateway();
-  const browser = await useBrowser();
+  const browser = await useBrowser({ withNotifications: true });
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings/notifications`, { permissions: ["notifications"] });
   await page.getByRole("switch", { name: "Notify me when an agent needs me" }).check();
   // The choice is stored when the browser has given its permission.

@@ -49,7 +49,7 @@ function shownOn(page: Page) {
 test("a browser registers for push messages, and the button of one answers an agent, which clears all notifications", async () => {
   const push = await TestPushService.start();
   const gateway = await GatewayProcess.start({ REMINDER_SECONDS: "1", WEBHOOK_ALLOW: "127.0.0.1" });
-  const browser = await useBrowser();
+  const browser = await useBrowser({ withNotifications: true });
   const { page, complaints } = await openConsole(browser, `${gateway.url}/settings/notifications`, { permissions: ["notifications"] });
   await usePushService(page, push);
   await page.getByRole("switch", { name: "Push messages in this browser" }).check();

@@ -1,5 +1,6 @@
 import { Cluster } from "../../../concordance/testing/cluster.ts";
-import { inTemporaryFolder, onPath } from "../processes.ts";
+import { onPath } from "../../test/find-programs.ts";
+import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, report } from "../result.ts";
 import { ConcordanceStore } from "../stores/concordance-store.ts";
 import { EtcdCluster } from "../stores/etcd-cluster.ts";

@@ -1,5 +1,6 @@
+import { onPath } from "../../test/find-programs.ts";
 import { GatewayClient } from "../gateway-client.ts";
-import { inTemporaryFolder, onPath, Program } from "../processes.ts";
+import { inTemporaryFolder, Program } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 
 /*

@@ -6,9 +6,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { Layout } from "../../../server/core/storage/layout.ts";
+import { onPath } from "../../test/find-programs.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
-import { inTemporaryFolder, onPath } from "../processes.ts";
+import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 
 /* Measures sessions on a generated repository, and on one with ten times the files. Plain git does the same work beside them. */

@@ -7,10 +7,11 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { bytesIn, readProc } from "../../../server/agents/sandbox/limits/proc-files.ts";
 import { readTree } from "../../../server/agents/sandbox/limits/process-tree.ts";
+import { onPath } from "../../test/find-programs.ts";
 import { cpuTime } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
-import { inTemporaryFolder, onPath, startedWith } from "../processes.ts";
+import { inTemporaryFolder, startedWith } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 
 /* Compares two gateways that differ only in `SANDBOX`. Their measurements alternate, so that both meet the same machine. */

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { onPath } from "../processes.ts";
+import { onPath } from "../../test/find-programs.ts";
 import { type RestStore, requestOf } from "./rest-requests.ts";
 
 export interface RestLoadOptions {

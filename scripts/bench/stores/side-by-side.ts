@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { Cluster } from "../../../concordance/testing/cluster.ts";
-import { inTemporaryFolder, onPath } from "../processes.ts";
+import { onPath } from "../../test/find-programs.ts";
+import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile } from "../result.ts";
 import { EtcdCluster } from "./etcd-cluster.ts";
 

@@ -1,7 +1,8 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { onPath } from "../../test/find-programs.ts";
 import { GatewayClient } from "../gateway-client.ts";
-import { inTemporaryFolder, onPath } from "../processes.ts";
+import { inTemporaryFolder } from "../processes.ts";
 import { joinSession, times } from "./echo-load.ts";
 import { withGateway } from "./gateway.ts";
 import { AGENT_SCRIPT, type Deliver, measureStreams, type Prompt, type StreamSample, WATCHERS } from "./stream-load.ts";

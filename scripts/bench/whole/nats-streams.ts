@@ -4,14 +4,15 @@ import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { type JetStreamClient, jetstream, StorageType } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
+import { findPrograms, onPath } from "../../test/find-programs.ts";
 import { freePort } from "../../test/free-port.ts";
-import { inTemporaryFolder, killAfterFailure, onPath } from "../processes.ts";
+import { inTemporaryFolder, killAfterFailure } from "../processes.ts";
 import { times } from "./echo-load.ts";
 import { AGENT_SCRIPT, type Deliver, measureStreams, type Prompt, type StreamSample, WATCHERS } from "./stream-load.ts";
 
 /** Returns the installed server of NATS; null if there is none. Debian puts it outside of a user's `PATH`. */
 export function findNats(): { path: string; name: string } | null {
-  const path = onPath("nats-server") ?? onPath("/usr/sbin/nats-server");
+  const path = onPath("nats-server") ?? findPrograms("nats-server", "/usr/sbin")[0] ?? null;
   return path === null ? null : { path, name: execFileSync(path, ["-v"], { encoding: "utf8" }).trim().replace("nats-server:", "NATS") };
 }
 
