@@ -3,6 +3,7 @@ import { test } from "vitest";
 import { SettableClock } from "../../concordance/testing/settable-clock.ts";
 import { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
+import { useSample } from "../test/sample.ts";
 import { expectData } from "./expect-data.ts";
 import { clockOffset, recordedValues } from "./recorded-values.ts";
 import { RELEASED, releasesWith } from "./releases.ts";
@@ -11,7 +12,11 @@ import { RELEASED, releasesWith } from "./releases.ts";
  * Opens the data folders of released versions, written by `record-release.ts`, and continues their sessions.
  */
 
-test.each(await releasesWith("expected.json"))("the data of %s opens whole, and its sessions continue", async (version) => {
+/** The data of the three released commits. The formats between them take turns. */
+const OF_RELEASES = ["0.1.0", "registry-13", "0.2.0"];
+const others = (await releasesWith("expected.json")).filter((version) => !OF_RELEASES.includes(version));
+
+test.each([...OF_RELEASES, ...useSample().oneIn(6, others)])("the data of %s opens whole, and its sessions continue", async (version) => {
   const dataDir = await temporaryFolder();
   await cp(new URL(`${version}/folder/`, RELEASED), dataDir, { recursive: true });
   const expected = await recordedValues(version);

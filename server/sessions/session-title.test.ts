@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { cpuTimeOf } from "../../scripts/test/cpu-time.ts";
+import { currentSample } from "../../scripts/test/sample.ts";
 import { titleOf } from "./session-title.ts";
 
 const FAMILY = "👨‍👩‍👧‍👦";
@@ -77,7 +78,7 @@ test("any prompt gives a short title on one line, or none, quickly", () => {
         expect(title.isWellFormed()).toBe(true);
       },
     ),
-    { seed: 7, numRuns: 2000 },
+    currentSample().runs(400, 2000),
   );
   for (const piece of ["*a", "`", "[", "<a ", "_a ", "- ", "~~a", "\u0301", "\u200d", "<a>"]) {
     expect(

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { ROLES } from "../../../generated/gateway/permissions.ts";
+import { currentSample } from "../../../scripts/test/sample.ts";
 import { type Config, ConfigError, readConfig } from "./environment.ts";
 
 type Env = Record<string, string>;
@@ -367,6 +368,7 @@ test("for any environment, invalid variables are named, and an accepted configur
     return [name, value] as const;
   });
   const env = fc.record(Object.fromEntries(values), { requiredKeys: [] });
+  const runs = currentSample().runs(600, 3000);
   let accepted = 0;
   fc.assert(
     fc.property(env, (given) => {
@@ -380,10 +382,10 @@ test("for any environment, invalid variables are named, and an accepted configur
       else expect(authUrl ?? builtinIdentity?.publicUrl).toMatch(/^https?:/i);
       expect(["trace", "debug", "info", "warn", "error", "fatal", "silent"]).toContain(logLevel);
     }),
-    { numRuns: 3000 },
+    runs,
   );
   // Otherwise the rules for accepted configurations were never checked.
-  expect(accepted).toBeGreaterThan(100);
+  expect(accepted).toBeGreaterThan(runs.numRuns / 60);
 });
 
 test("values may end in a carriage return", () => {

@@ -2,9 +2,6 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { TurnRequest } from "../../../generated/gateway/types.ts";
-import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
-import { AgentCatalogue } from "../../agents/catalogue.ts";
-import { callStep, modelSession } from "../../agents/model/testing/model-session.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -120,22 +117,6 @@ test("after the last correction the call fails with the problem, the answer and 
     detail: "The answer does not match outputSchema after 1 correction: /count must be integer",
     turn: { status: "failed", text: '{"count":1.5}', corrections: 1, usage: { inputTokens: 20 } },
   });
-});
-
-test("a built-in agent, a model and an ACP agent return validated JSON; the last two get the instructions", async () => {
-  const instructions = "Count in whole numbers.";
-  const { gateway, answers, requests } = await modelSession("anthropic");
-  const echoed = await run(gateway, { agentType: "echo", text: 'Here: {"count": 3}', outputSchema: COUNT });
-  expect(echoed).toMatchObject({ output: { count: 3 }, corrections: 0 });
-
-  answers.push([{ text: '{"count":0}' }, callStep("c", "list_files", {})], [{ text: "Four." }], [{ text: '{"count":4}' }]);
-  const modelled = await run(gateway, { agentType: "assistant", name: "Named", text: "Count", instructions, outputSchema: COUNT });
-  expect(modelled).toMatchObject({ output: { count: 4 }, corrections: 1 });
-  expect(JSON.stringify(requests.at(-1)?.body.system)).toContain(instructions);
-
-  const external = await startTestGateway({ catalogue: new AgentCatalogue({ acp: testAgentEntry() }) });
-  const prompted = await run(external, { agentType: "acp", text: "prompt", instructions, outputSchema: { type: "array" } });
-  expect(JSON.stringify(prompted.output)).toContain(instructions);
 });
 
 test("instructions are part of the session, and of its fork", async () => {

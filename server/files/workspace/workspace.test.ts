@@ -5,6 +5,7 @@ import { setImmediate } from "node:timers/promises";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { currentSample } from "../../../scripts/test/sample.ts";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { fileContents, listFolder, readWorkspaceFile, writeWorkspaceFile } from "./workspace.ts";
@@ -77,11 +78,12 @@ test("no outside folder is listed while folders are repeatedly replaced by links
       await setImmediate();
     }
   })();
+  const rounds = currentSample().size(250, 1000);
   const seen = new Set<string>();
   const note = (entries: string[]) => {
     for (const path of entries) seen.add(path);
   };
-  for (let count = 0; count < 1000; count++) {
+  for (let count = 0; count < rounds; count++) {
     note(await paths(workspace, "", 3));
     note(await paths(workspace, "outer/inner", 1).catch((error: GatewayError) => [error.code]));
   }

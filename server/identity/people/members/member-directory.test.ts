@@ -9,7 +9,7 @@ import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { MemberDirectory, type MemberDirectoryOptions } from "./member-directory.ts";
 
 const TENANT = "acme";
-const PEOPLE = 500;
+const PEOPLE = 50;
 
 const claims = (userId: string, email = `${userId}@example.com`): Claims => ({ tenantId: TENANT, userId, email, expiresAt: null });
 

@@ -1,0 +1,62 @@
+import { dirname } from "node:path";
+import { expect, test } from "vitest";
+import type { Session } from "#sdk";
+import { MockHost } from "../../../server/features/repositories/pull-requests/testing/mock-hosts.ts";
+import { createRepository, git, registerRepository, runShell, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { openConsole } from "./console-page.ts";
+
+test("a changed image is shown, a long diff waits to be asked for, and the terminal docks below them", async () => {
+  const folder = await createRepository();
+  const gateway = await startTestGateway({ catalogue: shellAgents(), env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const body = { agentType: "shell", source: { repositoryId } };
+  const { id } = (await (await gateway.request("POST", "/api/v1/sessions", { body })).json()) as Session;
+  const client = await gateway.connect();
+  await client.join(id);
+  await runShell(client, id, "seq 20001 > long.txt; echo R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7 | base64 -d > dot.gif");
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/terminal`);
+  await page.getByRole("button", { name: "Show Terminal below" }).click();
+  await expect.poll(() => page.getByRole("img", { name: "dot.gif" }).evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(1);
+  await page.getByRole("button", { name: "Show 20,001 changed lines" }).click();
+  await page.locator(".diff-cell.added").first().waitFor();
+  await page.getByRole("button", { name: "Show Terminal in full height" }).click();
+  await page.locator(".changes").waitFor({ state: "hidden" });
+  expect(complaints).toEqual([]);
+});
+
+test("a pull request is created from the review, shows a failed check, and is replaced only after a warning", async () => {
+  const host = await MockHost.start("github");
+  const gateway = await startTestGateway({ catalogue: shellAgents(), config: { integrationNetworks: ["127.0.0.1"] } });
+  const call = async <Body>(method: string, path: string, body?: object) =>
+    (await (await gateway.request(method, `/api/v1${path}`, body && { body })).json()) as Body;
+  await call("PUT", "/credentials/host", { value: host.token });
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "github", location: host.location, credential: "host" });
+  const { id, source } = await call<Session>("POST", "/sessions", { agentType: "shell", name: "Login", source: { repositoryId } });
+  const client = await gateway.connect();
+  await client.join(id);
+  await runShell(client, id, "echo 1 > login.js && git add . && git commit -qm One");
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/changes`);
+  const dialog = page.getByRole("dialog");
+  await page.getByRole("button", { name: "Create pull request" }).click();
+  await dialog.getByRole("button", { name: "Create pull request" }).click();
+  await dialog.getByRole("link", { name: "Login #1" }).waitFor();
+  await page.keyboard.press("Escape");
+
+  await host.reportFailure(await git(host.pushUrl, "rev-parse", source?.branch ?? ""));
+  await call("GET", `/sessions/${id}/pull-request`);
+  await page.locator(".page-header").getByRole("link", { name: "#1 · 1 check failed" }).waitFor();
+  await page.locator(".changes").getByRole("button", { name: "Ask the agent to fix it" }).click();
+  await expect.poll(() => page.getByRole("textbox").inputValue()).toMatch(/pull request #1 failed.*\n- test/);
+
+  await runShell(client, id, "echo 2 > login.js && git commit -qa --amend -m Two");
+  await page.getByRole("button", { name: "Update pull request" }).click();
+  await dialog.getByRole("button", { name: "Update pull request" }).click();
+  await dialog.getByRole("button", { name: "Replace the branch" }).waitFor();
+  expect(await git(host.pushUrl, "show", `${source?.branch}:login.js`)).toBe("1");
+  await dialog.getByRole("button", { name: "Replace the branch" }).click();
+  await dialog.getByRole("heading", { name: "The pull request is updated" }).waitFor();
+  expect(await git(host.pushUrl, "show", `${source?.branch}:login.js`)).toBe("2");
+  expect(complaints).toEqual([expect.stringContaining("409")]);
+});
