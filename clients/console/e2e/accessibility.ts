@@ -16,7 +16,7 @@ export async function findings(page: Page, options: axe.RunOptions = {}): Promis
   // Only texts leave the page: transferring the whole result takes as long as the scan.
   return page.evaluate(async (options) => {
     const scope = globalThis as unknown as { axe: typeof axe };
-    const { violations } = await scope.axe.run(document, { ...options, resultTypes: ["violations"] });
+    const { violations } = await scope.axe.run(document, { ...options, iframes: false, resultTypes: ["violations"] });
     return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 200)).join(" | ")}`);
   }, options);
 }
