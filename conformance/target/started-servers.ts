@@ -12,7 +12,8 @@ export interface StartedServersOptions {
   issuer: Issuer;
   tenant: string;
   localAddress: string | undefined;
-  end(): Promise<void>;
+  /** @param isRestarted whether the check has left the gateway newly started, and has not handled its process itself */
+  end(isRestarted: boolean): Promise<void>;
 }
 
 /** Lifetime of a short-lived token in seconds. */
@@ -26,6 +27,8 @@ export class StartedServers implements TargetServers {
   readonly names: Readonly<Record<string, string>>;
   readonly #options: StartedServersOptions;
   readonly #added = new Map<string, Promise<void>>();
+  #isRestarted = false;
+  #hasGivenProcess = false;
 
   constructor(options: StartedServersOptions) {
     this.#options = options;
@@ -52,16 +55,19 @@ export class StartedServers implements TargetServers {
   async control(how: "kill" | "stop" | "start", service: ServiceName, node: NodeChoice = 1): Promise<void> {
     if (service === "concordance") return (await this.#options.cluster.get()).control(how, node);
     const gateway = await this.#options.gateway.get();
+    this.#isRestarted = false;
     if (how === "start") await gateway.start();
     else await gateway.process.end(how === "kill" ? "SIGKILL" : "SIGTERM");
+    this.#isRestarted = how === "start";
   }
 
   async process(service: ServiceName, node: NodeChoice = 1): Promise<ServerProcess> {
+    this.#hasGivenProcess = true;
     return service === "gateway" ? (await this.#options.gateway.get()).process : (await this.#options.cluster.get()).process(node);
   }
 
   end(): Promise<void> {
-    return this.#options.end();
+    return this.#options.end(this.#isRestarted && !this.#hasGivenProcess);
   }
 
   #identities(): Readonly<Record<string, TokenOf>> {

@@ -44,6 +44,8 @@ export class StartedTarget implements Target {
   /** Shared by all checks that do not need their own servers. */
   readonly #cluster: Lazy<ConcordanceCluster>;
   readonly #gateway: Lazy<GatewayServer>;
+  /** Gateways that a check has restarted. The next such check takes one, which saves a start. */
+  readonly #restarted: GatewayServer[] = [];
   #lastNumber = 0;
 
   private constructor(options: StartedOptions, issuer: Issuer, model: LimitedModel, folder: TemporaryFolder) {
@@ -66,7 +68,8 @@ export class StartedTarget implements Target {
     const number = this.#lastNumber++;
     const cluster = nodes === undefined ? this.#cluster : new Lazy(() => this.#startCluster(nodes));
     const isOwn = env !== undefined || restarts || nodes !== undefined;
-    const gateway = isOwn ? new Lazy(() => this.#startGateway(env ?? {}, cluster)) : this.#gateway;
+    const spare = env === undefined && nodes === undefined ? this.#restarted : undefined;
+    const gateway = isOwn ? new Lazy(async () => spare?.pop() ?? this.#startGateway(env ?? {}, cluster)) : this.#gateway;
     return new StartedServers({
       gateway,
       cluster,
@@ -74,15 +77,16 @@ export class StartedTarget implements Target {
       tenant: `t${number}-${randomBytes(4).toString("hex")}`,
       // Only Linux accepts connections on the whole loopback network without configuration.
       localAddress: process.platform === "linux" ? addressOf(number) : undefined,
-      end: async () => {
-        if (isOwn) await gateway.end();
+      end: async (isRestarted) => {
+        if (isOwn && isRestarted && spare !== undefined) spare.push(await gateway.get());
+        else if (isOwn) await gateway.end();
         if (nodes !== undefined) await cluster.end();
       },
     });
   }
 
   async end(): Promise<void> {
-    await this.#gateway.end();
+    for (const gateway of [this.#gateway, ...this.#restarted]) await gateway.end();
     await this.#cluster.end();
     await this.#issuer.end();
     await this.#model.end();
