@@ -5,7 +5,7 @@ import { expect, onTestFinished } from "vitest";
 import { testWith } from "../../scripts/test/needs.ts";
 import { statusOf, until } from "../testing/cluster.ts";
 import { NodeProcess } from "../testing/node-process.ts";
-import { kv, rest } from "../testing/rest.ts";
+import { kv, type RestAnswer, rest } from "../testing/rest.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 
 /** Runs a command that alone sees a small disk at a folder. */
@@ -13,6 +13,14 @@ const onSmallDisk = (folder: string) => [
   ...["unshare", "--user", "--map-root-user", "--mount"],
   ...["sh", "-c", `mount -t tmpfs -o size=24m tmpfs '${folder}' && exec "$@"`, "sh"],
 ];
+
+/** Waits until a write succeeds. A node exits instead of continuing if its bundle was built again meanwhile, and its log says so. */
+function untilWritten(node: NodeProcess, write: () => Promise<RestAnswer>): Promise<void> {
+  return until("it serves", async () => {
+    expect(node.isUp, node.errors).toBe(true);
+    return (await write().catch(() => null))?.status === 200;
+  });
+}
 
 testWith("user namespaces")("a node whose disk is full says so, and continues by itself when there is room", async () => {
   const disk = join(await temporaryFolder(), "disk");
@@ -28,7 +36,7 @@ testWith("user namespaces")("a node whose disk is full says so, and continues by
   await until("a write fails", async () => (await put("x".repeat(100_000))).status === 503);
   expect((await statusOf(node))?.problem).toBe("The disk of this node is full. The node continues by itself when there is room.");
   await rm(filling);
-  await until("it serves", async () => (await put("more").catch(() => null))?.status === 200);
+  await untilWritten(node, () => put("more"));
   expect((await rest(node.address, "GET", kv("t", "k"))).body).toMatchObject({ value: "more" });
 });
 
@@ -45,7 +53,7 @@ testWith("prlimit")("a node that may not write more says so, and continues by it
   await until("a write fails", async () => (await put("x".repeat(100_000))).status === 503);
   expect((await statusOf(node))?.problem).toBe("The disk of this node is full. The node continues by itself when there is room.");
   expect(limitFiles(node.pid, null)).toBe(0);
-  await until("it serves", async () => (await put("more").catch(() => null))?.status === 200);
+  await untilWritten(node, () => put("more"));
   expect((await rest(node.address, "GET", kv("t", "k"))).body).toMatchObject({ value: "more" });
 });
 
