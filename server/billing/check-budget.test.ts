@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { Budget } from "../../generated/gateway/types.ts";
 import type { GatewayError } from "../core/request/gateway-error.ts";
 import { checkBudget } from "./check-budget.ts";
@@ -24,6 +25,12 @@ test.each([
   [{ tenant: { week: { hard: "5" } } }, "/tenant"],
   [{ eachMember: { day: { max: "5" } } }, "/eachMember/day"],
   [{ tenant: { day: { soft: "6", hard: "5" } } }, "/tenant/day/soft"],
+  [{ members: { "~a/b/~": {} } }, "/members/~0a~1b~1~0"],
+  [{ members: { ada: DAY, kim: DAY } }, "/members/kim"],
+  [{ tenant: { ...DAY, week: { hard: "5" } } }, "/tenant"],
+  [{ members: { ada: { month: { hard: "5", max: "5" } } } }, "/members/ada/month"],
+  [{ eachMember: { month: { soft: "10", hard: "9" } } }, "/eachMember/month/soft"],
+  [{ tenant: { day: { soft: "9", hard: "10" }, month: { soft: "5.0", hard: "5" } } }, null],
 ])("the new budget %j is rejected at %s", (budget, path) => {
   expect(rejected(budget)).toBe(path);
 });
@@ -41,4 +48,21 @@ test("without prices, limits can be kept or removed, but not added", () => {
   expect(rejected({ tenant: DAY }, stored, false)).toBeNull();
   expect(rejected({ tenant: { ...DAY, month: { soft: "9" } } }, stored, false)).toBe("/tenant/month/soft");
   expect(rejected({ members: { ada: DAY } }, stored, false)).toBe("/members/ada/day/hard");
+  expect(rejected({ tenant: DAY, eachMember: DAY }, { tenant: DAY }, false)).toBe("/eachMember/day/hard");
+  expect(rejected({ tenant: DAY, eachMember: DAY }, { eachMember: DAY }, false)).toBe("/tenant/day/hard");
+  expect(rejected({ tenant: { day: { soft: "5", hard: "5" } } }, stored, false)).toBe("/tenant/day/soft");
+  expect(rejected({ tenant: { month: DAY.day } }, stored, false)).toBe("/tenant/month/hard");
+});
+
+test("unknown fields that are stored already may stay", () => {
+  const stored = { tenant: { week: {}, day: { hard: "5", max: "9" } } };
+  expect(rejected(stored, stored)).toBeNull();
+  expect(rejected({ eachMember: stored.tenant }, stored)).toBe("/eachMember");
+  expect(rejected({ tenant: { month: stored.tenant.day } }, stored)).toBe("/tenant/month");
+});
+
+test("a budget names a limited number of members", () => {
+  const stored = { members: Object.fromEntries(Array.from({ length: LIMITS.memberLimits }, (_, index) => [`u${index}`, {}])) };
+  expect(rejected(stored, stored)).toBeNull();
+  expect(rejected({ members: { ...stored.members, ada: {} } }, stored)).toBe("/members");
 });

@@ -12,7 +12,9 @@ import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { BudgetStore } from "./budget-store.ts";
 import { CreditLedger } from "./credit-ledger.ts";
 import { fromMicros, toMicros } from "./credits.ts";
+import { LedgerReader } from "./ledger-reader.ts";
 import { balance, entries, grant } from "./testing/test-ledger.ts";
+import { readUsage } from "./usage-report.ts";
 
 const TENANT = "acme";
 const REGISTRY = { kind: "registry", tenantId: TENANT } as const;
@@ -32,14 +34,21 @@ async function ledgerWith(credits: string | null, budget: Budget = {}) {
   const of = (session: string, tenantId = TENANT) => {
     const turns = ledger.forSession(tenantId, session, PRICING);
     return {
-      reserve: async (turnId: string = randomUUID(), total = "5", userId = "ada") => {
-        const reserved = await turns.reserve({ turnId, userId }, toMicros(total));
+      reserve: async (turnId: string = randomUUID(), total = "5", userId = "ada", least?: string) => {
+        const reserved = await turns.reserve({ turnId, userId }, toMicros(total), least === undefined ? undefined : toMicros(least));
         return reserved === null ? null : fromMicros(reserved.amount);
       },
       release: (turnId: string) => turns.release(turnId),
     };
   };
+  /** Writes the end of a turn into the log. */
+  const logEnd = async (turnId: string, cost?: string, field: "credits" | "unchargedCredits" = "credits") => {
+    const usage = { inputTokens: 10, outputTokens: 5, ...(cost === undefined ? {} : { [field]: cost }) };
+    const seq = sessionLog.append({ type: "turn_complete", turnId, finalText: "", stopReason: "end_turn", usage });
+    await sessionLog.whenCommitted(seq.seq);
+  };
   return {
+    logEnd,
     storage,
     sessionLog,
     ledger,
@@ -52,10 +61,8 @@ async function ledgerWith(credits: string | null, budget: Budget = {}) {
       time += ms;
     },
     /** Writes the end of a turn into the log, and waits until it was applied. */
-    end: async (turnId: string, cost?: string, field: "credits" | "unchargedCredits" = "credits") => {
-      const usage = { inputTokens: 10, outputTokens: 5, ...(cost === undefined ? {} : { [field]: cost }) };
-      const seq = sessionLog.append({ type: "turn_complete", turnId, finalText: "", stopReason: "end_turn", usage });
-      await sessionLog.whenCommitted(seq.seq);
+    end: async (...ending: Parameters<typeof logEnd>) => {
+      await logEnd(...ending);
       await storage.applyWal({ tenantId: TENANT });
     },
   };
@@ -97,6 +104,7 @@ test("a turn that failed or did not run costs nothing", async () => {
   await end(failed);
   await Promise.all([release(withdrawn), release(withdrawn)]);
   await release(randomUUID());
+  await expect(reserve(withdrawn)).rejects.toMatchObject({ code: "INSUFFICIENT_CREDITS" });
   expect(await balance()).toBe("10");
 });
 
@@ -136,8 +144,9 @@ test.each([
   await expect(reserve(first, "6.000001")).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
   await end(failed);
   expect(await reserve(first, "11")).toBe("11");
+  expect(await reserve(first)).toBe("11");
   await end(first, "7", "unchargedCredits");
-  await expect(reserve(first, "8")).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  for (const total of ["7", "8"]) await expect(reserve(first, total)).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
   const atOnce = await Promise.allSettled(Array.from({ length: 10 }, () => reserve(randomUUID(), "2")));
   expect(atOnce.filter(({ status }) => status === "fulfilled")).toHaveLength(2);
   later(2 * HOUR);
@@ -147,7 +156,9 @@ test.each([
 
 test("a turn of an agent without a price reserves nothing", async () => {
   const { ledger, sessionId } = await ledgerWith("1", { tenant: { day: { hard: "1" } } });
-  expect(await ledger.forSession(TENANT, sessionId, undefined).reserve({ turnId: randomUUID(), userId: "ada" }, 5e6)).toBeNull();
+  const free = ledger.forSession(TENANT, sessionId, undefined);
+  expect(await free.reserve({ turnId: randomUUID(), userId: "ada" }, 5e6)).toBeNull();
+  expect([free.step, free.cost(null), free.isCharged]).toEqual([0, { total: 0 }, undefined]);
 });
 
 test("the first grant charges no earlier turn, even if it still runs, and the budget keeps counting them", async () => {
@@ -225,6 +236,7 @@ test.each([
   await end(turnId, "6");
   await reserve();
   const refusal = await reserve().catch((error: unknown) => error);
+  expect((refusal as Error).message).toMatch("tenant" in budget ? /^The tenant's budget/ : /^The member's budget/);
   expect(refusal).toMatchObject({ code: "BUDGET_EXCEEDED", data: { retryAfterMs: remaining } });
   expect((refusal as Error).message).toContain(
     `of 11 credits a ${period} does not cover the turn. The next ${period} begins at 2027-01-01T00:00Z.`,
@@ -242,7 +254,8 @@ test("a limit of a member leaves the others alone, and a turn counts in the peri
   await expect(reserve()).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
   expect(await reserve(randomUUID(), "5", "bob")).toBe("5");
   later(3 * HOUR);
-  await end(turnId, "5");
+  expect(await reserve(turnId, "6")).toBe("6");
+  await end(turnId, "6");
   expect(await reserve()).toBe("5");
 });
 
@@ -295,4 +308,129 @@ test("a ledger that an older version wrote continues where it is, with the sums 
   });
   expect(await balance(storage, TENANT)).toBe("13");
   expect(await sums()).toContainEqual({ period: "2026-12", user_id: "", amount: 2_000_000 });
+});
+
+test.each<[string, string | null, Budget, string]>([
+  ["the balance", "10", { eachMember: { day: { hard: "10.000001" } } }, "INSUFFICIENT_CREDITS"],
+  ["the budget", "100", { tenant: { day: { hard: "10" } } }, "BUDGET_EXCEEDED"],
+  [
+    "the budget without a grant",
+    null,
+    { tenant: { day: { soft: "1" }, month: { hard: "50" } }, eachMember: { day: { hard: "10" } } },
+    "BUDGET_EXCEEDED",
+  ],
+])("%s has to cover only the least that a turn needs, and the rest keeps other turns out", async (_name, credits, budget, code) => {
+  const { reserve } = await ledgerWith(credits, budget);
+  const turnId = randomUUID();
+  await reserve(turnId);
+  const message = expect.stringMatching(code === "BUDGET_EXCEEDED" ? "of 10 credits a day" : "balance");
+  await expect(reserve(turnId, "30", "ada", "10.000001")).rejects.toMatchObject({ code, message });
+  expect(await reserve(turnId, "30", "ada", "10")).toBe("30");
+  await expect(reserve(randomUUID(), "0", code === "BUDGET_EXCEEDED" ? "ada" : "bob")).rejects.toMatchObject({ code });
+});
+
+test("a turn stays charged or uncharged, also if it reserves nothing, and after its release", async () => {
+  const { storage, ledger, sessionId, entries } = await ledgerWith(null);
+  const turns = ledger.forSession(TENANT, sessionId, { reserve: "0" });
+  const twice = async (turnId: string) => [
+    await turns.reserve({ turnId, userId: "ada" }, 0),
+    await turns.reserve({ turnId, userId: "ada" }, 0),
+  ];
+  expect(await twice("early")).toEqual(Array(2).fill({ amount: 0, isCharged: false }));
+  await grant(storage, TENANT, "10");
+  expect(await twice("late")).toEqual(Array(2).fill({ amount: 0, isCharged: true }));
+  for (const turnId of ["early", "late"]) await turns.release(turnId);
+  expect([await turns.isCharged?.("early"), await turns.isCharged?.("late")]).toEqual([false, true]);
+  await ledger.chargeCheck(TENANT, sessionId, "late", toMicros("2"));
+  await expect(turns.reserve({ turnId: "late", userId: "ada" }, 1)).rejects.toMatchObject({ code: "INSUFFICIENT_CREDITS" });
+  expect((await entries()).map(({ kind, amount }) => `${kind} ${amount}`)).toEqual(["grant 10", "reservation 0", "spending -2"]);
+});
+
+test("several turns are covered together up to the budget of the member and the balance, without a reservation", async () => {
+  const budget = { tenant: { day: { soft: "1" }, month: { hard: "100" } }, members: { ada: { day: { hard: "12" } } } };
+  const { storage, ledger, sessionId, reserve, balance } = await ledgerWith(null, budget);
+  const cover = (userId: string, credits: string) => ledger.checkCover({ tenantId: TENANT, sessionId, userId }, toMicros(credits), "all");
+  await reserve();
+  await reserve(randomUUID(), "5", "bob");
+  await cover("ada", "7");
+  await expect(cover("ada", "7.000001")).rejects.toMatchObject({
+    code: "BUDGET_EXCEEDED",
+    message: expect.stringContaining("The member's budget of 12 credits a day does not cover all."),
+    data: { sessionId },
+  });
+  await cover("bob", "90");
+  await grant(storage, TENANT, "20");
+  await cover("bob", "20");
+  await expect(cover("bob", "20.000001")).rejects.toMatchObject({ code: "INSUFFICIENT_CREDITS", data: { sessionId } });
+  expect(await balance()).toBe("20");
+});
+
+test.each([
+  ["100", ["grant 100", "reservation -5", "reservation -5", "spending -2", "release 5", "release 5"]],
+  [null, []],
+])("with a grant of %s, the check of an agent counts with its cost in place of its reservation", async (credits, expected) => {
+  const { ledger, sessionId, reserve, entries } = await ledgerWith(credits, { tenant: { day: { hard: "10" } } });
+  for (const turnId of ["used", "unused"]) await reserve(turnId);
+  await ledger.chargeCheck(TENANT, sessionId, "used", toMicros("2"));
+  await ledger.chargeCheck(TENANT, sessionId, "unused", 0);
+  expect((await entries()).map(({ kind, amount }) => `${kind} ${amount}`)).toEqual(expected);
+  await expect(reserve(randomUUID(), "8.000001")).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  expect(await reserve(randomUUID(), "8")).toBe("8");
+});
+
+test("orphans are released in the one session that is named, or in all that can be read", async () => {
+  const { storage, ledger, of } = await ledgerWith(null, { tenant: { day: { hard: "100" } } });
+  const sessions = ["a", "b", "c"];
+  for (const id of sessions) await of(id).reserve();
+  await grant(storage, TENANT, "100");
+  for (const id of sessions) await of(id).reserve();
+  const counted = () => storage.query(REGISTRY, "SELECT amount FROM credit_sums WHERE period = '2026-12' AND user_id = ''", []);
+  await ledger.releaseOrphans(TENANT, async () => new Set(), "b");
+  expect(await counted()).toEqual([{ amount: toMicros("20") }]);
+  await ledger.releaseOrphans(TENANT, async (id) => (id === "a" ? null : new Set()));
+  expect(await counted()).toEqual([{ amount: toMicros("10") }]);
+});
+
+test("a soft limit is recorded with its amount for each member who exceeds it, beside limits that hold", async () => {
+  const budget = { tenant: { day: { hard: "100" }, month: { soft: "15" } }, eachMember: { day: { soft: "4.5" } } };
+  const { storage, reserve } = await ledgerWith("100", budget);
+  for (const userId of ["ada", "bob", "ada"]) await reserve(randomUUID(), "5", userId);
+  const change = '{"before":null,"after":{"limit":"4.5"}}';
+  expect(await storage.query(REGISTRY, "SELECT subject, change FROM journal WHERE type = 'budget.exceeded' ORDER BY sequence", [])).toEqual(
+    [
+      { subject: "members/ada", change },
+      { subject: "members/bob", change },
+    ],
+  );
+});
+
+test("a turn that has just ended counts with its cost for the budget of the next ones", async () => {
+  const { ledger, sessionId, reserve, logEnd } = await ledgerWith("100", { tenant: { day: { hard: "20" }, month: { soft: "90" } } });
+  const [first, second] = [randomUUID(), randomUUID()];
+  await Promise.all([reserve(first), reserve(second)]);
+  await logEnd(first, "11");
+  await expect(reserve()).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  await logEnd(second, "1");
+  await ledger.checkCover({ tenantId: TENANT, sessionId, userId: "ada" }, toMicros("8"), "all");
+});
+
+test("a turn that has just ended has returned its reservation, and is in all reports", async () => {
+  const { storage, reserve, logEnd } = await ledgerWith("9");
+  const reader = new LedgerReader(storage);
+  const runTurn = async () => {
+    const turnId = randomUUID();
+    await reserve(turnId);
+    await logEnd(turnId, "1");
+  };
+  await runTurn();
+  await runTurn();
+  expect(await reader.balance(TENANT)).toEqual({ available: "7", reserved: "0", charged: true });
+  await runTurn();
+  expect(await reader.newest(TENANT, { kind: "spending" }, 100, 100)).toHaveLength(3);
+  await runTurn();
+  expect(await readUsage(storage, TENANT, { by: "agent", reader: "ada", offset: 0, limit: 1 })).toMatchObject([{ credits: "4" }]);
+  await runTurn();
+  let csv = "";
+  for await (const part of reader.exportCsv(TENANT, {})) csv += part;
+  expect(csv.match(/spending/g)).toHaveLength(5);
 });

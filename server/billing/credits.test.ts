@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { fromMicros, toMicros, turnCost } from "./credits.ts";
+import { costsCredits, fromMicros, requestCost, toMicros, turnCost } from "./credits.ts";
 
 test.each([
   ["0", 0],
@@ -84,6 +84,20 @@ test.each<[string, Parameters<typeof turnCost>[0], Parameters<typeof turnCost>[1
     { ...tokens, cachedInputTokens: 9999 },
     "0",
   ],
+  [
+    "tokens that were read from the cache are not written to it",
+    { reserve: "1", inputTokens: "3", cachedInputTokens: "1", cacheWriteTokens: "5" },
+    { ...tokens, cachedInputTokens: 400, cacheWriteTokens: 900 },
+    "3.4",
+  ],
+  [
+    "a cost is rounded up",
+    { reserve: "1", cost: { USD: "1" } },
+    { ...tokens, cost: { amount: "0.000000000000000001", currency: "USD" } },
+    "0.000001",
+  ],
+  ["tokens count if no cost is reported", { ...PRICING, cost: { USD: "100" } }, tokens, "111"],
+  ["tokens count if the currency has no price", PRICING, { ...tokens, cost: { amount: "5", currency: "USD" } }, "111"],
   ["a turn without a report costs what was reserved", PRICING, null, "7"],
   ["a turn without a report has a price of its own", { ...PRICING, unreported: "0.5" }, null, "0.5"],
   ["a report of nothing costs the turn", PRICING, { inputTokens: 0, outputTokens: 0 }, "1"],
@@ -137,4 +151,53 @@ test("whatever an agent reports, the cost stays within what the ledger can store
   ]) {
     expect(fromMicros(turnCost(pricing, usage).total)).toBe("1000000000");
   }
+});
+
+test.each<[Omit<Parameters<typeof turnCost>[0], "reserve">, boolean, string]>([
+  [{ inputTokens: "2" }, true, "2"],
+  [{ inputTokens: "0", outputTokens: "3" }, false, "3"],
+  [{ models: { opus: { outputTokens: "4" } } }, true, "4"],
+  [{ inputTokens: "0" }, true, "50"],
+  [{}, false, "50"],
+])("tokens that the key proxy has counted replace the agent's cost if they have a price: %j", (prices, meteredByProxy, credits) => {
+  const usage = { ...tokens, models: [{ model: "opus", ...tokens }], cost: { amount: "5", currency: "USD" }, meteredByProxy };
+  expect(fromMicros(turnCost({ reserve: "1", cost: { USD: "10" }, ...prices }, usage).total)).toBe(credits);
+});
+
+test("each model has its own cost, without the price of the turn, and within what the ledger can store", () => {
+  const models = [
+    { model: "opus", ...tokens },
+    { model: "haiku", inputTokens: Number.MAX_SAFE_INTEGER, outputTokens: 0 },
+  ];
+  expect(turnCost(PRICING, { ...tokens, models }).models?.map(fromMicros)).toEqual(["300", "1000000000"]);
+  expect(turnCost(PRICING, tokens)).toEqual({ total: 111_000_000 });
+  expect(fromMicros(turnCost({ reserve: "1000000001" }, null).total)).toBe("1000000000");
+});
+
+test.each<[Parameters<typeof costsCredits>[0], boolean]>([
+  [undefined, false],
+  [{ reserve: "0" }, false],
+  [{ reserve: "0.000001" }, true],
+  [{ reserve: "5", unreported: "0" }, false],
+  [{ reserve: "0", turn: "0", inputTokens: "0.0", cost: { USD: "0" }, models: { opus: { outputTokens: "0" } } }, false],
+  [{ reserve: "0", unreported: "1" }, true],
+  [{ reserve: "0", turn: "1" }, true],
+  [{ reserve: "0", cost: { EUR: "0", USD: "1" } }, true],
+  [{ reserve: "0", inputTokens: "1" }, true],
+  [{ reserve: "0", cachedInputTokens: "1" }, true],
+  [{ reserve: "0", cacheWriteTokens: "1" }, true],
+  [{ reserve: "0", outputTokens: "1" }, true],
+  [{ reserve: "0", models: { opus: { outputTokens: "1" } } }, true],
+])("turns with the prices %j can cost credits: %s", (pricing, costs) => {
+  expect(costsCredits(pricing)).toBe(costs);
+});
+
+test.each([
+  ["writing to the cache costs more", "dear", "26"],
+  ["writing to the cache costs less", "cheap", "24"],
+  ["the model has the price of the agent", "other", "120"],
+])("a request adds at most its tokens at the highest price, and not the price of the turn: %s", (_name, model, credits) => {
+  const prices = { inputTokens: "2", outputTokens: "20" };
+  const pricing = { ...PRICING, models: { dear: { ...prices, cacheWriteTokens: "3" }, cheap: { ...prices, cacheWriteTokens: "1" } } };
+  expect(fromMicros(requestCost((usage) => turnCost(pricing, usage), { model, inputTokens: 2000, outputTokens: 1000 }))).toBe(credits);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { addReported } from "../runtime/token-counts.ts";
+import { addReported, MAX_MODEL_LENGTH, MAX_MODELS } from "../runtime/token-counts.ts";
 import { reportedUsage } from "./reported-usage.ts";
 
 /** Responses in the form of the agents that people use, and the gateway's count. */
@@ -121,4 +121,62 @@ test("prompts of one turn add up, by model too", () => {
       { model: "b", inputTokens: 10, outputTokens: 1, cachedInputTokens: 4 },
     ],
   });
+});
+
+const USED = { inputTokens: 10, outputTokens: 2 };
+
+test.each([
+  [
+    { cachedReadTokens: 5, cachedWriteTokens: 3 },
+    { inputTokens: 18, cachedInputTokens: 5, cacheWriteTokens: 3 },
+  ],
+  [
+    { cacheWriteInputTokens: 3, totalTokens: 15 },
+    { inputTokens: 13, cacheWriteTokens: 3 },
+  ],
+  [
+    { cachedReadTokens: 5, cachedWriteTokens: 3, totalTokens: 19 },
+    { cachedInputTokens: 5, cacheWriteTokens: 3 },
+  ],
+  [
+    { cachedReadTokens: 50, cachedWriteTokens: 30, totalTokens: 12 },
+    { cachedInputTokens: 10, cacheWriteTokens: 10 },
+  ],
+  [{ thoughtTokens: 1 }, {}],
+  [{ thoughtTokens: 1, totalTokens: 14 }, {}],
+  [{ thoughtTokens: Number.MAX_SAFE_INTEGER }, {}],
+  [
+    { thoughtTokens: 1, cachedReadTokens: 5, totalTokens: 13 },
+    { outputTokens: 3, cachedInputTokens: 5 },
+  ],
+  [
+    { thoughtTokens: 1, cachedReadTokens: 5, totalTokens: 18 },
+    { inputTokens: 15, outputTokens: 3, cachedInputTokens: 5 },
+  ],
+])("10 tokens of input and 2 of output with %j count as %j", (more, expected) => {
+  expect(reportedUsage({ usage: { ...USED, ...more } })).toEqual({ ...USED, ...expected });
+});
+
+test("a report needs both input and output, and other agents' quotas do not add the reasoning again", () => {
+  expect(reportedUsage({ usage: { inputTokens: 1 } })).toBeUndefined();
+  expect(reportedUsage({ usage: { ...USED, thoughtTokens: 1 }, _meta: { quota: { token_count: USED } } })).toEqual(USED);
+});
+
+const modelsIn = (usage: object, ...rows: object[]) => reportedUsage({ usage, _meta: { quota: { model_usage: rows } } })?.models;
+
+test("models without a name or without counts are passed over, and their number and names are limited", () => {
+  const rows = Array.from({ length: MAX_MODELS + 1 }, (_, index) => ({ model: `${index}`.padEnd(999, "m"), token_count: USED }));
+  const models = modelsIn(USED, { token_count: USED }, { model: "uncounted" }, ...rows);
+  expect(models?.map(({ model }) => Number.parseInt(model, 10))).toEqual(Array.from({ length: MAX_MODELS }, (_, index) => index));
+  expect(models?.[0]?.model).toHaveLength(MAX_MODEL_LENGTH);
+});
+
+test.each([
+  ["keeps its own output if the total is less", USED, [4, 9], { outputTokens: 9 }],
+  ["gets its share of the cache, rounded down", { ...USED, cachedReadTokens: 7, totalTokens: 12 }, [4, 2], { cachedInputTokens: 2 }],
+  ["gets no more than the whole cache", { ...USED, cachedReadTokens: 7, totalTokens: 12 }, [40, 2], { cachedInputTokens: 7 }],
+  ["gets no share of nothing", { inputTokens: 0, outputTokens: 2, cachedReadTokens: 0 }, [4, 0], { cachedInputTokens: 0 }],
+] as const)("a model of the Gemini CLI %s", (_name, usage, [inputTokens, outputTokens], expected) => {
+  const row = { model: "m", token_count: { input_tokens: inputTokens, output_tokens: outputTokens } };
+  expect(modelsIn(usage, row)).toEqual([{ model: "m", inputTokens, outputTokens, ...expected }]);
 });

@@ -121,3 +121,63 @@ test("a sum of whole millionths comes out exactly, and always as the spec writes
     }),
   );
 });
+
+test("the estimate adds up all requests of a turn, and the next turn begins with nothing but the size of the context", () => {
+  const meter = new UsageMeter();
+  meter.beginTurn();
+  for (const used of [100, 200]) {
+    meter.context({ used, size: 1000 });
+    meter.toolEnded();
+  }
+  expect(meter.context({ used: 400, size: 1 })).toMatchObject({ inputTokens: 700, cachedInputTokens: 300 });
+  meter.subagentRequest({ tokens: 5 });
+  meter.prompt({ usage: { inputTokens: 9, outputTokens: 9 } });
+  meter.beginTurn();
+  const empty = { type: "usage.updated", inputTokens: 0, outputTokens: 0, context: { used: 400, size: 1 } };
+  expect(meter.context({ size: 1000 })).toEqual(empty);
+  expect(meter.context({ used: 7, size: 0 })).toEqual({ ...empty, inputTokens: 7 });
+});
+
+test("requests of sub-agents add to the turn, and to its first model", () => {
+  const meter = new UsageMeter();
+  meter.beginTurn();
+  meter.context({ used: 1000 });
+  meter.subagentRequest({ tokens: 100, cachedTokens: 30 });
+  meter.subagentRequest({ tokens: 10 });
+  meter.subagentRequest({ cachedTokens: 9 });
+  const added = { inputTokens: 1112, outputTokens: 0, cachedInputTokens: 32 };
+  expect(meter.subagentRequest({ tokens: 2, cachedTokens: 50 })).toEqual({ type: "usage.updated", ...added });
+  const usage = { inputTokens: 1, outputTokens: 1 };
+  const quota = { model_usage: ["first", "second"].map((model) => ({ model, token_count: usage })) };
+  expect(meter.prompt({ usage, _meta: { quota } })?.models).toEqual([
+    { model: "first", inputTokens: 113, outputTokens: 1, cachedInputTokens: 32 },
+    { model: "second", ...usage },
+  ]);
+});
+
+test.each([
+  [{ amount: 1, currency: "X".repeat(16) }, true],
+  [{ amount: 1, currency: "X".repeat(17) }, false],
+  [{ amount: 1, currency: "" }, false],
+  [{ amount: 1, currency: 840 }, false],
+  [usd(-1), false],
+  [null, false],
+])("the cost %j counts: %s", (cost, counts) => {
+  const meter = new UsageMeter();
+  meter.beginTurn();
+  expect(meter.context({ used: 1, cost })?.cost !== undefined).toBe(counts);
+});
+
+test.each([
+  [1, { stopReason: "end_turn" }, "2"],
+  [0, { stopReason: "end_turn", usage: { inputTokens: 1, outputTokens: 0 } }, "2"],
+  [1, { stopReason: "end_turn", usage: { inputTokens: 0, outputTokens: 1 } }, "0"],
+  [0, { stopReason: "end_turn" }, "0"],
+  [1, { stopReason: "cancelled" }, "0"],
+])("a repeated total is the price of a turn only if the agent has worked: a context of %i and %j cost %s", (used, response, amount) => {
+  const meter = new UsageMeter();
+  meter.cost.continueFrom({ amount: "2", currency: "USD", initial: "0", isOneTurn: true });
+  meter.beginTurn();
+  const reported = meter.context({ used, cost: usd(2) });
+  expect((meter.prompt(response) ?? reported)?.cost).toEqual({ amount, currency: "USD" });
+});
