@@ -1,8 +1,20 @@
+import { existsSync } from "node:fs";
 import { appendFile, chmod, mkdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { testWith } from "../../../../scripts/test/needs.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { OUTSIDE } from "../../../sessions/git/git.ts";
 import { commitFiles, createRepository, GitServer, git, registerRepository } from "../../../test/fixtures/git-repository.ts";
+import { sh } from "../deliveries/testing/test-review.ts";
+import type { ClonePlace } from "./clone-place.ts";
+import { addLargeFiles } from "./large-files.ts";
+import { readSetup } from "./setup-record.ts";
+import { addSubmodules } from "./submodules.ts";
+import { atGithub, SOURCE, useLimits } from "./testing/clone-records.ts";
 import { fingerprint, startClones } from "./testing/test-clones.ts";
+import { startFiller } from "./testing/test-filler.ts";
+import { storeUncommitted } from "./uncommitted.ts";
 
 test("a session gets a branch and the uncommitted files, ignore rules and hooks of a folder, which stays byte-identical", async () => {
   const { gateway, open, shell } = await startClones();
@@ -106,4 +118,135 @@ test("the set-up command runs again after a stop, but not after a failure, and i
   await gateway.request("POST", `/api/v1/sessions/${id}/archive`);
   await gateway.request("POST", `/api/v1/sessions/${id}/unarchive`);
   expect(await shell(id, "cat runs")).toBe("run");
+});
+
+const AUTHOR = { name: "Ada", email: "ada@example.com" };
+
+function placeOf(root: string, fields: Partial<ClonePlace>): ClonePlace {
+  const signal = new AbortController().signal;
+  return { sandbox: OUTSIDE, root, folder: null, url: null, environment: {}, proxyPort: undefined, signal, ...fields };
+}
+
+test("a clone begins with a branch rather than a tag of its name, and has its own objects if the mirror is not mounted", async () => {
+  const folder = await createRepository();
+  await sh(folder, "git tag -am One v1; git tag trunk; git branch -m trunk");
+  const head = await commitFiles(folder, { a: "1\n" });
+  const { fill, workspace, progress } = await startFiller(folder, { isMounted: false });
+  const filled = await fill("a", { source: { ...SOURCE, ref: "HEAD" } });
+  expect([filled, progress]).toEqual([{ ref: "trunk", notes: [], checkout: { head, branch: "work" } }, [49]]);
+  expect(await sh(workspace("a"), "test ! -e .git/objects/info/alternates; git show HEAD:a")).toBe("1");
+  await expect(fill("b")).rejects.toThrow("The repository has no branch or tag main.");
+
+  const ofGithub = async (ref: string) => {
+    const { repository } = atGithub("cloning");
+    return (await fill(ref, { source: null, repository: repository && { ...repository, ref } })).checkout;
+  };
+  expect(await ofGithub("trunk")).toEqual({ head, branch: "trunk" });
+  expect(await ofGithub("v1")).toEqual({ head: await git(folder, "rev-parse", "HEAD~"), branch: null });
+});
+
+test("outside of development mode a clone has none of the user's settings, and it outlives its origin", async () => {
+  const folder = await createRepository();
+  await sh(
+    folder,
+    `git config user.name Grace; git config user.email grace@example.com; mkdir -p .git/info .git/hooks; echo notes > .git/info/exclude
+    touch .git/hooks/pre-commit; chmod +x .git/hooks/pre-commit`,
+  );
+  const { fill, layout, workspace, ofSession, progress } = await startFiller(folder, { origin: { setupCommand: "make" } });
+  await sh(folder, `mkdir -p '${workspace("a")}'; echo own > '${workspace("a")}/README.md'`);
+  expect(await fill("a")).toEqual({ ref: "main", notes: [], checkout: undefined });
+  expect(await sh(workspace("a"), "touch notes; git status -s; git config user.name")).toBe(" M README.md\n?? notes\nada@acme.example");
+  expect(await readSetup(layout, "a")).toEqual({ command: "make" });
+
+  await sh(workspace("a"), "rm .git/packed-refs; printf '[core]\\n\\tbare = false\\n' > .git/config");
+  await fill("a");
+  expect(progress).toHaveLength(1);
+  expect(await sh(workspace("a"), "git remote; git log --format=%s origin/main")).toBe("origin\nFirst commit");
+  ofSession.mockRejectedValue(new GatewayError("NOT_FOUND", "It is gone."));
+  expect(await fill("a")).toEqual({ ref: "main", notes: ["It is gone."], checkout: undefined });
+  await expect(fill("b")).rejects.toThrow("It is gone.");
+  ofSession.mockRejectedValue(new Error("Broken."));
+  await expect(fill("a")).rejects.toThrow("Broken.");
+});
+
+test("uncommitted files come with a commit that the mirror lacks and with conflicts, but not above the limits", async () => {
+  const folder = await createRepository({ a: "1\n", file: "" });
+  const { fill, layout, workspace } = await startFiller(folder);
+  await sh(
+    folder,
+    `git checkout -qb other; echo 2 > a; git commit -qam Other; git checkout -q main; echo 3 > a; git commit -qam Newer
+    git merge -q other || true; echo both > a; rm file; mkdir file; printf 1234 > file/fits; printf 12 > small; printf 12345 > üppig
+    git init -q nested`,
+  );
+  const store = (id: string) => storeUncommitted(folder, layout.uncommitted(id), new AbortController().signal);
+  useLimits({ checkpointFileBytes: 4, cloneBytes: 5 });
+  await expect(store("b")).rejects.toThrow("The untracked files are larger than");
+  useLimits({ cloneBytes: 6 });
+  await store("a");
+  expect(existsSync(join(layout.uncommitted("a"), "work"))).toBe(false);
+  useLimits({ cloneBytes: 2 ** 30 });
+  expect(await fill("a")).toEqual({ ref: "main", notes: [expect.stringMatching(/not included: nested\/, üppig\.$/)], checkout: undefined });
+  expect(await sh(workspace("a"), "git log -1 --format=%s; git status -s; cat a file/fits")).toBe(
+    "Newer\n M a\n D file\n?? small\nboth\n1234",
+  );
+});
+
+test("submodules come from the folder up to five levels deep, but not from a repository outside of it", async () => {
+  const folder = await createRepository({ ".gitmodules": "" });
+  await sh(
+    folder,
+    `for level in 1 2 3 4 5 6; do mkdir inner; mv .git .gitmodules inner; test ! -e s || mv s inner; mv inner s
+      git init -qb main --template=; touch .gitmodules; git add . 2>/dev/null; git commit -qm $level; done
+    git clone -q --separate-git-dir ../outside s linked; git commit -q --allow-empty -m Later; git add linked 2>/dev/null; git commit -qm Linked
+    git clone -q . ../clone; git -C s commit -q --allow-empty -m Unrecorded`,
+  );
+  const place = placeOf(join(folder, "../clone"), { folder });
+  const outside = "The submodule linked is empty. It is not checked out in the folder: run git submodule update --init there.";
+  expect(await addSubmodules(place, AUTHOR)).toEqual([
+    outside,
+    "The submodule s/s/s/s/s/s is empty. It is nested more than 5 levels deep.",
+  ]);
+  expect(await sh(join(place.root, "s"), "git log --format=%s; git config user.email; echo own > .gitmodules")).toBe("5\nada@example.com");
+  expect(await addSubmodules(place, AUTHOR)).toEqual([outside]);
+  expect(await readFile(join(place.root, "s/.gitmodules"), "utf8")).toBe("own\n");
+});
+
+test("submodules come only from the server of the repository and without history, and one that fails leaves nothing", async () => {
+  const [server, other] = [await GitServer.start(), await GitServer.start()];
+  const root = await createRepository();
+  const commit = await commitFiles(root, { a: "1\n" });
+  const urls = { lib: "../lib.git", lost: "../lib.git", other: `${other.url}/acme/lib.git` };
+  const modules = Object.entries(urls).map(([path, url]) => `[submodule "${path}"]\npath = ${path}\nurl = ${url}\n`);
+  await writeFile(join(root, ".gitmodules"), modules.join(""));
+  const url = `${server.url}/acme/site.git`;
+  await sh(
+    root,
+    `git clone -q --bare . '${server.pathOf("acme/lib")}'; git remote add origin ${url}
+    printf '160000 %s\\t%s\\n' ${commit} lib ${"1".repeat(40)} lost ${commit} other ${commit} unnamed | git update-index --index-info`,
+  );
+  expect(await addSubmodules(placeOf(root, { url, proxyPort: Number(new URL(url).port) }), AUTHOR)).toEqual([
+    expect.stringContaining(`lost is empty. Its commit cannot be fetched from ${server.url}/acme/lib.git.`),
+    expect.stringContaining("other is empty. It is not on the server"),
+    expect.stringContaining("unnamed is empty. It is not on the server"),
+  ]);
+  expect([await sh(root, "ls -A lost; git -C lib rev-list HEAD"), other.arrived]).toEqual([commit, []]);
+});
+
+testWith("git-lfs")("files of LFS whose content is missing are named, and only the server of the repository is asked", async () => {
+  const [server, other] = [await GitServer.start(), await GitServer.start()];
+  server.intercept = (_request, response) => Boolean(response.writeHead(404).end());
+  const root = await createRepository({
+    ".gitattributes": "*.bin filter=lfs\n",
+    ".lfsconfig": `[lfs]\nurl = ${other.url}/lfs\n`,
+    "a.bin": `version https://git-lfs.github.com/spec/v1\noid sha256:${"1".repeat(64)}\nsize 1\n`,
+  });
+  const url = `${server.url}/acme/site`;
+  await git(root, "remote", "add", "origin", url);
+  const notesOf = async (fields: Partial<ClonePlace>) => (await addLargeFiles(placeOf(root, fields))).join();
+  const note = "These files are pointers of Git LFS: a.bin.";
+  expect(await notesOf({ folder: root })).toBe(`${note} The folder lacks their content: run git lfs pull there.`);
+  expect(await notesOf({ url })).toBe(`${note} The repository is not available.`);
+  expect(await notesOf({ url, proxyPort: Number(new URL(url).port) })).toContain(`${note} Their download has failed.`);
+  expect([server.arrived[0]?.path, other.arrived]).toEqual(["/acme/site.git/info/lfs/objects/batch", []]);
+  expect(await git(root, "config", "lfs.skipDownloadErrors")).toBe("true");
 });

@@ -29,17 +29,19 @@ async function startDeliveries(...given: Parameters<typeof startReview>) {
 
 test("a branch changes nothing else in the folder, and replaces commits only if asked", async () => {
   const folder = await createRepository();
-  const { session, deliver, rejected, reviewed } = await startDeliveries(folder);
+  const { session, call, deliver, rejected, reviewed } = await startDeliveries(folder);
   const branch = session.source?.branch;
   const { head: first, checkpoint } = await reviewed("echo 1 > a; git add a; git commit -qm One; git tag v1");
   const others = async () => (await fingerprint(folder)).filter((line) => !/\.git\/(objects|(logs\/)?refs\/heads\/diminuendo)/.test(line));
   const before = await others();
   const receipt = { how: "branch", branch, commit: first };
-  const receipts = await Promise.all([deliver("branch", first), deliver("branch", first)]);
+  const receipts = await Promise.all([deliver("branch", first), call("POST", "/deliveries", { commit: first })]);
   expect(receipts).toEqual(expect.arrayContaining([receipt, { ...receipt, unchanged: true }]));
   expect(await others()).toEqual(before);
   expect(await deliver("branch", "1".repeat(40))).toMatchObject({ code: "NOT_FOUND" });
-  expect(await deliver("branch", checkpoint)).toMatchObject({ code: "INVALID_STATE" });
+  for (const how of ["branch", "merge"]) expect(await deliver(how, checkpoint)).toMatchObject({ code: "INVALID_STATE" });
+  const delivered = { type: "commit.delivered", ...receipt, userId: session.createdBy };
+  expect(await call("GET", "/events")).toHaveProperty("items", expect.arrayContaining([expect.objectContaining(delivered)]));
 
   const { head: second } = await reviewed("git commit -q --amend -m Amended");
   expect(await rejected("branch", second)).toEqual(["CONFLICT", expect.stringMatching(`^/body/replaces .*${first}`)]);
@@ -86,6 +88,22 @@ test("the first commit of an empty repository is reviewed and merged", async () 
   expect(await sh(folder, "git status --porcelain; cat a")).toBe("1");
   const journal = async () => (await gateway.request("GET", "/api/v1/journal")).text();
   await expect.poll(journal).toMatch(/session\.delivered.*session\.committed/);
+});
+
+test("a commit takes only changed paths, has the subject that a hook gives it, and fails if a hook undoes it", async () => {
+  const { session, call, reviewed, work } = await startDeliveries(await createRepository());
+  const hook = (name: string, script: string) =>
+    `mkdir -p .git/hooks; echo '#!/bin/sh\n${script}' > .git/hooks/${name}; chmod +x .git/hooks/${name}`;
+  const { to: tree } = await reviewed(`echo 1 > a; echo 2 > b; ${hook("commit-msg", "echo Reworded > $1")}`);
+  const commit = (paths: string[]) => call<CommitReceipt>("POST", "/commits", { message: "Work", tree, paths });
+  expect(await commit(["a", "README.md"])).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/paths/1" }] });
+  await work(`touch '${join(session.workspace, "../checkpoints/commit-index.lock")}'`);
+  const receipt = await commit(["a", "./a"]);
+  expect(await work("git status -s")).toBe("?? b");
+  const created = { type: "commit.created", commit: receipt.commit, subject: "Reworded", userId: session.createdBy };
+  expect(await call("GET", "/events")).toHaveProperty("items", expect.arrayContaining([expect.objectContaining(created)]));
+  await work(hook("post-commit", "git update-ref HEAD HEAD~"));
+  expect(await commit(["b"])).toMatchObject({ code: "INVALID_STATE", detail: "A hook has undone the commit." });
 });
 
 testWith("git-lfs")("files of LFS arrive with their content", async () => {

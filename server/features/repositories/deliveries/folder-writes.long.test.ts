@@ -1,11 +1,19 @@
+import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { GatewayError } from "../../../core/request/gateway-error.ts";
+import { Layout } from "../../../core/storage/layout.ts";
+import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
+import { Git } from "../../../sessions/git/git.ts";
 import { commitFiles, createRepository } from "../../../test/fixtures/git-repository.ts";
 import { fingerprint } from "../clones/testing/test-clones.ts";
 import { deliverApply } from "./deliver-apply.ts";
+import { deliverBranch } from "./deliver-branch.ts";
 import { deliverMerge } from "./deliver-merge.ts";
+import { Deliveries } from "./deliveries.ts";
+import { copyLfsContent } from "./lfs-objects.ts";
 import { withStaging } from "./staging.ts";
 import { sh } from "./testing/test-review.ts";
 
@@ -35,7 +43,7 @@ async function startWork(folder: string, uncommitted = "true") {
     expect(await fingerprint(folder)).toEqual(before);
     return [code, ...(data.details ?? []).map(({ path, message }) => `${path} ${message}`)];
   };
-  return { work, deliver, rejected };
+  return { work, deliver, rejected, options };
 }
 
 test("a merge loses nothing of the folder, and runs no program that the session has chosen", async () => {
@@ -65,6 +73,9 @@ test("a merge loses nothing of the folder, and runs no program that the session 
   await sh(folder, "git checkout -q main");
   const commit = await deliver("merge");
   expect(existsSync(mark)).toBe(false);
+  expect(await sh(folder, "git log -1 --format='%an: %s'; git log -1 --format=%s HEAD^; git log -1 --format=%s HEAD^2")).toBe(
+    "Ada: Merge branch 'work' into main\nChange\nLess",
+  );
   expect(await sh(folder, "git status --porcelain; git rev-parse main; cat .env; sed -n '1p;9p' a")).toBe(`${commit}\nsecret\none\r\nnine`);
 });
 
@@ -107,4 +118,147 @@ test("the folder is as before if a filter fails halfway, or the branch is locked
   await expectRestored("apply", "smudge filter own failed");
   await sh(folder, "git checkout -q a; git config filter.own.smudge cat; touch .git/refs/heads/main.lock");
   await expectRestored("merge", "cannot lock ref");
+});
+
+test("apply merges modes and lines, keeps what the user did after a delivery, and rejects what cannot be merged", async () => {
+  const files = ["ours", "theirs", "both", "same", "deleted", "edited", "link", "lines", "undone"];
+  const folder = await createRepository(Object.fromEntries(files.map((name) => [name, LINES])));
+  const { deliver, rejected, work } = await startWork(folder);
+  await work(`sed -i s/1/one/ ours same edited lines undone; chmod +x theirs same; rm deleted link; ln -s ours link; echo new > added
+    sed -i s/1/one/ both; git init -q sub; git -C sub commit -q --allow-empty -m Sub`);
+  expect(await rejected("apply")).toEqual(["CONFLICT", "/commit sub"]);
+  await work("rm -rf sub");
+  await sh(folder, "sed -i s/9/nine/ deleted link; rm edited; sed -i s/1/mine/ lines; echo mine > added");
+  expect(await rejected("apply")).toEqual(["CONFLICT", ...["added", "deleted", "edited", "lines", "link"].map((path) => `/how ${path}`)]);
+
+  await sh(folder, "git checkout -q .; rm added; chmod +x ours; sed -i s/9/nine/ theirs both; sed -i s/1/one/ same");
+  await deliver("apply");
+  const state = "for name in ours theirs both same undone; do test ! -x $name || printf 'x '; sed -n '1p;5p;9p' $name | xargs; done";
+  expect(await sh(folder, `test -L link; ${state}`)).toBe("x one 5 9\nx 1 5 nine\none 5 nine\nx one 5 9\none 5 9");
+  await sh(folder, "git checkout -q undone; sed -i s/9/nine/ undone; echo mine > deleted");
+  await work("sed -i s/5/five/ undone; git checkout -q ours");
+  await deliver("apply");
+  expect(await sh(folder, `cat deleted; ${state}`)).toBe("mine\nx 1 5 9\nx 1 5 nine\none 5 nine\nx one 5 9\none five nine");
+});
+
+test("a merge waits for unfinished operations, needs a common commit, and does nothing if the folder has the work", async () => {
+  const folder = await createRepository({ a: "1\n", b: "1\n" });
+  const { options, work } = await startWork(folder);
+  const [first = "", commit = "", unrelated = ""] = (
+    await work("echo 2 > a; git commit -qam Work; git rev-parse HEAD~ HEAD; git commit-tree -m Alone HEAD^{tree}")
+  ).split("\n");
+  await sh(folder, "echo mine > b; git config merge.autoStash true");
+  await withStaging(options, async (staging) => {
+    const merge = (given: string) => deliverMerge(staging, "work", given);
+    const operations = {
+      MERGE_HEAD: "merge",
+      CHERRY_PICK_HEAD: "cherry-pick",
+      REVERT_HEAD: "revert",
+      "rebase-merge": "rebase",
+      "rebase-apply": "rebase",
+    };
+    for (const [entry, name] of Object.entries(operations)) {
+      await writeFile(join(folder, ".git", entry), "");
+      await expect(merge(commit)).rejects.toThrow(`A ${name} is in progress`);
+      await rm(join(folder, ".git", entry));
+    }
+    await expect(merge(unrelated)).rejects.toThrow("no commit in common with main");
+    expect(await merge(commit)).toEqual({ branch: "main", commit, isChanged: true });
+    expect(await merge(first)).toEqual({ branch: "main", commit, isChanged: false });
+  });
+  expect(await sh(folder, "git status -s; git reflog -1 --format=%gs")).toBe(" M b\nmerge work: Fast-forward");
+  expect(existsSync(options.scratch)).toBe(false);
+});
+
+test("a branch of a shallow worktree moves forward, but not back or while it is being rebased", async () => {
+  const main = join(await createRepository(), "../shallow");
+  await commitFiles(join(main, "../project"), { a: "1\n" });
+  await sh(join(main, ".."), 'git clone -q --depth=1 "file://$PWD/project" shallow; git -C shallow worktree add -qb work-too ../linked');
+  const folder = join(main, "../linked");
+  const { options, work } = await startWork(folder);
+  const [first = "", second = ""] = (await work("git commit -q --allow-empty -m Work; git rev-parse HEAD~ HEAD")).split("\n");
+  await mkdir(join(options.scratch, "left"), { recursive: true });
+  await withStaging(options, async (staging) => {
+    const set = (commit: string, replaces?: string) => deliverBranch(staging, "work", commit, replaces);
+    expect(await set(first)).toBe(true);
+    for (const rebase of [".git/rebase-apply", ".git/worktrees/linked/rebase-merge"].map((path) => join(main, path))) {
+      await mkdir(rebase);
+      await writeFile(join(rebase, "head-name"), "refs/heads/work\n");
+      await expect(set(second)).rejects.toThrow("is checked out");
+      await writeFile(join(rebase, "head-name"), "refs/heads/work-too\n");
+    }
+    await expect(deliverMerge(staging, "work", second)).rejects.toThrow("A rebase is in progress");
+    expect(await set(second)).toBe(true);
+    await expect(set(first, first)).rejects.toThrow("would be lost");
+  });
+  expect(await sh(main, "git log --format=%s work")).toBe("Work\nChange");
+});
+
+test("the content of LFS files goes to the folder's storage, and is required only for files that are checked out", async () => {
+  vi.stubEnv("GIT_CONFIG_NOSYSTEM", "1");
+  vi.stubEnv("GIT_CONFIG_GLOBAL", "/dev/null");
+  const hash = createHash("sha256").update("large").digest("hex");
+  const path = `objects/${hash.slice(0, 2)}/${hash.slice(2, 4)}/${hash}`;
+  const folder = await createRepository();
+  const { options, work } = await startWork(folder);
+  const [blob = "", commit = ""] = (
+    await work(`printf 'version https://git-lfs.github.com/spec/v1\\noid sha256:${hash}\\nsize 5\\n' > a.bin
+      git add a.bin; git commit -qm Large; git rev-parse HEAD:a.bin HEAD`)
+  ).split("\n");
+  await withStaging(options, async (staging) => {
+    await copyLfsContent(staging, [blob], true);
+    await sh(folder, "git config filter.lfs.clean cat; git config lfs.storage other");
+    await expect(deliverMerge(staging, "work", commit)).rejects.toThrow(`LFS object ${hash.slice(0, 12)} is missing`);
+    const bases = [await work("git rev-parse HEAD~")];
+    await expect(deliverApply(staging, { bases, target: commit })).rejects.toThrow("is missing");
+    await deliverBranch(staging, "without", commit, undefined);
+    await sh(folder, "git branch -qD without");
+    await work(`mkdir -p $(dirname .git/lfs/${path}); printf large > .git/lfs/${path}`);
+    await deliverBranch(staging, "with", commit, undefined);
+    await work("rm -r .git/lfs");
+    await copyLfsContent(staging, [blob], true);
+  });
+  expect(await sh(folder, `cat .git/other/${path}`)).toBe("large");
+});
+
+test("apply changes no script that a filter of the folder runs", async () => {
+  const folder = await createRepository();
+  await sh(folder, "git config filter.own.clean ./strip.sh");
+  const { rejected, work } = await startWork(folder);
+  await work("touch strip.sh");
+  expect(await rejected("apply")).toEqual(["CONFLICT", "/commit strip.sh"]);
+});
+
+test("apply knows the files of the last ten deliveries, needs the first checkpoint, and logs nothing for a deleted session", async () => {
+  const folder = await createRepository({ a: "0\n" });
+  const { options, work } = await startWork(folder);
+  const script = "for n in 1 2 3 4 5 6 7 8 9 10 11 12; do echo $n > a; git commit -qam $n; done; git rev-list HEAD";
+  const [commit = "", ...earlier] = (await work(script)).split("\n");
+  const first = vi.spyOn(CheckpointHistory.prototype, "first").mockResolvedValue(earlier.pop() ?? null);
+  const applied = vi.spyOn(CheckpointHistory.prototype, "delivered").mockResolvedValue(earlier.flatMap((id) => [id, id]));
+  const layout = new Layout(join(folder, "../data"));
+  await mkdir(layout.session("a"), { recursive: true });
+  const store = { path: options.store, git: Git.outside(options.workspace), read: async () => ({}) };
+  const queue = { run: vi.fn((_key: string, deliver: () => Promise<unknown>) => deliver()) };
+  const deliveries = new Deliveries({ layout } as never, { storeOf: async () => store } as never, queue as never);
+  const [append, keepAnswer] = [vi.fn(), vi.fn()];
+  const apply = async (content: string, deletion: object | null = null) => {
+    await writeFile(join(folder, "a"), `${content}\n`);
+    const call = {
+      session: { record: { id: "a" }, deletion, append, log: { keepAnswer } },
+      membership: {},
+      keptAnswer: (kept: object) => kept,
+    };
+    return deliveries.deliver({ commit, how: "apply" }, { folder, branch: "work", author: options.author }, call as never);
+  };
+  await expect(apply("1")).rejects.toMatchObject({ code: "CONFLICT" });
+  await apply("2");
+  expect([keepAnswer.mock.calls, queue.run.mock.lastCall?.[0]]).toEqual([[[{ status: 200, body: { how: "apply" } }]], folder]);
+  const missing = "1".repeat(40);
+  applied.mockResolvedValue([missing]);
+  expect(await apply("0", {})).toEqual({ how: "apply" });
+  expect(append).toHaveBeenCalledOnce();
+  applied.mockResolvedValue(earlier);
+  first.mockResolvedValue(missing);
+  await expect(apply("0")).rejects.toThrow("The first checkpoint of the session is missing.");
 });
