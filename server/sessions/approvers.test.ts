@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import { GatewayError } from "../core/request/gateway-error.ts";
+import { outcomeOf, stub } from "../core/request/testing/access-checks.ts";
 import { TransferClient } from "../features/import-export/testing/transfer-client.ts";
 import { approverLists } from "../features/settings/values/approver-lists.ts";
 import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { RawClient } from "../transports/acp/testing/raw-client.ts";
+import { type Approval, Approvers, isApproverList, isMode, modeChoices } from "./approvers.ts";
 
 const [ADA, BOB, EVE] = ["acme~ada", "acme~bob", "acme~eve"];
 
@@ -137,4 +139,52 @@ test("only approvers discard the mode of a session or a project", async () => {
   const path = `projects/${((await created.json()) as { id: string }).id}`;
   for (const settings of [null, { options: { model: "small" } }]) expect(await status(BOB, "PATCH", path, { settings })).toBe(403);
   expect([await status(BOB, "PATCH", path, { name: "Slow" }), await status(ADA, "PATCH", path, { settings: null })]).toEqual([200, 200]);
+});
+
+test.each<[string[], Partial<Approval>, boolean]>([
+  [["session_creator"], { creator: "bob", starter: "eve" }, true],
+  [["session_creator"], { starter: "bob" }, false],
+  [["turn_starter"], { creator: "bob" }, true],
+  [["turn_starter"], { creator: "bob", starter: "eve" }, false],
+  [["session_creator", "turn_starter"], { creator: null }, false],
+  [["role:owner", "role:admin"], {}, true],
+  [["role:admins"], {}, false],
+  [["role:undefined"], { userId: "gone" }, false],
+])("with %j, the administrator Bob approves %j: %s", async (list, approval, isAdmitted) => {
+  const approvers = new Approvers();
+  approvers.listOf = async () => list;
+  approvers.roleOf = async (_tenantId, userId) => (userId === "bob" ? "admin" : undefined);
+  const admit = () => approvers.admit({ tenantId: "acme", userId: "bob", creator: "ada", action: "approve requests", ...approval });
+  expect(await outcomeOf(admit)).toMatch(isAdmitted ? /^passed/ : /^FORBIDDEN/);
+});
+
+test("a denial names all who can approve", async () => {
+  const approvers = new Approvers();
+  approvers.listOf = async () => ["session_creator", "turn_starter", "role:admin"];
+  await expect(approvers.admit({ tenantId: "acme", userId: "bob", creator: null, action: "choose the mode" })).rejects.toThrow(
+    "can choose the mode of an agent: the creator of the session, whoever started the turn, the role admin.",
+  );
+});
+
+test("a list has up to 50 entries, all of them valid", () => {
+  for (const list of [Array(50).fill("turn_starter"), ["role:a", "role:a-1_b", `role:${"a".repeat(64)}`]]) {
+    expect(isApproverList(list)).toBe(true);
+  }
+  for (const entry of [`role:${"a".repeat(65)}`, "role:1", "role:A", "a role:a", "turn_starters", ["turn_starter"]]) {
+    expect(isApproverList(["session_creator", entry]), String(entry)).toBe(false);
+  }
+});
+
+test("a mode is known by its ID or its category, and is no choice if the agent has it already", () => {
+  for (const optionId of [null, "sandboxMode", "Permissions", "auto_approve"]) expect(isMode(stub({ optionId })), `${optionId}`).toBe(true);
+  const options = [
+    { optionId: "style", category: "mode", value: "ask" },
+    { optionId: "model", category: "model", value: "small" },
+  ];
+  const reported = stub({ modes: { currentModeId: "ask" }, options });
+  expect(modeChoices({ modeId: "ask", options: { style: "ask", model: "large" } }, reported)).toEqual([]);
+  expect(modeChoices({ modeId: "auto", options: { style: "auto", model: "large" } }, reported)).toEqual([
+    ["", "auto"],
+    ["style", "auto"],
+  ]);
 });

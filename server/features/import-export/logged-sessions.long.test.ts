@@ -1,14 +1,18 @@
+import { randomUUID } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { commitFiles, createRepository, git, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { zipOf } from "../skills/testing/skill-uploads.ts";
 import { matchingRepository } from "./matching-repository.ts";
 import { assistant, claudeLog, LOGIN_FIX, toolUse, user } from "./testing/agent-logs.ts";
+import { archiveOf, lines as linesOf, sessionOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
 test("a developer imports their history, finds the session that touched a file by its path, and continues it", async () => {
@@ -63,6 +67,48 @@ test("an administrator's import of an archive is private if they ask for it", as
   await ada.import(claudeLog(LOGIN_FIX), { visibility: "tenant" });
   await ada.import((await ada.export({ what: "sessions" })).archive, { copyExisting: true, visibility: "private" });
   expect([(await ada.sessions()).length, (await bob.sessions()).length]).toEqual([2, 1]);
+});
+
+test("only an owner's import keeps who has created and who sees a session, and no import adds to a hidden one", async () => {
+  const gateway = await useGateway({ withTokens: true });
+  const [ada, bob, dan] = [new TransferClient(gateway), new TransferClient(gateway, "acme~bob"), new TransferClient(gateway, "acme~dan")];
+  await ada.call("PATCH", "settings", { settings: { "sessions.defaultVisibility": "private" } });
+  await dan.call("GET", "me");
+  await ada.call("PATCH", "members/dan", { role: "admin" });
+  const [open, secret] = [randomUUID(), randomUUID()];
+  const entries = { ...sessionOf(open, "Open"), ...sessionOf(secret, "Secret") };
+  const about = `sessions/${secret}/session.json`;
+  entries[about] = JSON.stringify({ ...JSON.parse(String(entries[about])), visibility: "private", members: ["eve"] });
+  const seenBy = async (client: TransferClient) =>
+    (await client.sessions())
+      .map(({ name, createdBy, visibility = "tenant", members = [] }) => [name, createdBy, visibility, ...members].join(" "))
+      .sort();
+  await ada.import(await archiveOf(entries));
+  expect(await seenBy(bob)).toEqual(["Open bob tenant", "Secret bob private eve"]);
+
+  const settings = linesOf(...[open, secret].map((id) => ({ scope: "session", id, key: "a", value: 1 })));
+  const { problems } = await dan.import(await archiveOf({ ...entries, "settings.jsonl": settings }));
+  expect(problems).toEqual(["error settings.jsonl:2 The session that the setting belongs to was not imported."]);
+  await dan.import(await archiveOf(entries), { copyExisting: true });
+  expect(await seenBy(dan)).toEqual(["Open bob tenant", "Open dan private", "Secret dan private"]);
+});
+
+test("an export tells only managers that it lacks private sessions, names nothing of them, and displaces no archive of others", async () => {
+  const config = { webhookNetworks: ["127.0.0.1"], integrationNetworks: ["127.0.0.1"] };
+  const gateway = await useGateway({ withTokens: true, catalogue: new ScriptedAgents().catalogue, config });
+  const [ada, bob] = [new TransferClient(gateway), new TransferClient(gateway, "acme~bob")];
+  const mcpServers = { payroll: { url: `${gateway.url}/health` } };
+  await ada.call("POST", "sessions", { agentType: "scripted", visibility: "private", mcpServers });
+  const ofBob = await bob.export({ what: "sessions" });
+  expect(ofBob.problems).toEqual([]);
+  const own = [expect.stringContaining("payroll")];
+  expect((await ada.export({ what: "sessions" })).problems).toEqual(own);
+  await bob.call("POST", "sessions", { agentType: "echo", visibility: "private" });
+  for (let count = 1; count < LIMITS.keptExports; count++) {
+    const { problems } = await ada.export({ what: "sessions" });
+    expect(problems).toEqual(["warning sessions/ Private sessions of others are not exported: 1.", ...own]);
+  }
+  expect(await bob.items("files")).toMatchObject([{ id: ofBob.id }]);
 });
 
 test("a tar archive is read, and a bad log in it affects no other", async () => {

@@ -1,0 +1,68 @@
+import { expect, test, vi } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { payloads } from "../../../packages/event-log/text-frame.ts";
+import { memberWithout, stub } from "../../core/request/testing/access-checks.ts";
+import { PortWatcher } from "./port-watcher.ts";
+
+/** A writer and a reader have joined all sessions but `unwatched`, which only the reader has. */
+function watched(sessions: Record<string, number[]>) {
+  const ports = new Map(Object.entries(sessions));
+  const told: string[] = [];
+  const asked: string[] = [];
+  const subscriber = (name: string, membership: object | null) => {
+    const waiting: string[] = [];
+    const deliverMessage = (frame: Buffer) => {
+      for (const { sessionId, ports: numbers } of [...payloads(frame)].map((json) => JSON.parse(json))) {
+        waiting.push(`${name} ${sessionId} [${numbers}]`);
+      }
+    };
+    return { membership, deliverMessage, flush: () => told.push(...waiting.splice(0)) };
+  };
+  const others = [subscriber("reader", memberWithout("session:write")), subscriber("nobody", null)];
+  const hosts = {
+    get sessionIds() {
+      return new Set(ports.keys());
+    },
+    isUnisolated: (id: string) => id === "machine",
+    async portsOf(id: string) {
+      asked.push(id);
+      return ports.get(id) ?? [];
+    },
+  };
+  const participants = (id: string) => (id === "unwatched" ? others : [subscriber("writer", memberWithout()), ...others]);
+  return { ports, told, asked, watcher: new PortWatcher(stub(hosts), stub({ participants })) };
+}
+
+test("only those who may write in a session learn its lowest ports, in order and once for each change", async () => {
+  const many = Array.from({ length: LIMITS.sessionPorts + 1 }, (_, index) => index + 1);
+  const { ports, told, watcher } = watched({ s: [8080, 900, 8080], none: [], unwatched: many.toReversed() });
+  expect(await watcher.refresh("unwatched")).toEqual(many.slice(0, -1));
+  for (const id of ["s", "s", "none"]) await watcher.refresh(id);
+  ports.set("s", []);
+  for (const id of ["s", "s"]) await watcher.refresh(id);
+  watcher.stop();
+  ports.set("s", [1]);
+  expect(await watcher.refresh("s")).toEqual([1]);
+  expect(told).toEqual(["writer s [900,8080]", "writer s []"]);
+});
+
+test("each second the ports of watched sessions are read, also once more after their hosts have ended", async () => {
+  vi.useFakeTimers();
+  const { ports, told, asked, watcher } = watched({});
+  const askedWithin = async (ms: number) => {
+    await vi.advanceTimersByTimeAsync(ms);
+    return asked.splice(0).sort();
+  };
+  watcher.start();
+  expect(await askedWithin(1000)).toEqual([]);
+  ports.set("machine", [1]).set("sandbox", [2]).set("unwatched", [3]);
+  expect([await askedWithin(1000), await askedWithin(999)]).toEqual([["machine", "sandbox"], []]);
+  ports.clear();
+  expect(await askedWithin(1)).toEqual(["machine", "sandbox"]);
+  expect(told).toEqual(["writer machine [1]", "writer sandbox [2]", "writer machine []", "writer sandbox []"]);
+  ports.set("other", []);
+  expect(await askedWithin(1000)).toEqual(["other"]);
+  watcher.stop();
+  watcher.start();
+  expect([vi.getTimerCount(), await askedWithin(5000)]).toEqual([0, []]);
+});
