@@ -27,3 +27,17 @@ test("a batch that has not reached the disk ends the log", () => {
   const { bytes } = encodeBatch([{ kind: SECTION.events, tenantId: "acme", logId: crypto.randomUUID(), firstSeq: 1, texts: ["{}"] }]);
   expect(decodeBatches(Buffer.concat([bytes, Buffer.alloc(64), bytes]))).toMatchObject({ bytes: bytes.length, damaged: true });
 });
+
+test("a cancelled sync does not run, and the next write starts another", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const sync = vi.fn();
+  const timer = new SyncTimer(sync);
+  timer.start();
+  timer.cancel();
+  vi.advanceTimersByTime(1000);
+  expect(sync).not.toHaveBeenCalled();
+  timer.start();
+  vi.advanceTimersByTime(1000);
+  expect(sync).toHaveBeenCalledTimes(1);
+});

@@ -1,9 +1,12 @@
+import { setImmediate as nextTick } from "node:timers/promises";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { EventLog } from "./event-log.ts";
+import { epochAfterLoss } from "./epoch.ts";
+import { type Committed, EventLog } from "./event-log.ts";
 import { Log } from "./log.ts";
 import { type EventSource, planReplay, Replay } from "./replay.ts";
-import { payloads, textFrame } from "./text-frame.ts";
+import { StorageError } from "./storage-error.ts";
+import { payloads, textFrame, textFrames } from "./text-frame.ts";
 import { SECTION } from "./wal-format.ts";
 
 const LOG_ID = "11111111-1111-4111-8111-111111111111";
@@ -190,4 +193,133 @@ test("a replay whose buffer overflows continues from the log without missing an 
   append(session, "live");
   await session.whenCommitted(36);
   expect(seen).toEqual(Array.from({ length: 36 }, (_, index) => index + 1));
+});
+
+test("after a loss, a cursor continues with the new epoch, or without one up to the last event that was kept", () => {
+  const previous = epochAfterLoss("first", 120);
+  const log = { epoch: epochAfterLoss(previous, 110), lastSeq: 200 };
+  const cursors = [{ afterSeq: 110 }, { afterSeq: 111 }, { afterSeq: 200, epoch: log.epoch }, { afterSeq: 201, epoch: log.epoch }];
+  expect(cursors.map((cursor) => planReplay(cursor, log).resume)).toEqual(["continued", "reset", "continued", "reset"]);
+  expect(planReplay({ afterSeq: 1, epoch: previous }, log).resume).toBe("reset");
+  expect(epochAfterLoss(log.epoch, 110)).not.toBe(log.epoch);
+});
+
+/** Events whose text is their number, padded so that all frames together have a size. */
+function run(firstSeq: number, lastSeq: number, bytes = 0): Committed {
+  const texts = Array.from({ length: lastSeq - firstSeq + 1 }, (_, index) => String(firstSeq + index));
+  return { logId: LOG_ID, firstSeq, lastSeq, frames: textFrames(texts.map((text) => text.padEnd(bytes / texts.length - 10))) };
+}
+
+/** A replay from a source with pages of two events. `story` has what it has asked of the source and written to the client. */
+function stage(afterSeq: number, changes: Partial<EventSource> = {}, drained: () => Promise<void> = async () => undefined) {
+  const story: string[] = [];
+  const log = { id: LOG_ID, committedSeq: 0 };
+  const source: EventSource = {
+    applyWal: async ({ logId }) => void story.push(logId === LOG_ID ? "apply" : "apply another"),
+    async events({ afterSeq, untilSeq }) {
+      const { frames, lastSeq } = run(afterSeq + 1, Math.min(afterSeq + 2, untilSeq));
+      story.push("read");
+      // Pages may be views of a larger buffer.
+      return { frames: Buffer.concat([Buffer.alloc(3), frames, Buffer.alloc(3)]).subarray(3, -3), count: lastSeq - afterSeq, lastSeq };
+    },
+    ...changes,
+  };
+  const write = (frames: Buffer, lastSeq: number) => void story.push(`${[...payloads(frames)].map(Number).join()} to ${lastSeq}`);
+  const replay = new Replay(source, { write, drained, synced: (seq) => void story.push(`synced ${seq}`) }, log, afterSeq);
+  return { replay, story, log };
+}
+
+test("a replay writes the missed events, the buffered ones that are new, synced, and then live ones", async () => {
+  const { replay, story } = stage(1);
+  for (const committed of [run(2, 3), run(4, 4), run(4, 6)]) replay.deliver(committed);
+  await replay.run(4);
+  for (const committed of [run(6, 6), run(7, 8)]) replay.deliver(committed);
+  expect(story).toEqual(["apply", "read", "2,3 to 3", "read", "4 to 4", "5,6 to 6", "synced 6", "7,8 to 8"]);
+});
+
+test("a client that has missed nothing is synced without reading the log", async () => {
+  const { replay, story } = stage(4);
+  await replay.run(4);
+  expect(story).toEqual(["synced 4"]);
+});
+
+test("the next page is read when the client has taken the last one, and not after it has left", async () => {
+  let taken = Promise.withResolvers<void>();
+  const { replay, story } = stage(0, {}, () => {
+    taken = Promise.withResolvers();
+    return taken.promise;
+  });
+  const running = replay.run(6);
+  await nextTick();
+  expect(story.splice(0)).toEqual(["apply", "read", "1,2 to 2"]);
+  taken.resolve();
+  await nextTick();
+  expect(story.splice(0)).toEqual(["read", "3,4 to 4"]);
+  replay.cancel();
+  replay.deliver(run(5, 7));
+  taken.resolve();
+  await running;
+  expect(story).toEqual([]);
+});
+
+test.each([
+  ["succeeds", async () => ({ ...run(1, 2), count: 2 })],
+  ["fails", () => Promise.reject(new Error("Deleted."))],
+])("a replay that is cancelled during a read that %s ends silently", async (_name, read) => {
+  const { replay, story } = stage(0, {
+    events() {
+      replay.cancel();
+      return read();
+    },
+  });
+  await replay.run(2);
+  expect(story).toEqual(["apply"]);
+});
+
+test("events that were removed are passed over, and a log that ends too early is an error", async () => {
+  const endingAt = (lastSeq: number) => stage(2, { events: async () => ({ frames: new Uint8Array(), count: 0, lastSeq }) });
+  const removed = endingAt(5);
+  await removed.replay.run(5);
+  expect(removed.story).toEqual(["apply", "synced 5"]);
+  const short = endingAt(2);
+  await expect(short.replay.run(5)).rejects.toThrow("ends at 2, before 5");
+  expect(short.story).toEqual(["apply"]);
+});
+
+test("a replay waits while the disk is full, and fails for any other error", async () => {
+  const failingOnce = (error: Error) => {
+    const errors = [error];
+    return stage(0, { applyWal: () => (errors.length > 0 ? Promise.reject(errors.pop()) : Promise.resolve()) });
+  };
+  for (const error of [new StorageError("corrupt", "No."), new Error("No.")]) {
+    await expect(failingOnce(error).replay.run(1)).rejects.toBe(error);
+  }
+  const { replay, story } = failingOnce(new StorageError("full", "No space."));
+  await replay.run(1);
+  expect(story).toEqual(["read", "1 to 1", "synced 1"]);
+});
+
+test.each([
+  [0, ["1 to 1", "2 to 2", "synced 2"]],
+  [1, ["apply", "read", "1,2 to 2", "synced 2"]],
+])("4 MiB of live events are buffered, and more are read from the log: %i beyond", async (excess, expected) => {
+  const { replay, story, log } = stage(0);
+  replay.deliver(run(1, 1, 2 * 2 ** 20));
+  replay.deliver(run(2, 2, 2 * 2 ** 20 + excess));
+  log.committedSeq = 2;
+  await replay.run(0);
+  expect(story).toEqual(expected);
+});
+
+test("after an overflow, live events are buffered again", async () => {
+  const { replay, story, log } = stage(0, {
+    async applyWal() {
+      log.committedSeq = 2;
+      replay.deliver(run(2, 2));
+    },
+  });
+  replay.deliver(run(1, 1, 4 * 2 ** 20 + 1));
+  log.committedSeq = 1;
+  await replay.run(0);
+  expect(story).toEqual(["read", "1 to 1", "2 to 2", "synced 2"]);
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import * as ws from "ws";
-import { frameAt, payloads, skipFrames, textFrame } from "./text-frame.ts";
+import { frameAt, payloads, skipFrames, textFrame, textFrames } from "./text-frame.ts";
 
 interface FrameReceiver {
   on(event: "message", listener: (data: Buffer) => void): void;
@@ -28,6 +28,8 @@ test.each([0, 1, 125, 126, 127, 65_535, 65_536, 65_537])("a payload of %i bytes 
   const text = "x".repeat(length);
   expect(received(textFrame(text))).toEqual([text]);
   expect([...payloads(textFrame(text))]).toEqual([text]);
+  expect(textFrame(text).length - length).toBe(length < 126 ? 2 : length < 65_536 ? 4 : 10);
+  expect(received(textFrames(["é", text, "😀"]))).toEqual(["é", text, "😀"]);
 });
 
 test("a sequence of frames is divided correctly, for any content", () => {
@@ -45,4 +47,12 @@ test("a sequence of frames is divided correctly, for any content", () => {
 test("a truncated frame throws an error", () => {
   const frame = textFrame("x".repeat(200));
   for (let length = 0; length < frame.length; length++) expect(() => frameAt(frame.subarray(0, length), 0)).toThrow(RangeError);
+});
+
+test("a frame has no lone surrogate", () => {
+  expect(received(textFrame(JSON.stringify("a\ud83d")))).toEqual(['"a\ufffd"']);
+});
+
+test("skipping more frames than there are leaves nothing", () => {
+  expect(skipFrames(textFrames(["a", "b"]), 3)).toHaveLength(0);
 });

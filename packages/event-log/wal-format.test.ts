@@ -63,6 +63,7 @@ test("a write-ahead log truncated at any byte yields its complete batches", () =
       }
       const decoded = decodeBatches(whole.subarray(0, length));
       expect(decoded.bytes).toBe(end);
+      expect(decoded.damaged).toBe(false);
       expect(decoded.sections).toHaveLength(count);
     }),
   );
@@ -77,4 +78,12 @@ test("a change of any byte of the body is detected", () => {
       expect(decodeBatches(bytes)).toEqual({ sections: [], bytes: 0, damaged: true });
     }),
   );
+});
+
+test("an empty batch at the end is intact, and the batches before a damaged one are kept", () => {
+  const { bytes } = encodeBatch([{ kind: SECTION.turn, tenantId: "acme", logId: crypto.randomUUID(), firstSeq: 0, texts: ["{}"] }]);
+  const before = { sections: [{ kind: SECTION.turn }] };
+  expect(decodeBatches(Buffer.concat([bytes, encodeSections([])]))).toMatchObject({ ...before, bytes: bytes.length + 8, damaged: false });
+  const changed = Buffer.concat([bytes.subarray(0, -1), Buffer.from("]")]);
+  expect(decodeBatches(Buffer.concat([bytes, changed, bytes]))).toMatchObject({ ...before, bytes: bytes.length, damaged: true });
 });

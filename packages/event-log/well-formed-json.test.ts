@@ -24,3 +24,7 @@ test("for any text, the result is the same as that of String.toWellFormed", () =
     }),
   );
 });
+
+test("the first and the last surrogates of both halves are replaced", () => {
+  for (const unit of ["\ud800", "\ud9ff", "\udbff", "\udc00", "\udfff"]) expect(wellFormedJson(JSON.stringify(unit))).toBe('"\ufffd"');
+});

@@ -139,6 +139,15 @@ test("a client that joins at any point of a burst gets every event once", async 
   const stranger = await gateway.connect(CAROL);
   expect(await joinRoom(stranger, "open", { afterSeq: 199, epoch: "another" })).toMatchObject({ resume: "reset" });
   expect(await roomEvents(stranger)).toHaveLength(200);
+  const follow = async (query: string, headers: Record<string, string> = {}) => {
+    const stream = await SseClient.open(`${gateway.url}/api/v1/rooms/open/events?${query}`, { authorization: `Bearer ${BOB}`, ...headers });
+    expect((await stream.next("room_synced")).data).toMatchObject({ roomId: "open", seq: 200 });
+    const ids = stream.heard.filter(({ type }) => type === "room_event").map(({ id }) => Number(id));
+    return [stream.heard[0]?.data["resume"], ids];
+  };
+  expect(await follow(`afterSeq=1&epoch=${epoch}&event=other,tick`, { "last-event-id": "198" })).toEqual(["continued", [199, 200]]);
+  expect(await follow("afterSeq=199")).toEqual(["continued", [200]]);
+  expect(await follow("afterSeq=199&epoch=another&event=other")).toEqual(["reset", []]);
 });
 
 test("events have a rate limit of their own, and those sent before a close arrive", async () => {
@@ -168,4 +177,20 @@ test("a connection that has entered a private room as an admin is closed when th
   await change("member");
   expect(await carol.closed).toMatchObject({ code: CLOSE_CODES.PERMISSIONS_CHANGED });
   await stream.ended;
+});
+
+test("a stream is in its room until its client leaves, and ends when the room is deleted", async () => {
+  const gateway = await start();
+  await gateway.create(BOB, { id: "brief", name: "Brief" });
+  await joinRoom(gateway.owner, "brief");
+  const follow = (token: string) => SseClient.open(`${gateway.url}/api/v1/rooms/brief/events`, { authorization: `Bearer ${token}` });
+  const [leaving, staying] = [await follow(CAROL), await follow(BOB)];
+  await Promise.all([leaving.next("room_synced"), staying.next("room_synced")]);
+  leaving.destroy();
+  await expect.poll(async () => (await gateway.call(BOB, "GET", "/brief/participants")).body["size"]).toBe(2);
+  await trigger(gateway.owner, "brief", "note", "\nevent: error\n");
+  await gateway.call(BOB, "DELETE", "/brief");
+  expect(await staying.ended).toEqual({ whole: true });
+  const types = staying.heard.map(({ type }) => type).filter((type) => type !== "room_presence");
+  expect(types).toEqual(["room_joined", "room_synced", "room_event", "room_deleted"]);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { EventPage } from "../../../generated/gateway/types.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 test("afterSeq of another epoch is ignored: the page starts at 1", async () => {
@@ -15,6 +16,12 @@ test("afterSeq of another epoch is ignored: the page starts at 1", async () => {
   expect(await firstSeq(`&afterSeq=2&epoch=${String(epoch)}`)).toBe(3);
   expect(await firstSeq("&afterSeq=2&epoch=another")).toBe(1);
   expect(await firstSeq("&epoch=another", { "last-event-id": "2" })).toBe(1);
+  expect(await firstSeq("&afterSeq=1", { "last-event-id": "3" })).toBe(4);
+  const page = async (query: string) =>
+    (await (await gateway.request("GET", `/api/v1/sessions/${sessionId}/events?${query}`)).json()) as EventPage;
+  const { nextCursor, lastSeq } = await page("limit=2");
+  expect(await firstSeq(`&afterSeq=1&epoch=another&cursor=${nextCursor}`)).toBe(3);
+  expect(await page(`limit=1&afterSeq=${lastSeq - 1}`)).toMatchObject({ items: [{ seq: lastSeq }], nextCursor: null, lastSeq, epoch });
 });
 
 test("the history names the newest event, from which a client reads on", async () => {

@@ -1,75 +1,20 @@
-import Database from "better-sqlite3";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
-import { SESSION_MIGRATIONS } from "../../core/storage/schema.ts";
 import { partsOf, type TextEvent, type TurnText, trackText } from "../state/turn-text.ts";
-import { countMessagesBefore, type Query, readHistoryAfter, readHistoryBefore } from "./history.ts";
+import {
+  countMessagesBefore,
+  readFirstPrompt,
+  readHistoryAfter,
+  readRewound,
+  readTurnDuration,
+  readTurnEnd,
+  readTurnId,
+  readTurnStartAt,
+  type TurnEnd,
+} from "./history.ts";
+import { call, complete, delta, failed, Log, started, stopped } from "./testing/test-log.ts";
 
-type Fields = Record<string, unknown> & { type: string; turnId: string };
-
-const SAID = new Set(["turn_started", "steered", "turn_complete", "turn_stopped", "turn_error"]);
-
-/** A session log in its own database. */
-class Log {
-  readonly query: Query;
-  /** Number of bytes of the rows that were read. */
-  read = 0;
-  readonly #database = new Database(":memory:");
-  #seq = 0;
-
-  constructor() {
-    onTestFinished(() => void this.#database.close());
-    for (const step of SESSION_MIGRATIONS) this.#database.exec(step);
-    this.query = async <Row>(sql: string, params: readonly unknown[]) => {
-      const rows = this.#database.prepare(sql).all(...params) as Row[];
-      this.read += JSON.stringify(rows).length;
-      return rows;
-    };
-  }
-
-  add(...events: Fields[]): void {
-    for (const event of events) {
-      const seq = ++this.#seq;
-      const json = JSON.stringify({ ...event, sessionId: "11111111-1111-4111-8111-111111111111", seq, ts: seq });
-      this.#database.prepare("INSERT INTO stored_events (seq, type, json) VALUES (?, ?, ?)").run(seq, event.type, json);
-      if (SAID.has(event.type)) this.#database.prepare("INSERT INTO said (seq) VALUES (?)").run(seq);
-    }
-  }
-
-  /** A turn with a short text. */
-  turn(turnId: string, text: string, answer: string): void {
-    this.add(started(turnId, text), complete(turnId, answer));
-  }
-
-  before(beforeSeq?: number, limit = 100) {
-    return readHistoryBefore(this.query, beforeSeq, limit);
-  }
-
-  /** All pages, newest first. */
-  async pages(limit = 100): Promise<HistoryMessage[][]> {
-    const pages: HistoryMessage[][] = [];
-    let before: number | undefined;
-    do {
-      const { messages, nextBeforeSeq } = await this.before(before, limit);
-      pages.push(messages);
-      before = nextBeforeSeq ?? undefined;
-    } while (before !== undefined);
-    return pages;
-  }
-}
-
-const started = (turnId: string, text: string): Fields => ({ type: "turn_started", turnId, text, userId: "ada" });
-const complete = (turnId: string, finalText: string): Fields => ({ type: "turn_complete", turnId, finalText, stopReason: "end_turn" });
-const failed = (turnId: string): Fields => ({ type: "turn_error", turnId, code: "AGENT_FAILED", message: "It crashed.", retryable: true });
-const delta = (turnId: string, text: string): Fields => ({ type: "text_delta", turnId, text });
-const call = (turnId: string, toolCallId: string, fields: object = {}): Fields => ({
-  type: "tool_call_start",
-  turnId,
-  toolCallId,
-  toolName: "run",
-  ...fields,
-});
 const sizeOf = (messages: readonly HistoryMessage[]) => messages.reduce((sum, one) => sum + Buffer.byteLength(JSON.stringify(one)), 0);
 
 test("an empty log has no messages", async () => {
@@ -257,4 +202,60 @@ test("of many failed turns, only those on the page are read", async () => {
   expect(sizeOf(messages)).toBeLessThanOrEqual(LIMITS.listBytes);
   expect(log.read).toBeLessThan(2 * LIMITS.listBytes);
   expect((await log.pages()).flat()).toHaveLength(40);
+});
+
+test("guidance is a message of the user, and a withdrawn turn is none", async () => {
+  const log = new Log();
+  log.add({ ...started("t0", "never"), withdrawn: true }, { ...stopped("t0"), withdrawn: true }, started("t1", "go"), call("t1", "a"));
+  log.add({ type: "steered", turnId: "t1", content: "faster" }, { ...complete("t1", "half"), stopReason: "max_tokens" });
+  const toolCalls = [{ toolCallId: "a", toolName: "run", status: "pending" }];
+  const messages = [
+    { seq: 3, ts: 3, turnId: "t1", role: "user", text: "go" },
+    { seq: 5, ts: 5, turnId: "t1", role: "user", text: "faster" },
+    { seq: 6, ts: 6, turnId: "t1", role: "agent", text: "half", stopReason: "max_tokens", toolCalls },
+  ];
+  expect(await log.before()).toStrictEqual({ messages, nextBeforeSeq: null });
+  expect((await log.before(undefined, 1)).messages).toEqual(messages.slice(2));
+  expect(await readHistoryAfter(log.query, 0, 100)).toEqual(messages);
+  expect(await readHistoryAfter(log.query, 3, 1)).toEqual(messages.slice(1, 2));
+});
+
+test("a tool call has its last title, and has failed if it has an error beside a result", async () => {
+  const log = new Log();
+  const about = (type: string, fields: object = {}) => ({ type, turnId: "t1", toolCallId: "a", ...fields });
+  log.add(started("t1", "go"), call("t1", "a", { title: "Z" }), about("tool_call_update", { title: "A" }));
+  log.add(about("tool_result"), about("tool_error"), complete("t1", ""));
+  expect((await log.before()).messages[1]?.toolCalls).toEqual([{ toolCallId: "a", toolName: "run", title: "A", status: "failed" }]);
+});
+
+/** Turns with each kind of end at 2-4, 6-8 and 9-10, one that was rewound at 11-13, and a running one from 14. */
+function logOfTurns(): Log {
+  const log = new Log();
+  log.add({ type: "session_state" }, started("t1", "first"), delta("t1", "a"), complete("t1", "a"), { type: "session_state" });
+  log.add(started("t2", "second"), { type: "steered", turnId: "t2", content: "faster" }, stopped("t2"), started("t3", ""), failed("t3"));
+  log.add(started("t4", ""), stopped("t4"), { type: "session_rewound", afterSeq: 10 }, started("t5", ""), delta("t5", "b"));
+  return log;
+}
+
+test("a turn runs from its start until before its end, unless it was rewound", async () => {
+  const { query } = logOfTurns();
+  const starts = await Promise.all(Array.from({ length: 15 }, (_, index) => readTurnStartAt(query, index + 1)));
+  expect(starts).toEqual([null, 2, 2, null, null, 6, 6, null, 9, null, null, null, null, 14, 14]);
+  expect(await readRewound(query)).toEqual([{ afterSeq: 10, untilSeq: 13 }]);
+  expect([await readFirstPrompt(query), await readFirstPrompt(new Log().query)]).toEqual(["first", ""]);
+});
+
+test("the end of a turn is found by its ID, also after a rewind", async () => {
+  const log = logOfTurns();
+  for (const turnId of ["t1", "t4"]) log.setState(turnId, "ended");
+  log.setState("t5", "running");
+  const ends = await Promise.all(["t1", "t2", "t3", "t4", "t5", "t6"].map((turnId) => readTurnEnd(log.query, turnId)));
+  expect(ends.map((end) => end?.seq ?? end)).toEqual([4, 8, 10, 12, null, null]);
+  expect([await readTurnId(log.query, "client-t4"), await readTurnId(log.query, "t4")]).toEqual(["t4", undefined]);
+});
+
+test("the duration of a turn counts from its own start, and is never negative", async () => {
+  const { query } = logOfTurns();
+  const duration = (seq: number, ts: number) => readTurnDuration(query, { seq, ts } as TurnEnd);
+  expect([await duration(8, 106), await duration(10, 109), await duration(8, 1)]).toEqual([100, 100, 0]);
 });

@@ -10,7 +10,7 @@ const SAID = new Set(["turn_started", "steered", "turn_complete", "turn_stopped"
 const usage = { inputTokens: 0, outputTokens: 0 };
 const options = [{ optionId: "yes", name: "Yes", kind: "allow_once" as const }];
 
-/** Two turns in which every kind of step is started, ended, and started again. */
+/** Turns in which every kind of step is started, ended, and started again. */
 const LOG: DurableEventBody[] = [
   { type: "turn_started", turnId: "t1", text: "go", userId: "ada" },
   { type: "tool_call_start", turnId: "t1", toolCallId: "a", toolName: "read" },
@@ -39,6 +39,18 @@ const LOG: DurableEventBody[] = [
   { type: "thinking.complete", turnId: "t2", text: "well" },
   { type: "tool_result", turnId: "t2", toolCallId: "b", output: null },
   { type: "turn_complete", turnId: "t2", finalText: "", stopReason: "end_turn", usage },
+  { type: "turn_started", turnId: "t3", text: "more", userId: "ada" },
+  { type: "tool_call", turnId: "t3", toolCallId: "z", toolName: "read", input: {} },
+  { type: "steered", turnId: "t3", content: "faster", userId: "ada" },
+  { type: "tool_call_start", turnId: "t3", toolCallId: "y", toolName: "run" },
+  { type: "tool_call_start", turnId: "t3", toolCallId: "x", toolName: "run" },
+  { type: "tool_call", turnId: "t3", toolCallId: "y", toolName: "run", input: {} },
+  { type: "terminal.stream", turnId: "t3", terminalId: "w", stream: "stdout", data: "." },
+  { type: "terminal.stream", turnId: "t3", terminalId: "v", stream: "stdout", data: "." },
+  { type: "terminal.stream", turnId: "t3", terminalId: "w", stream: "stdout", data: "." },
+  { type: "question_requested", turnId: "t3", requestId: "z", question: "Who?" },
+  { type: "tool_result", turnId: "t3", toolCallId: "z", output: null },
+  { type: "turn_error", turnId: "t3", code: "AGENT_FAILED", message: "It crashed.", retryable: true },
 ];
 
 test("for every prefix of a log, readOpenTurn returns the same as reading all events", async () => {

@@ -45,3 +45,30 @@ test("deferred events are committed although nothing follows, and delay no other
   await new Promise((resolve) => setImmediate(resolve));
   expect([log.committedSeq, other.committedSeq]).toEqual([2, 1]);
 });
+
+test("an event gets the next seq, has no lone surrogate, and adds to the size of its log", async () => {
+  const { commits, events } = openLogs();
+  const log = new SessionLog(events, "acme", "one", 4);
+  const appended = [log.append(EVENT), log.append({ type: "text_delta", turnId: "turn", text: "a\ud83d" })];
+  log.keepAnswer(null);
+  await events.flush();
+  const texts = commits.flat().flatMap((draft) => draft.texts);
+  expect(appended).toMatchObject([5, 6].map((seq) => ({ sessionId: "one", seq })));
+  expect(texts.map((json) => JSON.parse(json))).toMatchObject([appended[0], { ...appended[1], text: "a\ufffd" }]);
+  expect(log.size).toBe(texts.join("").length);
+});
+
+test("an answer is committed with its turn or its events, and a released log takes no turn", async () => {
+  const { commits, log } = openLogs();
+  const answer = { userId: "ada", key: "key", begunAt: 0, status: 202, headers: {}, body: "{}" };
+  await log.recordTurn(TURN, answer);
+  log.append(EVENT);
+  log.keepAnswer(answer);
+  await log.close();
+  await expect(log.recordTurn(TURN)).rejects.toMatchObject({ failure: "failed" });
+  const kept = { kind: SECTION.answer, texts: [JSON.stringify(answer)] };
+  expect(commits).toMatchObject([
+    [{ kind: SECTION.turn }, kept],
+    [{ kind: SECTION.events }, kept],
+  ]);
+});
