@@ -23,7 +23,8 @@ test.each([testIsolation().launcher, { kind: "command", words: COMMAND.split(" "
   async (launcher) => {
     const box = await testSandbox({ isolation: { launcher, limits: { ...testIsolation().limits, processes: 60 } } });
     const innocent = await box.start("cat");
-    await box.run("for i in $(seq 70); do (env -i setsid sleep 60 >/dev/null 2>&1 &); done");
+    // Each has left the process group before the shell exits, which kills that group.
+    await box.run("for i in $(seq 70); do env -i setsid sh -c 'sleep 600 >/dev/null 2>&1 &'; done");
     expect(await firstEvent(box)).toMatchObject({ resource: "processes", limit: 60, killed: "program", setting: "SANDBOX_PROCESSES" });
     innocent.stdin.write("alive");
     expect(String(await once(innocent.stdout, "data"))).toBe("alive");
