@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { MESSAGES } from "../../../generated/gateway/messages.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
-import { checkPermission } from "./authorize.ts";
-import type { Membership } from "./membership.ts";
+import { authorize, checkPermission, mayManageOwners, requirePermissionOrOwn, requireRecentSignIn } from "./authorize.ts";
+import { CredentialAccess, Member, type Membership } from "./membership.ts";
+import { keyWithout, memberWithout, outcomeOf, pass } from "./testing/access-checks.ts";
 
 test("messages accept a session ID in upper case, and replies have it in lower case", async () => {
   const gateway = await useGateway();
@@ -60,4 +62,32 @@ test("a request without a permission is rejected unless its rule is public, even
   expect(() => checkPermission({ ...MESSAGES.ping, isPublic: false }, {}, owner)).toThrow(forbidden);
   expect(() => checkPermission(MESSAGES.manage_members, { action: "list" }, owner)).not.toThrow();
   expect(() => checkPermission(MESSAGES.manage_members, { action: "unknown" }, owner)).toThrow(forbidden);
+});
+
+const OWNER = new Member("ada", "acme", "", "owner");
+
+test("a sign-in is recent up to the limit, or if its time is unknown, and an API key never is", async () => {
+  const signedIn = new CredentialAccess(OWNER, { signIn: { authenticatedAt: 5 } });
+  const check = (caller: Membership, age: number) => outcomeOf(() => requireRecentSignIn(caller, 5 + age));
+  expect(await check(signedIn, LIMITS.stepUpTime)).toBe("passed");
+  expect(await check(signedIn, LIMITS.stepUpTime + 1)).toMatch(/^STEP_UP_REQUIRED: .* 15 minutes/);
+  expect(await check(OWNER, LIMITS.stepUpTime + 1)).toBe("passed");
+  expect(await check(keyWithout(OWNER), 0)).toMatch(/^FORBIDDEN/);
+});
+
+test("a permission for own sessions takes the place of only its own counterpart", async () => {
+  const check = (caller: Membership) => outcomeOf(() => requirePermissionOrOwn(caller, "session:delete"));
+  for (const lacking of ["session:delete", "session:delete_own"] as const) expect(await check(memberWithout(lacking))).toBe("passed");
+  expect(await check(memberWithout("session:delete", "session:delete_own"))).toMatch(/^FORBIDDEN/);
+  expect(() => requirePermissionOrOwn(memberWithout("billing:read"), "billing:read")).toThrow("billing:read");
+});
+
+test("an owner's API key manages owners also without the permissions of later versions", () => {
+  const callers = [keyWithout(OWNER, "session:manage", "session:delete_own"), keyWithout(OWNER, "audit:read"), memberWithout()];
+  expect(callers.map(mayManageOwners)).toEqual([true, false, false]);
+});
+
+test("a caller without the permission does not learn whether a session exists", async () => {
+  const join = (caller: Membership) => outcomeOf(() => authorize(MESSAGES.join_session, { sessionId: "a" }, caller, { findFor: pass }));
+  expect([await join(memberWithout("session:read")), await join(OWNER)]).toEqual([expect.stringMatching(/^FORBIDDEN/), "passed"]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { includesEtag } from "./etag.ts";
+import { includesEtag, withoutStates } from "./etag.ts";
 
 test.each([
   ['"3"', true],
@@ -10,6 +10,8 @@ test.each([
   // With the suffixes that Apache and Caddy add when they compress.
   ['"3-gzip"', true],
   ['W/"3-br"', true],
+  ['"3-zstd"', true],
+  ['"3-deflate"', true],
   ['"4"', false],
   ['"33", "13"', false],
   ['"3-x"', false],
@@ -24,4 +26,8 @@ test("an ETag may contain commas, and end like a content coding", () => {
   expect(includesEtag('"a,b"', '"a,b"')).toBe(true);
   expect(includesEtag('"a", "b"', '"a,b"')).toBe(false);
   expect(includesEtag('"x-br"', '"x-br"')).toBe(true);
+});
+
+test("the state is removed from each ETag of a list", () => {
+  expect(withoutStates('"3.a.b", W/"4.c", "5"')).toBe('"3", W/"4", "5"');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { cleanFileName, contentDisposition, fileNameOf } from "./file-name.ts";
+import { cleanFileName, contentDisposition, fileNameOf, isWithoutFile } from "./file-name.ts";
 
 const given = (filename: string) => cleanFileName(fileNameOf(`form-data; name="file"; filename=${filename}`) ?? "none");
 
@@ -45,4 +45,18 @@ test("a download names its file for old and for new browsers, without a way to a
     "attachment; filename=\"a_b_c__'(1).txt\"; filename*=UTF-8''a%22b%5Cc%25%C3%A9%27%281%29.txt",
   );
   expect(contentDisposition("inline", cleanFileName("a\r\nSet-Cookie: b"))).not.toMatch(/[\r\n]/);
+});
+
+test("parameters are read in any case, and a name is cleaned of blanks, separators and half characters", () => {
+  expect(fileNameOf("form-data; FileName= a.txt ; name=file")).toBe("a.txt");
+  expect(["a/ ", " a\u2028b\u2029c ", "a\ud800", ".env"].map(cleanFileName)).toEqual(["a", "a b c", "a\ufffd", ".env"]);
+  expect(cleanFileName("a".repeat(256))).toBe("a".repeat(255));
+  expect(cleanFileName(`${"a".repeat(255)}.${"b".repeat(20)}`)).toBe(`${"a".repeat(234)}.${"b".repeat(20)}`);
+  expect(cleanFileName(`${"a".repeat(255)}.${"b".repeat(21)}`)).toBe("a".repeat(255));
+  expect(contentDisposition("inline", "a*")).toBe("inline; filename=\"a*\"; filename*=UTF-8''a%2A");
+});
+
+test("a part with an empty file name is a field in which no file was chosen", () => {
+  const names = ['""', "", "; name=a", '"a"', "a"];
+  expect(names.map((name) => isWithoutFile(`form-data; filename=${name}`))).toEqual([true, true, true, false, false]);
 });

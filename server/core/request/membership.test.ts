@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import { requirePermission } from "./authorize.ts";
 import { CredentialAccess, isSameCaller, Member } from "./membership.ts";
+import { isReader, maySee } from "./session-access.ts";
 
 const keyAccess = (...permissions: Permission[]) => ({ id: "k1", version: 1, permissions: new Set(permissions) });
 
@@ -29,5 +30,16 @@ test("callers are the same if member and API key are", () => {
   expect(isSameCaller(ada, signedIn)).toBe(true);
   expect(isSameCaller(ada, withKey)).toBe(false);
   expect(isSameCaller(null, ada)).toBe(false);
+  expect(isSameCaller(ada, new Member("bob", "acme", "", "member"))).toBe(false);
+  const sameAs = (id: string) => isSameCaller(withKey, new CredentialAccess(ada, { key: { ...keyAccess(), id } }));
+  expect([sameAs("k1"), sameAs("k2")]).toEqual([true, false]);
   expect([ada.actor, signedIn.actor, withKey.actor]).toEqual(["user:ada", "user:ada", "key:k1"]);
+});
+
+test("a private session is seen by its creator and its members, and any other by everybody", () => {
+  const seeing = (visibility: "private" | "tenant") =>
+    ["ada", "bob", "eve", undefined].map((userId) => maySee(userId, { createdBy: "ada", members: ["bob"], visibility }));
+  expect(seeing("private")).toEqual([true, true, false, false]);
+  expect(seeing("tenant")).toEqual([true, true, true, true]);
+  expect([maySee("eve", { createdBy: "ada" }), isReader([], "ada")]).toEqual([true, false]);
 });

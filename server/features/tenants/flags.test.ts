@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isOn } from "./flag-rules.ts";
+import { isOn, normalizeFlags } from "./flag-rules.ts";
 import { ADA, GIL, startWithOperator } from "./testing/test-tenants.ts";
 
 const TENANTS = Array.from({ length: 4000 }, (_, number) => `tenant-${number}`);
@@ -48,4 +48,16 @@ test("flags that contradict each other, or are based on an earlier version, chan
   const writes = await Promise.all([5, 6].map((percentage) => operator("PUT", "flags", { flags: [{ ...flag, percentage }] }, ifMatch)));
   expect(writes.map(({ status }) => status).sort()).toEqual([200, 409]);
   expect((await operator("GET", "flags")).body).toEqual(writes.find(({ status }) => status === 200)?.body);
+});
+
+test("flags are stored without empty fields and repeated tenants, and a tenant that is both on and off is named", () => {
+  const flags = [
+    { name: "b", percentage: 1, description: "", onFor: [], offFor: [] },
+    { name: "a", percentage: 1, description: "A", onFor: ["x", "x"], offFor: ["y", "y"] },
+  ];
+  expect(normalizeFlags(flags)).toEqual([
+    { name: "a", percentage: 1, description: "A", onFor: ["x"], offFor: ["y"] },
+    { name: "b", percentage: 1 },
+  ]);
+  expect(() => normalizeFlags([{ name: "a", percentage: 1, onFor: ["x"], offFor: ["x"] }])).toThrow();
 });

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { decode } from "./decode.ts";
+import { SMALL_JSON } from "../../core/util/sliced-json.ts";
+import { decode, decodeLarge } from "./decode.ts";
 
 const SESSION = "11111111-1111-4111-8111-111111111111";
 const bytes = (value: unknown) => Buffer.from(typeof value === "string" ? value : JSON.stringify(value));
@@ -107,4 +108,27 @@ test("JSON may have as many values as the limit says, and the error for one more
   const frame = (values: number) => bytes({ type: "ping", extra: Array(values - 3).fill(0), ref: "last" });
   expect(verdict(frame(LIMITS.jsonValues))).toBe("ping");
   expect(decode(frame(LIMITS.jsonValues + 1), false)).toMatchObject({ refusal: { code: "INVALID_JSON" }, ref: "last" });
+});
+
+test("an error repeats a ref and a type up to their limits, and a valid session ID", () => {
+  const echoed = (frame: Buffer) => ({ ...decode(frame, false), refusal: undefined });
+  const [ref, type] = ["💡".repeat(64), "x".repeat(64)];
+  expect(echoed(bytes({ type, ref, sessionId: SESSION }))).toEqual({ messageType: type, ref, sessionId: SESSION });
+  expect(echoed(bytes({ ref: "" }))).toEqual({});
+  expect(echoed(bytes('\uFEFF{"ref":"a"}'))).toEqual({ ref: "a" });
+  expect(echoed(bytes('{"ref":"\\ud800","type":"\\ud800"}'))).toEqual({});
+  expect(echoed(Buffer.from('{"ref":"\xff","type":"\xff"}', "latin1"))).toEqual({});
+});
+
+test.each([
+  ['{"type":"ping","a":["b",{"c":"d","e":"\\uDFFF"}]}', "half of a surrogate pair"],
+  ['{"type":"ping","a":"\\udbff"}', "half of a surrogate pair"],
+  ['{"type":"ping","a":"\xff"}', "not valid UTF-8"],
+  [nested(LIMITS.jsonDepth + 1), "nesting depth"],
+  ['{"type":"ping"', "not valid JSON"],
+  ["[]", "must be a JSON object"],
+])("a small and a large frame are rejected for the same reason: %#", async (text, reason) => {
+  const refusal = { refusal: { message: expect.stringContaining(reason) } };
+  expect(decode(Buffer.from(text, "latin1"), false)).toMatchObject(refusal);
+  expect(await decodeLarge(Buffer.from(text + " ".repeat(SMALL_JSON), "latin1"))).toMatchObject(refusal);
 });

@@ -3,12 +3,13 @@ import { connect, type Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
-import { type Claims, CredentialAccess, Member } from "../../../core/request/membership.ts";
+import { TenantGate } from "../../../core/platform/tenant-gate.ts";
+import { type Claims, CredentialAccess, Member, OperatorAccess } from "../../../core/request/membership.ts";
 import { SseClient } from "../../../test/fixtures/sse-client.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { RawClient } from "../../../transports/acp/testing/raw-client.ts";
 import type { TokenVerifier } from "../auth/authenticator.ts";
-import { ACCESS_ENDS, type AccessEnd, type AccessHolder, OpenAccess } from "./open-access.ts";
+import { ACCESS_ENDS, type AccessEnd, type AccessHolder, accessError, OpenAccess } from "./open-access.ts";
 
 /** Takes `tenant~user~session` for a token of that session. */
 const sessionVerifier: TokenVerifier = {
@@ -185,4 +186,47 @@ test("tokens of an ended session are rejected for as long as one can be valid, t
   expect(() => access.check(undefined)).not.toThrow();
   now = 11 * 60_000;
   expect(() => access.check("laptop")).not.toThrow();
+});
+
+test("an end is remembered for a minute and an ended session for longer, whatever ends after them", () => {
+  let now = 0;
+  const access = new OpenAccess(() => now);
+  const [eve, ada] = ["eve", "ada"].map((userId) => new Member(userId, "acme", "", "member")) as [Member, Member];
+  access.end((membership) => membership === eve, ACCESS_ENDS.removed);
+  access.endOpen((membership) => membership === ada, ACCESS_ENDS.removed);
+  access.endSession("laptop");
+  const endsAt = (time: number) => {
+    now = time;
+    access.end(() => false, ACCESS_ENDS.changed);
+    return [eve, ada].map((membership) => {
+      const holder = new Holder();
+      access.hold(holder, { membership, expiresAt: null });
+      return holder.end;
+    });
+  };
+  expect([...endsAt(59_999), ...endsAt(60_000)]).toEqual([ACCESS_ENDS.removed, null, null, null]);
+  now = 11 * 60_000 - 1;
+  access.endSession("phone");
+  expect(() => access.check("laptop")).toThrow("The session was ended.");
+});
+
+test("a closed tenant loses what is open and what is opened later, except for operators", () => {
+  const gate = new TenantGate();
+  const access = new OpenAccess(() => 0, gate);
+  const ada = new Member("ada", "acme", "", "owner");
+  const [open, operator, neighbour, late] = [new Holder(), new Holder(), new Holder(), new Holder()];
+  access.hold(open, { membership: ada, expiresAt: null });
+  access.hold(operator, { membership: new OperatorAccess(ada, {}), expiresAt: null });
+  access.hold(neighbour, { membership: new Member("ada", "globex", "", "owner"), expiresAt: null });
+  gate.set("acme", "purging");
+  access.endClosedTenants();
+  access.hold(late, { membership: ada, expiresAt: null });
+  const codes = [open, operator, neighbour, late].map(({ end }) => end && accessError(end).code);
+  expect([codes, access.size]).toEqual([["TENANT_ARCHIVED", null, null, "TENANT_ARCHIVED"], 2]);
+});
+
+test("a request whose credential has ended is unauthenticated, and one whose role has changed is forbidden", () => {
+  const { expired, keyRevoked, removed, changed } = ACCESS_ENDS;
+  const codes = [expired, keyRevoked, removed, changed].map((end) => accessError(end).code);
+  expect(codes).toEqual(["AUTH_FAILED", "AUTH_FAILED", "FORBIDDEN", "FORBIDDEN"]);
 });

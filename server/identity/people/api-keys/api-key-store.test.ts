@@ -30,4 +30,11 @@ test("a member who is removed while a key is made for them has none when they re
   await store.insert("acme", KEY, 1, BY_GATEWAY);
   expect(await store.read("acme", KEY.id)).toMatchObject(KEY);
   await expect(store.insert("acme", { ...KEY, id: "k3v9x2pb" }, 1, BY_GATEWAY)).rejects.toMatchObject({ failure: "condition" });
+  const outdated = { ...KEY, number: 1, version: 0 };
+  const changes = [
+    () => store.update("acme", outdated, { name: "Late", permissions: [], allowedAddresses: [], expiresAt: null }, BY_GATEWAY),
+    () => store.rotate("acme", outdated, "late", null, BY_GATEWAY),
+    () => store.delete("acme", outdated, BY_GATEWAY),
+  ];
+  for (const change of changes) await expect(change()).rejects.toMatchObject({ failure: "condition" });
 });

@@ -1,6 +1,7 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { stub } from "../../../core/request/testing/access-checks.ts";
 import { AttemptLimiter } from "./attempt-limiter.ts";
 
 const MAX_ATTEMPTS = LIMITS.authenticationAttempts;
@@ -96,4 +97,29 @@ test("whatever comes in whatever order, never more faults count within a window 
     }),
     { numRuns: 50 },
   );
+});
+
+test("failures count on other gateways from their beginning, and at most 50 in a second are shared", async () => {
+  const wall = vi.spyOn(Date, "now").mockReturnValue(50_000);
+  let now = 0;
+  const [publish, subscribe] = [vi.fn(), vi.fn()];
+  const [here, there] = [new AttemptLimiter(() => now, stub({ publish, subscribe })), new AttemptLimiter(() => 7, stub({ subscribe }))];
+  const fail = (limiter: AttemptLimiter, address: string) =>
+    limiter
+      .hear(
+        address,
+        () => Promise.reject(WRONG),
+        () => true,
+      )
+      .catch((error: unknown) => error);
+  for (let count = 0; count < MAX_ATTEMPTS; count++) await fail(here, "a");
+  wall.mockReturnValue(50_300);
+  for (const [, failure] of publish.mock.calls) subscribe.mock.lastCall?.[1](failure);
+  expect(await fail(there, "a")).toMatchObject({ data: { retryAfterMs: LIMITS.authenticationWindow - 300 } });
+  now = 999;
+  for (let count = 0; count < 50; count++) await fail(here, `b${count}`);
+  expect(publish).toHaveBeenCalledTimes(50);
+  now = 1000;
+  await fail(here, "c");
+  expect(publish).toHaveBeenCalledTimes(51);
 });

@@ -2,6 +2,7 @@ import { mkdir, rmdir, writeFile } from "node:fs/promises";
 import { afterEach, expect, test, vi } from "vitest";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { ALONE } from "../../../core/util/gateways.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { audienceFile, readAudiences } from "./audience-file.ts";
 import { AudienceGuard, type AudienceGuardOptions } from "./audience-guard.ts";
@@ -63,6 +64,7 @@ test.each<[string, string[], string[], string[]]>([
     ["https://x.auth0.com/userinfo"],
   ],
   ["none", [], [], ["payroll"]],
+  ["Keycloak's broker and management among them", ["accounts", "broker", "realm-management"], ["accounts"], ["broker", "realm-management"]],
 ])("of a first token with %s, what every application has decides only where there is nothing else", async (_name, first, good, bad) => {
   const { guard } = await openGuard(await temporaryFolder());
   expect([await enter(guard, ...first), await enter(guard, ...good), await enter(guard, ...bad)]).toEqual(["in", "in", "AUTH_FAILED"]);
@@ -108,4 +110,17 @@ test("each issuer has its own audience, and keeps it while another one is config
   expect(await enter(await at(ISSUER), "gateway")).toBe("in");
   expect(await enter(await at("https://other.example"), "payroll")).toBe("in");
   expect(await enter(await at(ISSUER.slice(0, -1)), "payroll")).toBe("AUTH_FAILED");
+});
+
+test("a gateway of a cluster demands the audience that another one has stored, and logs rejections with pauses", async () => {
+  const dataDir = await temporaryFolder();
+  let now = 0;
+  const { guard, lines } = await openGuard(dataDir, { gateways: { ...ALONE, isCluster: true }, clock: () => now });
+  await enter((await openGuard(dataDir)).guard, "gateway");
+  const warnings: number[] = [];
+  for (now of [0, 29_999, 30_000]) {
+    expect(await enter(guard, "payroll")).toBe("AUTH_FAILED");
+    warnings.push(lines.filter(({ expected }) => expected !== undefined).length);
+  }
+  expect([warnings, await enter(guard, "gateway")]).toEqual([[1, 1, 2], "in"]);
 });

@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { makeKey, TestIssuer } from "../../../test/fixtures/test-issuer.ts";
+import { IssuerKeys } from "./issuer-keys.ts";
 import { testVerifier } from "./testing/test-verifier.ts";
 
 const ANY = { AUTH_AUDIENCE: "*" };
@@ -79,4 +80,25 @@ test("while the issuer is down people stay in by the keys that are known, for a 
   await expect(verifier.check()).rejects.toThrow("503");
   vi.advanceTimersByTime(24 * 60 * MINUTE_MS);
   await expect(verifier.verify(await issuer.token({ sub: "eve" }), "a")).rejects.toMatchObject({ code: "UPSTREAM_TIMEOUT" });
+});
+
+test("keys are fetched on first use and when they are old; after a failure they serve for a day, with pauses between the attempts", async () => {
+  const issuer = await TestIssuer.start();
+  let now = 0;
+  const jwksUrl = `${issuer.url}/.well-known/jwks.json`;
+  const keys = new IssuerKeys({ issuer: issuer.url, jwksUrl, onProblem: () => undefined, clock: () => now });
+  const find = async (header: { kid?: string } = {}) => keys.find({ alg: "ES256", ...header }, { payload: "", signature: "" });
+  const fetchesAt = async (...times: number[]) => {
+    const counts: number[] = [];
+    for (now of times) counts.push(await find().then(() => issuer.fetches));
+    return counts;
+  };
+  await keys.prepare();
+  expect(await fetchesAt(0, 10 * MINUTE_MS - 1, 10 * MINUTE_MS)).toEqual([2, 2, 3]);
+  issuer.answer = { status: 503, body: "" };
+  expect(await fetchesAt(20 * MINUTE_MS, 20.5 * MINUTE_MS - 1, 20.5 * MINUTE_MS)).toEqual([4, 4, 5]);
+  await expect(find({ kid: "unknown" })).rejects.toMatchObject({ code: "ERR_JWKS_NO_MATCHING_KEY" });
+  expect(await fetchesAt((24 * 60 + 10) * MINUTE_MS - 1)).toEqual([6]);
+  now += 1;
+  await expect(find()).rejects.toThrow("503");
 });

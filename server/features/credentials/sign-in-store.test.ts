@@ -1,0 +1,77 @@
+import { mkdir, readdir, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test, vi } from "vitest";
+import { stub } from "../../core/request/testing/access-checks.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { signInSecrets } from "./sign-in-secrets.ts";
+import { agentsSignedInForAll, SignInStore } from "./sign-in-store.ts";
+import { StoredSignIns } from "./stored-sign-ins.ts";
+
+const BOB = { tenantId: "acme", userId: "bob" };
+const FILES = new Map([["home/token", Buffer.from("word\n")]]);
+
+async function open() {
+  const [layout, clock] = [new Layout(await temporaryFolder()), { now: 10 }];
+  return { layout, clock, store: new SignInStore(layout, () => clock.now) };
+}
+
+test("the newest complete sign-in counts, and a new one replaces only those of its agent, also if the clock is behind", async () => {
+  const { layout, store } = await open();
+  expect(agentsSignedInForAll(layout)).toEqual([]);
+  for (const name of ["a@9", "a@10", "a@11.new", "b@1", "c@1.new"]) await mkdir(join(layout.signIns, name), { recursive: true });
+  expect(await store.list(null)).toMatchObject([{ agentType: "b" }, { agentType: "a", signedInAt: 10 }]);
+  expect([(await store.find(null, "a"))?.signedInAt, await store.find(BOB, "a")]).toEqual([10, null]);
+  await store.write(null, "a", FILES);
+  expect(await store.delete(null, "c")).toBe(false);
+  expect((await readdir(layout.signIns)).sort()).toEqual(["a@12", "b@1"]);
+  const modes = ["a@12/home", "a@12/home/token"].map(async (path) => (await stat(join(layout.signIns, path))).mode & 0o777);
+  expect(await Promise.all(modes)).toEqual([0o700, 0o600]);
+  expect([await store.delete(null, "b"), agentsSignedInForAll(layout)]).toEqual([true, ["a"]]);
+});
+
+test("changes of sign-ins are recorded and reach agents, and a removal deletes only those up to its time", async () => {
+  const { store, clock } = await open();
+  const recorded: string[] = [];
+  const record = (place: string, [entry]: Statement[]) => recorded.push(`${place} ${entry?.params[1]}`);
+  const onChange = vi.fn();
+  const signIns = new StoredSignIns(
+    stub({
+      store,
+      onChange,
+      storage: { transact: ({ tenantId }: { tenantId: string }, statements: Statement[]) => record(tenantId, statements) },
+      platform: { transact: (statements: Statement[]) => record("platform", statements) },
+      isMember: async ({ userId }: typeof BOB) => userId === "bob",
+      now: () => clock.now,
+    }),
+  );
+  for (const owner of [null, BOB]) {
+    const change = { owner, agentType: "a", origin: BY_GATEWAY };
+    await signIns.recordStart(change);
+    await signIns.keep(change, FILES);
+    await signIns.signOut(change);
+    await expect(signIns.signOut(change)).rejects.toMatchObject({ code: "NOT_FOUND" });
+  }
+  await expect(signIns.keep({ owner: { ...BOB, userId: "eve" }, agentType: "a", origin: BY_GATEWAY }, FILES)).rejects.toThrow("no longer");
+  expect(recorded).toEqual([
+    ...["sign_in_started", "signed_in", "signed_out"].map((type) => `platform agent.${type}`),
+    ...["started", "created", "deleted"].map((type) => `acme personal_sign_in.${type}`),
+  ]);
+  await store.write(BOB, "before", FILES);
+  clock.now = 11;
+  await store.write(BOB, "after", FILES);
+  await signIns.removalJob.run({ userId: "bob", removedAt: 10 }, stub({ tenantId: "acme" }));
+  expect(await signIns.list(BOB)).toMatchObject([{ agentType: "after" }]);
+  expect(onChange.mock.calls).toEqual([...[null, null, BOB, BOB].map((owner) => [owner, ["a"]]), [BOB]]);
+});
+
+test("the secrets of a sign-in are files with one word, and fields with the name of a token, key or secret", async () => {
+  const { layout, store } = await open();
+  const fields = { refresh_token: "a", oauth: { primaryApiKey: "b", clientSecret: "c", access: "d", refresh: "e" } };
+  const json = JSON.stringify({ ...fields, token_type: "Bearer", lastRefresh: "today", accessed: "today", key: 1 });
+  await store.write(null, "a", new Map([...FILES, ["auth.json", Buffer.from(json)], ["note", Buffer.from("two words")]]));
+  expect((await signInSecrets(join(layout.signIns, "a@10"))).sort()).toEqual([..."abcde", "word"]);
+  expect(await signInSecrets(join(layout.signIns, "missing"))).toEqual([]);
+});
