@@ -1,13 +1,22 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
+import { createLogger } from "../../core/observability/logger.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import type { SessionRecord } from "../session-record.ts";
 import { type Checkpoint, decodeCheckpoint, EMPTY_TREE, encodeCheckpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
-import { restoreCheckpoint } from "./restore-checkpoint.ts";
-import { takeCheckpoint } from "./take-checkpoint.ts";
+import { Checkpoints } from "./checkpoints.ts";
+import { type GitPlace, GitSandboxes } from "./git-sandboxes.ts";
+import { type Restore, restoreCheckpoint } from "./restore-checkpoint.ts";
+import { storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
 
 const NAMES = { GIT_AUTHOR_NAME: "A", GIT_AUTHOR_EMAIL: "a@example.com", GIT_COMMITTER_NAME: "A", GIT_COMMITTER_EMAIL: "a@example.com" };
 const FIRST = "git init -qb main; mkdir d; echo a > a; echo b > d/b; echo .env > .gitignore; git add -A; git commit -qm first";
@@ -15,7 +24,7 @@ const STATE = `git status --porcelain=v2 --branch -uall; git ls-files -s
   find . -name .git -prune -o -type l -printf '%p -> %l\\n' -o -type f -printf '%p %m ' -exec cksum {} ';' | sort`;
 
 async function repository(script: string) {
-  const root = mkdtempSync(join(tmpdir(), "checkpoints-"));
+  const root = realpathSync(mkdtempSync(join(tmpdir(), "checkpoints-")));
   onTestFinished(() => rmSync(root, { recursive: true, force: true }));
   const workspace = join(root, "workspace");
   mkdirSync(workspace);
@@ -23,8 +32,8 @@ async function repository(script: string) {
   const sh = (command: string) => execFileSync("sh", ["-ec", command], { cwd: workspace, env, encoding: "latin1", stdio: "pipe" });
   sh(script);
   const store = await CheckpointStore.open(join(root, "store"), null);
-  const common = () => ({
-    place: { sandbox: new NoSandbox(), workspace, scratch: mkdtempSync(join(root, "scratch-")), mirror: null, isIsolated: false },
+  const common = (place: Partial<GitPlace>) => ({
+    place: { sandbox: new NoSandbox(), workspace, scratch: mkdtempSync(join(root, "scratch-")), mirror: null, isIsolated: false, ...place },
     store,
     signal: new AbortController().signal,
   });
@@ -32,8 +41,10 @@ async function repository(script: string) {
     root,
     sh,
     store,
-    take: (previous: Checkpoint | null = null) => takeCheckpoint({ ...common(), previous, refreshesIndex: false, onRead() {} }),
-    restore: (checkpoint: Checkpoint) => restoreCheckpoint({ ...common(), checkpoint, isInPlace: false }),
+    take: (previous: Checkpoint | null = null, place: Partial<GitPlace> = {}) =>
+      takeCheckpoint({ ...common(place), previous, refreshesIndex: false, onRead() {} }),
+    restore: (checkpoint: Checkpoint, options: Partial<Restore> = {}, place: Partial<GitPlace> = {}) =>
+      restoreCheckpoint({ ...common(place), checkpoint, isInPlace: false, ...options }),
   };
 }
 
@@ -95,6 +106,7 @@ test.for([
   await restore(checkpoint);
   expect(sh(STATE)).toBe(before);
   expect((await take(checkpoint)).id).toBe(checkpoint.id);
+  expect(sh("cat .git/MERGE_MODE")).toBe("no-ff");
   expect(sh("git commit -qa --no-edit; git rev-parse HEAD^@")).toBe(parents);
 });
 
@@ -158,6 +170,8 @@ test("a submodule is reported while it has uncommitted changes, also in its own 
     ["git add new", true],
     ["git commit -qm new", false],
     ["echo x >> in/a", true],
+    ["rm -rf in; mkdir in", false],
+    ['echo junk > "$(git rev-parse --git-path index)"', true],
   ] as const) {
     sh(`cd 'é s'; ${change}`);
     expect((await take()).skipped, change).toEqual(isReported ? [{ path: "é s", reason: "submodule" }] : []);
@@ -177,4 +191,241 @@ test("a damaged repository is not replaced if the store cannot supply the checkp
     cd ../workspace; echo junk > .git/index`);
   await expect(restore(checkpoint)).rejects.toThrow("The checkpoint is incomplete.");
   expect(sh("git branch --list other")).toContain("other");
+});
+
+test("a restore ends each unfinished operation and removes locks, without setting the repository aside", async () => {
+  const { sh, take, restore } = await repository(`${FIRST}; git config user.name Kept`);
+  const checkpoint = await take();
+  const before = sh("ls .git .git/refs/heads; cat .git/config");
+  sh(`cd .git; touch AUTO_MERGE CHERRY_PICK_HEAD MERGE_AUTOSTASH MERGE_HEAD MERGE_MODE MERGE_MSG MERGE_RR REBASE_HEAD REVERT_HEAD SQUASH_MSG
+    mkdir rebase-apply rebase-merge sequencer; touch index.lock HEAD.lock packed-refs.lock commondir refs/heads/main.lock; echo junk > index`);
+  expect(await restore(checkpoint)).toBeNull();
+  expect(sh("ls .git .git/refs/heads; cat .git/config")).toBe(before);
+  await expect(restore({ ...checkpoint, branch: "no name" })).rejects.toThrow("no name");
+  expect(sh("ls .git")).not.toContain("damaged");
+});
+
+test("a restore keeps the files and folders that it is asked to, and ignored ones", async () => {
+  const { sh, take, restore } = await repository(`${FIRST}; echo local > .git/info/exclude; touch local global`);
+  const place = { ignoreRules: "global\n" };
+  const checkpoint = await take(null, place);
+  expect(checkpoint.tree).toBe(checkpoint.index);
+  sh("mkdir -p k/in k2; touch k/in/x k2/x é other .env; echo mine > a");
+  await restore(checkpoint, { kept: ["k", "é", "a"] }, place);
+  expect(sh("cat a; rm é; LC_ALL=C ls -A; ls k/in")).toBe("mine\n.env\n.git\n.gitignore\na\nd\nglobal\nk\nlocal\nx\n");
+});
+
+test("the repository of a user keeps its locks, its index and its lender, and is never replaced", async () => {
+  const { sh, take, restore } = await repository(FIRST);
+  const checkpoint = await take();
+  const inPlace = () => restore(checkpoint, { isInPlace: true });
+  sh("echo new > a; touch .git/index.lock .git/objects/info/alternates");
+  await expect(inPlace()).rejects.toThrow("File exists");
+  sh("rm .git/index.lock; mv .git/index ..; echo junk > .git/index");
+  await expect(inPlace()).rejects.toThrow("Git has failed");
+  expect(sh("cat a .git/index; mv ../index .git")).toBe("new\njunk\n");
+  expect(await inPlace()).toBeNull();
+  expect(sh("cat a .git/objects/info/alternates")).toBe("a\n");
+  expect((await take()).id).toBe(checkpoint.id);
+});
+
+test("a clone borrows from its mirror, also after a restore, and its clean checkout equals a checkpoint", async () => {
+  const { root, sh, take, restore } = await repository(`${FIRST}; git clone -q --bare . ../mirror`);
+  const mirror = join(root, "mirror");
+  const store = await CheckpointStore.open(join(root, "store"), mirror);
+  const head = sh("git rev-parse HEAD").trim();
+  const checkpoint = await storeCheckout(store, { head, branch: "main" }, new AbortController().signal);
+  expect(await store.read(checkpoint.id)).toEqual(checkpoint);
+  sh("rm -rf .git a");
+  await restore(checkpoint, {}, { mirror });
+  expect(sh("cat a .git/objects/info/alternates")).toBe("a\n../../../mirror/objects\n");
+  expect(sh("git count-objects -v")).toContain("in-pack: 2\n");
+  sh(`git -C ../store update-ref -d refs/checkpoints/${checkpoint.id}`);
+  expect(await store.read((await take(null, { mirror })).id)).toEqual(checkpoint);
+  await expect(take(null, { mirror: join(root, "store") })).rejects.toThrow("borrows objects");
+  expect(await take(checkpoint, { isIsolated: true })).toEqual(checkpoint);
+  sh("mv ../mirror ../away");
+  await expect(restore(checkpoint)).rejects.toThrow("The checkpoint is incomplete.");
+  expect(sh("cat .git/objects/info/alternates")).toContain("mirror");
+});
+
+test("a tracked file that has become a pipe counts as deleted, and a HEAD that cannot be stored is explained", async () => {
+  const { sh, take, store } = await repository(`${FIRST}; rm a; mkfifo a; echo ${"1".repeat(40)} > .git/MERGE_HEAD`);
+  const checkpoint = await take();
+  expect(await store.changedPaths(checkpoint.index, checkpoint.tree, new AbortController().signal)).toEqual(["a"]);
+  expect(checkpoint).not.toHaveProperty("merging");
+  for (const [head, reason] of Object.entries({
+    "ref: refs/heads/.invalid": "reftable",
+    junk: "no valid HEAD",
+    ["a".repeat(64)]: "SHA-256",
+  })) {
+    sh(`echo ${head} > .git/HEAD`);
+    await expect(take()).rejects.toThrow(reason);
+  }
+});
+
+test("the content of LFS pointers is stored if it has its hash, and is given to a new repository", async () => {
+  const [good = "", forged = "", unused = ""] = ["good", "forged", "unused"].map((text) => createHash("sha256").update(text).digest("hex"));
+  const folderOf = (hash: string) => `.git/lfs/objects/${hash.slice(0, 2)}/${hash.slice(2, 4)}`;
+  const content = (hash: string, text: string) => `mkdir -p ${folderOf(hash)}; printf ${text} > ${folderOf(hash)}/${hash}`;
+  const pointer = (hash: string) => `printf 'version https://git-lfs.github.com/spec/v1\\noid sha256:${hash}\\nsize 4\\n' > ${hash}.bin`;
+  const script = [FIRST, content(good, "good"), content(forged, "other"), content(unused, "unused"), pointer(good), pointer(forged)];
+  const { sh, take, restore } = await repository(script.join("; "));
+  const checkpoint = await take();
+  expect(sh("ls ../store/objects/lfs")).toBe(`${good}\n`);
+  sh(content(good, "kept"));
+  await restore(checkpoint);
+  expect(sh(`cat ${folderOf(good)}/*; ls .git/lfs`)).toBe("keptobjects\n");
+  sh("rm -rf .git");
+  await restore(checkpoint);
+  expect(sh(`cat ${folderOf(good)}/*; ls .git/lfs`)).toBe("gooddiminuendo\nobjects\n");
+});
+
+test("a store takes commits with harmless flaws, but no incomplete pack, and loses nothing when it combines 64 packs", async () => {
+  const { sh, take, store } = await repository(FIRST);
+  const { signal } = new AbortController();
+  const commitWith = (tree: string) =>
+    sh(
+      `printf 'tree ${tree}\\nauthor A <a> 1 +00000\\ncommitter A <a> 1 +0000\\n\\nOld\\n' | git hash-object -w --literally -t commit --stdin`,
+    ).trim();
+  async function* packOf(id: string) {
+    yield Buffer.from(sh(`echo ${id} | git pack-objects -q --stdout`), "latin1");
+  }
+  const checkpoint = await take();
+  const flawed = commitWith(checkpoint.tree);
+  await store.receive(packOf(flawed), []);
+  await expect(store.receive(packOf(commitWith("1".repeat(40))), [])).rejects.toThrow("cannot be stored");
+  const loose = () => sh("ls ../store/refs/checkpoints || true");
+  sh("cd ../store; for n in $(seq 61); do : > objects/pack/$n.pack; done; touch packed-refs.lock");
+  await store.compact(signal);
+  expect(loose()).toBe(`${checkpoint.id}\n`);
+  sh("touch ../store/objects/pack/62.pack");
+  await store.compact(signal);
+  expect([loose(), sh("ls ../store/objects/pack | grep -c idx")]).toEqual(["", "1\n"]);
+  expect([await store.read(checkpoint.id), await store.git.text(["cat-file", "-t", flawed])]).toEqual([checkpoint, "commit"]);
+
+  const names = Array.from({ length: LIMITS.changedPathsBytes / 128 + 1 }, (_, index) => String(index).padStart(127, "0"));
+  const input = names.map((name) => `100644 blob ${"1".repeat(40)}\t${name}\n`).join("");
+  const tree = await store.git.text(["mktree", "--missing"], { input });
+  expect(await store.changedPaths(EMPTY_TREE, tree, signal)).toEqual(names.slice(0, -1));
+});
+
+/** Returns the checkpoints of a session whose workspace a script prepares. */
+async function sessionWith(script: string, isInPlace = false) {
+  const { root, sh } = await repository(script);
+  // The folder of the session is `root`.
+  const layout = Object.defineProperty(new Layout(root), "sessions", { value: join(root, "..") });
+  const id = root.slice(root.lastIndexOf("/") + 1);
+  const record: SessionRecord = stub({ id, source: null, repository: null, inPlaceFolder: isInPlace ? join(root, "workspace") : null });
+  const database = new Database(":memory:");
+  database.exec("CREATE TABLE events (seq INTEGER PRIMARY KEY, type TEXT, json TEXT)");
+  const query = async (_database: unknown, sql: string, params: string[]) => database.prepare(sql).all(...params);
+  const log = createLogger("silent");
+  const sandboxes = new GitSandboxes({ layout, policy: { isolationOf: () => undefined }, log });
+  const checkpoints = new Checkpoints({ storage: stub({ layout, query, applyWal: async () => undefined }), sandboxes, log });
+  const events: object[] = [];
+  const session = {
+    record,
+    deletion: null as object | null,
+    state: { active: null as object | null },
+    log: { lastSeq: 1, whenCommitted: async () => undefined },
+    isBusy: false,
+    runningRequests: 0,
+    append(added: readonly { type: string }[]) {
+      for (const event of added) database.prepare("INSERT INTO events (type, json) VALUES (?, ?)").run(event.type, JSON.stringify(event));
+      events.push(...added);
+    },
+  };
+  onTestFinished(async () => {
+    await checkpoints.stop(stub(session));
+    database.close();
+  });
+  const { signal } = new AbortController();
+  return {
+    sh,
+    session,
+    checkpoints,
+    /** Returns the events since the last call. */
+    appended: () => events.splice(0),
+    take: () => checkpoints.take("acme", stub(session)),
+    before: (startedBy = "user", loaded = session) =>
+      checkpoints.beforeTurn("acme", stub(loaded), stub({ turnId: "turn", startedBy }), signal),
+    after: (loaded = session) => checkpoints.afterTurn("acme", stub(loaded), signal),
+  };
+}
+
+const ACTIVE = { turn: { turnId: "turn" } };
+
+test("a checkpoint is announced around each turn, with the paths that the turn has changed, and otherwise only if it is new", async () => {
+  const { sh, session, checkpoints, appended, take, before, after } = await sessionWith(FIRST);
+  const heard: string[] = [];
+  checkpoints.onTaken((_tenantId, _session, { id }) => heard.push(id));
+  const taking = take();
+  expect(session.runningRequests).toBe(1);
+  const first = await taking;
+  const created = { type: "checkpoint.created", checkpoint: first?.id, tree: first?.tree, head: first?.head, branch: "main" };
+  await take();
+  await after();
+  expect([appended(), heard, session.runningRequests]).toEqual([[{ ...created, moment: "other" }], [first?.id], 0]);
+  session.append([{ type: "session_rewound" }]);
+  await take();
+  expect(before("agent")).toBeNull();
+  expect(appended().slice(1)).toEqual([
+    { ...created, moment: "other" },
+    { ...created, moment: "before_turn", turnId: "turn" },
+  ]);
+
+  const changed = () => appended().map((event) => ("changedPaths" in event ? event.changedPaths : null));
+  sh("echo idle > a");
+  await take();
+  session.state.active = ACTIVE;
+  sh("echo before > a");
+  await before();
+  await take();
+  sh("echo during > d/b");
+  await take();
+  await after();
+  expect(changed()).toEqual([null, null, ["d/b"], null]);
+
+  const reloaded = { ...session };
+  expect(before("agent", reloaded)).toBeNull();
+  sh("git checkout -q --detach; touch new; for n in $(seq 21); do truncate -s 101M huge$n; done");
+  await after(reloaded);
+  const [last, ...more] = appended();
+  expect([last, more]).toMatchObject([{ moment: "after_turn", turnId: "turn", changedPaths: ["new"] }, []]);
+  expect(last).toHaveProperty("skipped.length", LIMITS.rewindPaths);
+  expect(last).not.toHaveProperty("branch");
+});
+
+test("a checkpoint that fails is reported, unless it was stopped, its session is deleted, or there is no repository", async () => {
+  const { sh, session, checkpoints, appended, take, before, after } = await sessionWith("touch .git");
+  session.state.active = ACTIVE;
+  expect([await take(), before(), await after(), appended()]).toEqual([null, null, undefined, []]);
+  sh("rm .git; mkdir .git");
+  await Promise.all([before(), checkpoints.stop(stub(session))]);
+  expect(appended()).toEqual([]);
+  await before();
+  expect(appended()).toEqual([{ type: "checkpoint.failed", turnId: "turn", message: expect.stringContaining("no valid HEAD") }]);
+  await expect(checkpoints.take("acme", stub(session), AbortSignal.abort())).rejects.toThrow("Taking the checkpoint was stopped.");
+  await expect(checkpoints.restore("acme", session.record, EMPTY_TREE)).rejects.toThrow("The checkpoint is not stored.");
+  session.deletion = {};
+  await after();
+  expect(appended()).toEqual([]);
+  await expect(checkpoints.storeOf("acme", session.record)).rejects.toMatchObject({ code: "SESSION_NOT_FOUND" });
+});
+
+test.for([false, true])("the index is written only while nobody else can be using it (in place: %s)", async (isInPlace) => {
+  const { sh, session, checkpoints, take, before, after } = await sessionWith(`${FIRST}; touch -t 200101010000 a .git/index`, isInPlace);
+  const index = () => sh("cksum .git/index");
+  const stale = index();
+  Object.assign(session, { isBusy: true, state: { active: ACTIVE } });
+  const checkpoint = await take();
+  await after();
+  expect(index()).toBe(stale);
+  await before();
+  expect(index() === stale).toBe(isInPlace);
+  sh("touch kept extra .git/index.lock");
+  const restored = checkpoints.restore("acme", session.record, checkpoint?.id ?? "", undefined, ["kept"]);
+  await (isInPlace ? expect(restored).rejects.toThrow("File exists") : restored);
+  expect(sh("ls")).toBe(isInPlace ? "a\nd\nextra\nkept\n" : "a\nd\nkept\n");
 });

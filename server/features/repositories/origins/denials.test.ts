@@ -1,13 +1,14 @@
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
+import { GitError } from "../../../sessions/git/git.ts";
 import { GitServer } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { GitProxy } from "./git-proxy.ts";
 import type { Origin } from "./origin.ts";
 import { packetLine } from "./ref-updates.ts";
-import { type Remote, Remotes } from "./remotes.ts";
+import { type Remote, Remotes, type RemotesOptions } from "./remotes.ts";
 
 /** A path below a repository, and the body of a POST. */
 type GitCall = readonly [suffix: string, body?: string];
@@ -30,7 +31,7 @@ async function answering(body: object = {}, status = 200, headers = {}): Promise
 }
 
 /** The tenant has the repositories `acme/shop` and `acme/library` at a server. */
-async function prepared(server: GitServer) {
+async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}) {
   const [origin, library] = ["shop", "library"].map(
     (name): Origin => stub({ tenantId: "acme", id: name, name, kind: "git", location: `${server.url}/acme/${name}.git` }),
   ) as [Origin, Origin];
@@ -48,6 +49,7 @@ async function prepared(server: GitServer) {
     refresh: async () => undefined,
     owns: () => true,
     onPush: async (_tenantId, _sessionId, updates) => pushes.push(...updates.map(({ ref }) => ref)),
+    ...options,
   });
   onTestFinished(() => remotes.close());
   const forSession = (fields: object = {}) =>
@@ -140,4 +142,107 @@ test("a transfer of Git LFS keeps its method and address, and takes the login to
   }
   expect(server.arrived).toEqual([{ path: "/object", authorization: LOGIN }]);
   expect(storage.arrived).toEqual(["/object", "/moved"].map((path) => ({ path, authorization: undefined })));
+});
+
+const [FETCH_REFS, PUSH_REFS]: [GitCall, GitCall] = [["info/refs?service=git-upload-pack"], ["info/refs?service=git-receive-pack"]];
+
+test.each([401, 403, 404])("a request without a body that the server answers with %i is repeated with the next token", async (status) => {
+  const nextToken = vi.fn<RemotesOptions["origins"]["nextToken"]>(async (_origin, { retries }) => (retries === 0 ? "next" : null));
+  const origins = { current: async (given: Origin) => given, token: async () => "token", nextToken };
+  const { forSession, send } = await prepared(await answering({}, status), { origins: stub(origins) });
+  const remote = await forSession();
+  expect(await send(remote, PUSH_REFS)).toMatchObject({ status: Math.max(status, 403), logins: [LOGIN, `Basic ${btoa("oauth2:next")}`] });
+  expect((await send(remote, ["git-upload-pack", "0000"])).logins).toEqual([LOGIN]);
+  expect(nextToken.mock.calls.map(([, rejected]) => rejected)).toEqual([
+    { status, retries: 0, isPush: true, token: "token" },
+    { status, retries: 1, isPush: true, token: "next" },
+    { status, retries: 0, isPush: false, token: "token" },
+  ]);
+});
+
+test("a redirect is not followed, but its address is shown", async () => {
+  const server = await answering({}, 301, { location: "/acme/new.git/info/refs?service=git-upload-pack" });
+  const { forSession, send } = await prepared(server);
+  const text = `The repository has moved to ${server.url}/acme/new.git. Use its new URL.\n`;
+  expect(await send(await forSession(), FETCH_REFS)).toEqual({ status: 502, text, logins: [LOGIN] });
+});
+
+test("only harmless headers pass in both directions, and a push must not be compressed", async () => {
+  const server = await answering();
+  server.intercept = ({ headers }, response) =>
+    Boolean(response.writeHead(200, { "set-cookie": "a=b", "cache-control": "no-cache" }).end(JSON.stringify(headers)));
+  const { gitProxy, secrets } = await (await prepared(server)).forSession();
+  const url = `http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/acme/shop.git`;
+  const response = await fetch(`${url}/${FETCH_REFS[0]}`, { headers: { cookie: "a=b", "git-protocol": "version=2" } });
+  const arrived = (await response.json()) as Record<string, string>;
+  expect([arrived["cookie"], arrived["git-protocol"]]).toEqual([undefined, "version=2"]);
+  expect(["set-cookie", "cache-control"].map((name) => response.headers.get(name))).toEqual([null, "no-cache"]);
+  const compressed = await fetch(`${url}/git-receive-pack`, { method: "POST", body: "0000", headers: { "content-encoding": "gzip" } });
+  expect(compressed.status).toBe(415);
+});
+
+test("a session of the integration owns the branches that it creates, and access follows the origin and the owner", async () => {
+  const server = await answering();
+  const add = vi.fn(async () => undefined);
+  let isOwned = true;
+  const { origin, remotes, send } = await prepared(server, { branches: { add }, owns: () => isOwned });
+  const location = `${server.url}/acme/shop`;
+  const remote = await remotes.forSession(
+    { ...origin, id: null, kind: "github", location },
+    { id: "older", source: null, restrictions: null },
+  );
+  const [suffix, body] = push("refs/heads/a/b", "refs/tags/v1");
+  await send(remote, [suffix, `${packetLine(`${"2".repeat(40)} ${"1".repeat(40)} refs/heads/theirs`)}${body}`]);
+  expect(add.mock.calls).toEqual([["older", ["a/b"]]]);
+  for (const [kind, path] of [
+    ["gitlab", "shop.git"],
+    ["git", "shop"],
+  ] as const) {
+    const failing = remotes.forGateway({ ...origin, kind, location }, async ({ gitProxy, secrets }) => {
+      const proxied = `http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/acme/shop`;
+      await fetch(`${proxied}/${FETCH_REFS[0]}`);
+      throw new GitError(`No ${proxied}`);
+    });
+    await expect(failing).rejects.toEqual(new GitError(`No ${location}`));
+    expect(server.arrived.splice(0)).toMatchObject([{ path: `/acme/${path}/info/refs` }]);
+  }
+  isOwned = false;
+  expect(await send(remote, FETCH_REFS)).toEqual(denied("has ended"));
+});
+
+test("a transfer of Git LFS has the headers that the server names, and follows five redirects of a download", async () => {
+  const server = await answering();
+  const action = (path: string, header = {}) => ({ href: server.url + path, header });
+  const offered = [
+    { authenticated: true, actions: { download: action("/5"), other: action("/0") } },
+    { actions: { download: action("/1", { Authorization: "own" }), upload: action("/1"), verify: action("/0") } },
+    { actions: { download: action("/6") } },
+    { actions: { download: action("/failing") } },
+    { oid: "1", size: 2, error: { code: 404 } },
+  ];
+  server.intercept = ({ url = "" }, response) => {
+    const left = Number(url.slice(1));
+    if (left > 0) response.writeHead(307, { location: `/${left - 1}` });
+    else if (url === "/failing") response.writeHead(400);
+    return Boolean(response.end(JSON.stringify({ objects: offered })));
+  };
+  const { forSession, send } = await prepared(server);
+  const remote = await forSession();
+  const { objects } = JSON.parse((await send(remote, batch("download"))).text);
+  const transfer = async (index: number, name = "download", method = "GET") => {
+    const { status } = await fetch(objects[index].actions[name].href, { method });
+    return [status, ...server.arrived.splice(0).map(({ authorization }) => authorization)];
+  };
+  expect(Object.keys(objects[0].actions)).toEqual(["download"]);
+  expect(objects[4]).toEqual({ ...offered[4], authenticated: true });
+  expect(await transfer(0)).toEqual([200, ...Array(6).fill(undefined)]);
+  expect(await transfer(1)).toEqual([200, "own", "own"]);
+  expect(await transfer(1, "upload", "PUT")).toEqual([502, LOGIN]);
+  expect(await transfer(1, "verify", "POST")).toEqual([200, LOGIN]);
+  expect(await transfer(2)).toEqual([502, ...Array(6).fill(LOGIN)]);
+  expect(await transfer(3)).toEqual([502, LOGIN]);
+  const [suffix] = batch();
+  expect((await send(remote, [suffix, "junk"])).status).toBe(422);
+  expect((await send(remote, [suffix, "{}".padEnd(4 * 1024 * 1024)])).status).toBe(200);
+  expect((await send(remote, [suffix, "{}".padEnd(4 * 1024 * 1024 + 1)])).status).toBe(413);
 });

@@ -1,7 +1,18 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { gitEnvironment, gitHostOf, urlAtServer } from "./git-address.ts";
+import { stub } from "../../../core/request/testing/access-checks.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import {
+  basicAuthorization,
+  gitEnvironment,
+  gitHostOf,
+  isSameRepository,
+  repositoryAt,
+  serverLocation,
+  urlAtServer,
+} from "./git-address.ts";
+import { readOnlyGit } from "./read-only-git.ts";
 
 const PROXY = "http://127.0.0.1:4000/git/key";
 
@@ -20,6 +31,7 @@ test.each([
   ["ssh://git@github.com/acme/website", `${PROXY}/acme/website`],
   ["https://github.com/globex/website", "https://github.com/globex/website"],
   ["https://github.com/acme/website-docs", "https://github.com/acme/website-docs"],
+  ["https://github.com/acme/website_old", "https://github.com/acme/website_old"],
   ["https://example.com/acme/website", "https://example.com/acme/website"],
 ])("git finds %s at %s", async (url, expected) => {
   const environment = gitEnvironment(PROXY, "https://github.com/acme/website.git");
@@ -31,6 +43,8 @@ test("a submodule is at the server of its repository in any form of URL, and no 
   const at = (url: string) => urlAtServer("https://git.example:8443/acme/shop.git", url);
   const own = [
     "../lib.git",
+    "./../lib.git",
+    "git@GIT.example:/acme/lib.git",
     "https://git.example:8443/acme/lib.git/",
     "gitea@git.example:acme/lib.git",
     "ssh://git@git.example:2222/acme/lib.git",
@@ -46,4 +60,51 @@ test("a submodule is at the server of its repository in any form of URL, and no 
     "ext::sh",
   ];
   expect(other.map(at)).toEqual(other.map(() => null));
+});
+
+test("a location is stored without needless slashes, if it has as many parts as its kind needs and nothing else", () => {
+  const host = "https://git.example";
+  expect(serverLocation("github", `${host}//acme/shop.git/`)).toBe(`${host}/acme/shop.git`);
+  expect(serverLocation("git", `${host}/shop`)).toBe(`${host}/shop`);
+  for (const kind of ["git", "gitlab", "gitea"] as const) expect(serverLocation(kind, `${host}/a/b/c`)).toBe(`${host}/a/b/c`);
+  const paths = [
+    ["git", ""],
+    ["github", "a"],
+    ["gitlab", "a"],
+    ["gitea", "a"],
+    ["github", "a/b/c"],
+    ["git", "a?b"],
+    ["git", "a#b"],
+    ["gitlab", "a/b/-/tree"],
+  ] as const;
+  for (const [kind, path] of paths) expect(() => serverLocation(kind, `${host}/${path}`), `${kind} ${path}`).toThrow("URL of a repository");
+  for (const login of ["ada", ":pw"])
+    expect(() => serverLocation("git", `https://${login}@git.example/a`)).toThrow("user name or password");
+  expect(() => serverLocation("git", "ftp://git.example/a")).toThrow("must be an HTTPS URL.");
+  for (const ssh of [" git@git.example:a/b", "ssh://git@git.example:22/a/b"])
+    expect(() => serverLocation("git", ssh)).toThrow(`Use ${host}/a/b,`);
+});
+
+test("the kind of a server decides on the case of names and on the user of a token", () => {
+  const kinds = ["git", "folder", "github", "gitlab", "gitea"] as const;
+  expect(kinds.filter((kind) => isSameRepository({ kind, location: "a/Shop.git" }, "A/shop"))).toEqual(["github", "gitlab", "gitea"]);
+  const logins = [basicAuthorization("github", "pw"), basicAuthorization("gitlab", "pw"), basicAuthorization("github", "ada:pw")];
+  expect(logins).toEqual(["x-access-token:pw", "oauth2:pw", "ada:pw"].map((login) => `Basic ${btoa(login)}`));
+  expect(repositoryAt("https://git.example/root/acme/my.github.io.git/")).toEqual({ owner: "acme", name: "my.github.io" });
+});
+
+test("in a read-only session, pushes to the origin reach the proxy, and all others lead nowhere", async () => {
+  const environment = gitEnvironment(PROXY, "https://git.example/acme/shop.git");
+  const provided = (restrictions: object | null) => readOnlyGit(stub({ session: { restrictions } }), stub({ environment }));
+  expect([await provided(null), await provided({ hosts: [] })]).toEqual([{}, {}]);
+  const others = ["https://git.example/acme/other", "http://a.example/b", "ssh://a.example/b", "git://a.example/b", "git@a.example:b"];
+  const remotes = ["https://git.example/acme/shop.git", "https://git.example/acme/shop-docs", ...others]
+    .map((url, index) => `[remote "r${index}"]\nurl = ${url}\n`)
+    .join("");
+  const env = { ...process.env, ...(await provided({ git: "read" })).environment };
+  const script = 'git init -q --template=; echo "$1" >> .git/config; git remote -v';
+  const { stdout } = await promisify(execFile)("sh", ["-ec", script, "sh", remotes], { cwd: await temporaryFolder(), env });
+  expect(stdout).toContain(`r0\t${PROXY}/acme/shop.git (fetch)\nr0\t${PROXY}/acme/shop.git (push)\n`);
+  expect(stdout).toContain(`r1\t${PROXY}/acme/shop-docs (push)\n`);
+  expect(stdout.match(/\tthis-session-is-read-only::\S+ \(push\)/g)).toHaveLength(others.length);
 });

@@ -1,6 +1,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
+import { GitError } from "../../../sessions/git/git.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { GitProxy, type Grant } from "./git-proxy.ts";
 
@@ -58,9 +61,31 @@ test("a port that another program has taken, or a damaged file, gives a new addr
   const other = await start().open("session", grant());
   expect(other.url).not.toBe(url);
   expect(await statusOf(other.url)).toBe(200);
-  for (const text of ["", "{", '{"port": 70000, "secret": "x"}', '{"port": 1.5, "secret": ""}', "null"]) {
+  for (const text of [
+    "",
+    "{",
+    '{"port": 70000, "secret": "x"}',
+    '{"port": 1.5, "secret": ""}',
+    "null",
+    '{"port": 65536, "secret": "x"}',
+    '{"port": 0, "secret": "x"}',
+  ]) {
     await writeFile(file, text);
     expect(await statusOf((await start().open("session", grant())).url)).toBe(200);
     expect(JSON.parse(await readFile(file, "utf8"))).toEqual({ port: expect.any(Number), secret: expect.stringMatching(/.{40}/) });
   }
+});
+
+test("a failure is a text for git and a JSON object for Git LFS", async () => {
+  const proxy = (await prepared()).start();
+  const answerTo = async (error: Error, accept = "*/*") => {
+    const { url } = await proxy.open("session", { isValid: () => true, answer: () => Promise.reject(error) });
+    const response = await fetch(`${url}/a/info/refs?service=git-upload-pack`, { headers: { accept } });
+    return `${response.status} ${response.headers.get("content-type")} ${await response.text()}`;
+  };
+  expect(await answerTo(new GitError("Why."))).toBe("502 text/plain; charset=utf-8 Why.\n");
+  const lfs = "application/vnd.git-lfs+json";
+  expect(await answerTo(new GatewayError("INVALID_STATE", "Why."), lfs)).toBe(`502 ${lfs} {"message":"Why."}`);
+  expect(await answerTo(new HostNotPermittedError("host", true))).toContain("INTEGRATION_NETWORKS");
+  expect(await answerTo(new Error("No /var/lib/secret/file"))).toMatch(/cannot be reached: No (?!.*secret)/);
 });

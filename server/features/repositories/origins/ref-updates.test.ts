@@ -1,5 +1,7 @@
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { packetLine, pushCommandsOf } from "./ref-updates.ts";
+import { packetLine, pushCommandsOf, readPush, rejectionReport } from "./ref-updates.ts";
 
 const [NONE, OLD, NEW] = ["0", "a", "b"].map((digit) => digit.repeat(40));
 const push = (...lines: string[]) => Buffer.concat([...lines.map(packetLine), Buffer.from("0000")]);
@@ -20,4 +22,23 @@ test("a push with anything but plain commands is rejected", () => {
   for (const bytes of [Buffer.from("no commands"), Buffer.from("0001"), push("push-cert\0"), push(`${OLD} ${NEW} HEAD`)]) {
     expect(() => pushCommandsOf(bytes)).toThrow("cannot read this push");
   }
+});
+
+test("a push is read across its pieces and passed on whole, unless its commands break off or exceed a mebibyte", async () => {
+  const bytes = Buffer.concat([push(`${"0".repeat(39)}1 ${NEW} refs/heads/a`), Buffer.from("PACK")]);
+  const { updates, body } = await readPush(Readable.from([...bytes].map((byte) => Buffer.of(byte))));
+  expect([updates[0]?.isCreation, await buffer(Readable.from(body))]).toEqual([false, bytes]);
+  await expect(readPush(Readable.from([bytes.subarray(0, 50)]))).rejects.toThrow("cannot read this push");
+  const lines = (count: number) => push(...Array<string>(count).fill(`${OLD} ${NEW} refs/`.padEnd(1020, "x")));
+  expect(pushCommandsOf(lines(1023))?.updates).toHaveLength(1023);
+  expect(() => pushCommandsOf(lines(1024))).toThrow("cannot read this push");
+});
+
+test("a rejection names each ref, in parts of a side band if git has asked for one", () => {
+  const updates = ["refs/a", "refs/b"].map((ref) => ({ ref, commit: "", isCreation: false }));
+  const reason = "x".repeat(600);
+  const plain = rejectionReport({ updates, capabilities: [] }, reason);
+  expect(plain).toEqual(push("unpack ok\n", `ng refs/a ${reason}\n`, `ng refs/b ${reason}\n`));
+  const parts = [plain.subarray(0, 995), plain.subarray(995)].map((part) => `\x01${part}`);
+  expect(rejectionReport({ updates, capabilities: ["side-band-64k"] }, reason)).toEqual(push(...parts));
 });

@@ -157,3 +157,18 @@ test("a repository above the size limit leaves no mirror", async () => {
   expect(await mirrors.status(origin)).toMatchObject({ state: "failed" });
   expect(await readdir(join(origin.mirror, ".."))).toEqual([]);
 });
+
+test("a mirror follows new, moved and deleted branches and tags, and HEAD also to a branch without commits", async () => {
+  const folder = await createRepository();
+  const { origin, mirrors, shell } = await prepared("folder", folder);
+  const refs = "git for-each-ref; git symbolic-ref HEAD";
+  const run = (cwd: string, script: string) => shell({ url: "", environment: {}, secrets: [] }, `cd ${cwd}; ${script}`);
+  await run(folder, "git branch a; git branch gone; git tag v1; git checkout -q --detach; git commit -qm x --allow-empty");
+  await mirrors.ready(origin);
+  expect(await mirrors.defaultBranch(origin)).toBe("main");
+  for (const change of ["git tag -f v1; git checkout -q a", "git branch -D gone", "git checkout -q --orphan unborn"]) {
+    const expected = await run(folder, `(${change}) >/dev/null 2>&1; ${refs}`);
+    await mirrors.refresh(origin);
+    expect(await run(origin.mirror, refs), change).toBe(expected);
+  }
+});

@@ -1,0 +1,294 @@
+import { expect, test, vi } from "vitest";
+import type { SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import { LaterError } from "../../../core/jobs/job.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { memberWithout, outcomeOf, stub } from "../../../core/request/testing/access-checks.ts";
+import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
+import { Layout } from "../../../core/storage/layout.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
+import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { CheckoutsOperations } from "./checkouts-operations.ts";
+import type { CodeHost, HostedPullRequest } from "./hosts/code-host.ts";
+import { readAgain, withChecks } from "./pull-request-state.ts";
+import { watch, watchJob } from "./pull-request-watch.ts";
+import { PullRequests } from "./pull-requests.ts";
+import { PullRequestsOperations } from "./pull-requests-operations.ts";
+import type { Pushed, PushRequest } from "./push/pusher.ts";
+import { unattendedProposals } from "./unattended-proposals.ts";
+
+const [OLD, NEW] = ["a".repeat(40), "b".repeat(40)];
+const FIELDS = { number: 1, url: "url", title: "Title", state: "open", draft: false, head: "own", base: "main", commit: OLD } as const;
+const KNOWN: SessionPullRequest = { ...FIELDS, checks: [{ name: "test", state: "passed" }] };
+const hosted = (change: Partial<HostedPullRequest> = {}): HostedPullRequest => ({
+  ...FIELDS,
+  body: "",
+  author: "",
+  createdAt: "",
+  ...change,
+});
+const OF_GITHUB = { source: null, repository: { owner: "acme", name: "shop", ref: "main" } };
+
+/** Returns the service for a session, at a host that has these pull requests. */
+function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/missing") {
+  const record = {
+    id: "id",
+    source: { ref: "main" },
+    repository: null,
+    inPlaceFolder: null,
+    archived: false,
+    pullRequest: null,
+    ...fields,
+  };
+  const [events, statements]: [{ type: string }[], Statement[]] = [[], []];
+  const log = { whenPersisted: async () => undefined, assertNotStalled: vi.fn() };
+  const session = { record, log, deletion: null as object | null, append: (added: { type: string }[]) => events.push(...added) };
+  const host = {
+    openFor: async (head) => open.filter((each) => each.head === head),
+    read: async () => open[0] ?? hosted(),
+    create: async (head, given) => hosted({ number: 9, head, ...given }),
+    update: vi.fn<CodeHost["update"]>(async (current, given) => ({ ...current, ...given })),
+    checks: async () => [],
+  } satisfies CodeHost;
+  const push = vi.fn(async (_request: PushRequest): Promise<Pushed> => ({ branch: "own", previous: OLD }));
+  const world = { now: 0, origin: { tenantId: "acme", kind: "gitea" } as object | null };
+  const storage = { layout: new Layout(root), transact: async (_database: unknown, given: Statement[]) => statements.push(...given) };
+  const service = new PullRequests({
+    storage: stub(storage),
+    setFields: async (_tenantId, _sessionId, changed) => void Object.assign(record, changed),
+    origins: stub({ ofSession: async () => world.origin }),
+    hosts: stub({ of: async () => host }),
+    pusher: stub({ push }),
+    devMode: false,
+    now: () => world.now,
+  });
+  const call = { session, membership: { tenantId: "acme", userId: "ada" }, origin: BY_GATEWAY, http: { closed: AbortSignal.abort() } };
+  /** Returns the types of the events, jobs and journal entries since the last call. */
+  const effects = () => [...events.splice(0), ...statements.splice(0).map(({ notification }) => notification)].map((each) => each?.type);
+  return { service, storage, session, host, push, world, call, events, statements, effects };
+}
+
+test.each([
+  ["is archived", { archived: true }, "SESSION_ARCHIVED"],
+  ["is being cloned", { source: { state: "cloning" } }, "still being cloned"],
+  ["works in place", { inPlaceFolder: "/project" }, "Push from there"],
+  ["has no origin", { origin: null }, "without a repository"],
+  ["has a folder outside of development mode", { origin: { kind: "folder" } }, "only in development mode"],
+  ["is deleted", { deletion: {} }, "SESSION_NOT_FOUND"],
+])("a session that %s pushes nothing", async (_name, state, reason) => {
+  const { service, session, world, call, push } = prepared(state);
+  for (const target of [session, world]) Object.assign(target, state);
+  expect(await outcomeOf(() => service.push({ commit: NEW }, stub(call)))).toContain(reason);
+  expect(await outcomeOf(() => service.propose({ commit: NEW, title: "Title" }, stub(call)))).toContain(reason);
+  expect([push.mock.calls, service.isBusy("id")]).toEqual([[], false]);
+});
+
+test("a push is reported, and gives its commit only to the open pull request of its branch", async () => {
+  const { service, session, call, push, events, effects } = prepared({ pullRequest: KNOWN });
+  push.mockImplementationOnce(async () => {
+    expect([service.isBusy("id"), service.isBusy("other")]).toEqual([true, false]);
+    return { branch: "own", previous: OLD };
+  });
+  expect(await service.push({ commit: NEW, replaces: OLD }, stub(call))).toEqual({ commit: NEW, branch: "own" });
+  expect(push.mock.lastCall?.[0]).toMatchObject({ commit: NEW, replaces: OLD, preferred: null, signal: call.http.closed });
+  expect(events[0]).toEqual({ type: "commit.delivered", commit: NEW, how: "push", branch: "own", userId: "ada" });
+  expect(session.record.pullRequest).toEqual({ ...KNOWN, commit: NEW, checks: [] });
+  expect(effects()).toEqual(["commit.delivered", "pull_request.updated", "job.due", "job.added"]);
+  for (const [change, commit] of [
+    [{ state: "closed" }, NEW],
+    [{ head: "other" }, NEW],
+    [{}, OLD],
+  ] as const) {
+    const other = prepared({ pullRequest: { ...KNOWN, ...change } });
+    await other.service.push({ commit }, stub({ ...call, session: other.session, isAutomatic: true }));
+    expect([other.effects(), other.push.mock.lastCall?.[0].signal.aborted]).toEqual([["commit.delivered"], false]);
+  }
+});
+
+test("a session that is deleted during its push gets no event", async () => {
+  const { service, session, call, push, effects } = prepared();
+  push.mockImplementationOnce(async () => {
+    session.deletion = {};
+    return { branch: "own", previous: OLD };
+  });
+  await expect(service.push({ commit: NEW }, stub(call))).rejects.toMatchObject({ code: "SESSION_NOT_FOUND" });
+  expect(effects()).toEqual([]);
+});
+
+test("for a minute after a push, the replaced commit that a host reports does not count", async () => {
+  const { service, session, world, call } = prepared({ pullRequest: KNOWN });
+  await service.push({ commit: NEW }, stub(call));
+  world.now = 59_999;
+  expect((await service.refresh("acme", stub(session))).commit).toBe(NEW);
+  world.now = 60_000;
+  expect((await service.refresh("acme", stub(session))).commit).toBe(OLD);
+});
+
+test("reading a pull request stores only a change, and watches it only while it is open and its session is not archived", async () => {
+  const effectsOf = async (fields: object, change: Partial<HostedPullRequest> = {}) => {
+    const { service, session, effects } = prepared({ pullRequest: { ...KNOWN, checks: [] }, ...fields }, [hosted(change)]);
+    await service.refresh("acme", stub(session));
+    return effects();
+  };
+  expect(await effectsOf({})).toEqual(["job.added"]);
+  expect(await effectsOf({ archived: true })).toEqual([]);
+  expect(await effectsOf({}, { state: "merged" })).toEqual(["pull_request.updated"]);
+  await expect(effectsOf({ pullRequest: null })).rejects.toMatchObject({ code: "NOT_FOUND" });
+});
+
+test("a proposal changes only the fields that it names, and is recorded", async () => {
+  const current = hosted({ body: "Why", draft: true, base: "next" });
+  const { service, storage, call, host, push, statements, effects } = prepared({ pullRequest: { ...KNOWN, base: "next" } }, [current]);
+  const propose = (fields: object) => service.propose({ commit: OLD, title: "Title", ...fields }, stub(call));
+  expect(await propose({})).toMatchObject({ hosted: current, isNew: false });
+  expect([host.update.mock.calls, push.mock.lastCall?.[0].base, effects()]).toEqual([[], "next", ["pull_request.updated", "job.added"]]);
+  const changed = { title: "Other", body: "", draft: false, base: "main" };
+  expect((await propose({ ...changed, commit: NEW })).hosted).toEqual({ ...current, ...changed });
+  expect(effects().slice(0, 4)).toEqual(["commit.delivered", "pull_request.updated", "job.due", "job.added"]);
+  await new PullRequestsOperations(service, stub(storage)).propose(stub({ body: { commit: NEW, title: "Title" } }), stub(call));
+  const data = JSON.stringify({ number: 1, commit: NEW, head: "own", base: "next", isNew: false });
+  expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed", subject: "sessions/id", data });
+});
+
+test("a proposal updates the pull request for its base, else the known one, else the first", async () => {
+  const open = ["one", "two", "three"].map((base, index) => hosted({ number: index + 1, base }));
+  const chosen = async (known: object | null, base?: string, checkedOut?: { branch: string }) => {
+    const { service, call } = prepared({ pullRequest: known && { ...KNOWN, ...known } }, open);
+    const { pullRequest, isNew } = await service.propose({ commit: NEW, title: "Title", ...(base && { base }) }, stub(call), checkedOut);
+    return `${pullRequest.number} ${pullRequest.base} ${isNew}`;
+  };
+  expect(await chosen({ number: 2 }, "three")).toBe("3 three false");
+  expect(await chosen({ number: 2 }, "four")).toBe("2 four false");
+  expect(await chosen(null)).toBe("1 one false");
+  expect(await chosen({ number: 7, base: "three" })).toBe("3 three false");
+  expect(await chosen({ number: 7, base: "three", state: "closed" })).toBe("1 one false");
+  expect(await chosen({ number: 7, base: "three" }, undefined, { branch: "own" })).toBe("1 one false");
+  expect(await chosen({ number: 2 }, "four", { branch: "own" })).toBe("9 four true");
+});
+
+async function checkedOut(head: string, fields: object = {}, open: HostedPullRequest[] = []) {
+  const root = await temporaryFolder();
+  const parts = prepared({ ...OF_GITHUB, ...fields }, open, root);
+  for (const [path, content] of Object.entries({ HEAD: head, "refs/heads/fix": NEW })) {
+    await writeWorkspaceFile(root, `sessions/id/workspace/.git/${path}`, content);
+  }
+  const operations = new CheckoutsOperations(parts.service, stub(parts.storage));
+  const read = async () => (await operations.read(stub({}), stub(parts.call))).body;
+  return {
+    ...parts,
+    read,
+    create: () => operations.createPullRequest(stub({ body: { title: "New", body: "", draft: false } }), stub(parts.call)),
+  };
+}
+
+test.each([
+  ["open", "own"],
+  ["closed", "fix"],
+])("a session of GitHub whose pull request is %s prefers the branch %s", async (state, preferred) => {
+  const { service, call, push } = await checkedOut("ref: refs/heads/fix", { pullRequest: { ...KNOWN, state } });
+  await service.push({ commit: NEW }, stub(call));
+  await service.propose({ commit: NEW, title: "Title" }, stub(call));
+  expect(push.mock.calls.map(([request]) => request.preferred)).toEqual([preferred, preferred]);
+});
+
+test("the older endpoint proposes what is checked out, keeps body and draft, and reports no field that it lacks", async () => {
+  const { read, create, push, statements } = await checkedOut("ref: refs/heads/fix", {}, [hosted({ body: "Why", draft: true })]);
+  expect(await read()).toEqual({ ...OF_GITHUB.repository, branch: "fix", commit: NEW });
+  const { body } = await create();
+  expect(body).toEqual({ ...hosted({ title: "New", body: "Why", draft: true }), commit: undefined });
+  expect(push.mock.lastCall?.[0]).toMatchObject({ commit: NEW, preferred: "fix", base: "main" });
+  expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed" });
+  for (const [error, code] of [
+    [new GatewayError("CONFLICT", ""), "INVALID_STATE"],
+    [invalidField("/commit", ""), "INVALID_STATE"],
+    [invalidField("/base", ""), "INVALID_MESSAGE"],
+  ] as const) {
+    push.mockRejectedValueOnce(error);
+    await expect(create()).rejects.toMatchObject({ code });
+  }
+  const detached = await checkedOut(NEW);
+  expect(await detached.read()).toEqual({ ...OF_GITHUB.repository, commit: NEW });
+  await detached.create();
+  expect(detached.statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.created" });
+  await expect((await checkedOut("ref: refs/heads/unborn")).create()).rejects.toThrow("no commit yet");
+  await expect((await checkedOut(NEW, { archived: true })).create()).rejects.toMatchObject({ code: "INVALID_STATE" });
+  await expect((await checkedOut(NEW, { repository: null })).read()).rejects.toThrow("without a repository");
+  await expect((await checkedOut(NEW, { repository: null, source: {} })).read()).rejects.toThrow("registered repository");
+});
+
+test("checks are sorted, and the known ones of the same commit stay if they cannot be read", async () => {
+  const checksOf = async (checks: () => Promise<unknown>, commit = OLD) =>
+    (await withChecks(stub({ checks }), hosted(), commit, KNOWN)).checks;
+  const sorted = [{ name: "a", url: "1" }, { name: "a", url: "2" }, { name: "b" }];
+  expect(await checksOf(async () => sorted.toReversed())).toEqual(sorted);
+  expect(await checksOf(async () => sorted)).toEqual(sorted);
+  const refused = () => Promise.reject(new GatewayError("INTEGRATION_REFUSED", ""));
+  expect([await checksOf(refused), await checksOf(refused, NEW)]).toEqual([KNOWN.checks, []]);
+  await expect(checksOf(() => Promise.reject(new Error("Fault.")))).rejects.toThrow("Fault.");
+});
+
+test.each([
+  [{ commit: NEW }, undefined, NEW],
+  [{ commit: null }, undefined, OLD],
+  [{ commit: "junk" }, undefined, OLD],
+  [{ commit: NEW }, NEW, OLD],
+  [{ commit: NEW, state: "merged" }, NEW, NEW],
+] as const)("a host's report %j, with the replaced commit %s, gives %s", async (change, outdated, commit) => {
+  const host = { read: async () => hosted(change), checks: async () => [] };
+  expect((await readAgain(stub(host), KNOWN, outdated)).commit).toBe(commit);
+});
+
+test("a watch refreshes a session only for a change, ends with the pull request, and backs off after a failure", async () => {
+  const now = 1e10;
+  /** Returns the time until the next read, and the number of refreshes. */
+  const run = async (fields: object, answer: object = KNOWN, plannedAt = 0) => {
+    const refresh = vi.fn(async () => undefined);
+    const record = { pullRequest: KNOWN, archived: false, updatedAt: now - 200_000, ...fields };
+    const read = async () => (answer instanceof Error ? Promise.reject(answer) : { ...answer });
+    const job = watchJob(stub({ records: { find: async () => ({ record }) }, read, refresh, now: () => now }));
+    const delay = await job.run({ sessionId: "id", number: 1 }, stub({ job: { plannedAt } })).then(
+      () => null,
+      (error: unknown) => (error instanceof LaterError ? error.at - now : "fault"),
+    );
+    return [delay, refresh.mock.calls.length];
+  };
+  expect(await run({})).toEqual([20_000, 0]);
+  expect(await run({}, { ...KNOWN, title: "Other" }, now - 150_000)).toEqual([15_000, 1]);
+  expect(await run({}, { ...KNOWN, state: "merged" })).toEqual([null, 1]);
+  const ended = [null, { ...KNOWN, number: 2 }, { ...KNOWN, state: "closed" }].map((pullRequest) => ({ pullRequest }));
+  for (const fields of [...ended, { archived: true }, { updatedAt: 0 }])
+    expect(await run(fields, { ...KNOWN, title: "Other" })).toEqual([null, 0]);
+  const unavailable = (data = {}) => new GatewayError("INTEGRATION_UNAVAILABLE", "", data);
+  expect(await run({}, unavailable())).toEqual([120_000, 0]);
+  expect(await run({ updatedAt: now - 2_000_000 }, unavailable())).toEqual([600_000, 0]);
+  expect(await run({}, unavailable({ retryAfterMs: 900_000 }))).toEqual([900_000, 0]);
+  expect(await run({}, new GatewayError("INTEGRATION_REFUSED", ""))).toEqual([600_000, 0]);
+  expect(await run({}, new GatewayError("SESSION_NOT_FOUND", ""))).toEqual([null, 0]);
+  expect(await run({}, new Error("Fault."))).toEqual(["fault", 0]);
+  expect(watch({ sessionId: "id", number: 2 }, false, now)).toMatchObject([
+    { params: expect.arrayContaining(["id/2"]), notification: { runAt: now + 10_000 } },
+  ]);
+});
+
+test("an automation commits only uncommitted changes, and proposes a commit only once", async () => {
+  const { service, storage, session, statements, push } = prepared();
+  let tree = "";
+  const create = vi.fn(async (..._given: unknown[]) => ({ body: { commit: NEW } }));
+  const store = { git: { text: async () => "committed" } };
+  const { commit, propose } = unattendedProposals(
+    stub({
+      owners: { define: (_name: string, operation: (...given: unknown[]) => unknown) => (work: unknown) => operation(session, work) },
+      comparisons: { ofBranch: async () => ({ store, from: "base", checkpoint: { tree, head: OLD } }) },
+      ...{ commits: { create }, pullRequests: service, storage, memberOf: async () => memberWithout() },
+    }),
+  );
+  const work = { tenantId: "acme", sessionId: "id", userId: "bob", correlationId: "run", title: "Fix", body: "Why", commit: NEW };
+  const commits: unknown[] = [];
+  for (tree of ["base", "committed", "changed"]) commits.push(await commit(stub(work)));
+  expect(commits).toEqual([null, OLD, NEW]);
+  expect(create.mock.calls.map(([input]) => input)).toEqual([{ sessionId: "id", body: { message: "Fix", tree: "changed" } }]);
+  expect([await propose(stub(work)), await propose(stub(work)), push.mock.calls.length]).toEqual(["url", "url", 1]);
+  expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed" });
+  await propose(stub({ ...work, commit: OLD }));
+  expect(push).toHaveBeenCalledTimes(2);
+});
