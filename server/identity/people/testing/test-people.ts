@@ -4,7 +4,7 @@ import type { Module } from "../../../core/modules/module.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { GatewayDatabase } from "../../../core/platform/gateway-database.ts";
 import { TenantGate } from "../../../core/platform/tenant-gate.ts";
-import { Call } from "../../../core/request/call.ts";
+import { Call, type SessionRef } from "../../../core/request/call.ts";
 import { type Claims, Member, type Membership } from "../../../core/request/membership.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { EncryptionKeys } from "../../../core/security/encryption-keys.ts";
@@ -20,7 +20,15 @@ export const TEST_SECRETS = new SealedSecrets(new EncryptionKeys([{ id: "test", 
 /** Returns a REST request of a caller, by default of the owner `ada`. */
 export function callOf(membership: Membership = new Member("ada", "acme", "", "owner")): Call {
   const http = stub({ gatewayUrl: "http://localhost" });
-  return new Call({ membership, connection: null, session: null, http, address: null, correlationId: "", log: testLog });
+  return new Call<SessionRef, unknown>({
+    membership,
+    connection: null,
+    session: null,
+    http,
+    address: null,
+    correlationId: "",
+    log: testLog,
+  });
 }
 
 /**
