@@ -91,7 +91,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
       status: "in_progress",
       rawInput: { command: rest },
     });
-    const { terminalId } = (await client.request("terminal/create", { sessionId, command: "sh", args: ["-c", rest] })) as CreateTerminalResponse;
+    const { terminalId } = (await client.request("terminal/create", {
+      sessionId,
+      command: "sh",
+      args: ["-c", rest],
+    })) as CreateTerminalResponse;
     await update({ sessionUpdate: "tool_call_update", toolCallId, content: [{ type: "terminal", terminalId }] });
     await client.request("terminal/wait_for_exit", { sessionId, terminalId });
     await client.request("terminal/release", { sessionId, terminalId });

@@ -3,7 +3,16 @@ import { writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import type { CancelNotification, InitializeRequest, InitializeResponse, NewSessionRequest, NewSessionResponse, PromptRequest, PromptResponse, SessionUpdate } from "@agentclientprotocol/sdk";
+import type {
+  CancelNotification,
+  InitializeRequest,
+  InitializeResponse,
+  NewSessionRequest,
+  NewSessionResponse,
+  PromptRequest,
+  PromptResponse,
+  SessionUpdate,
+} from "@agentclientprotocol/sdk";
 import { COMMANDS, type CommandContext } from "./commands.ts";
 import { Connection } from "./connection.ts";
 
@@ -55,7 +64,15 @@ async function runPrompt({ sessionId, prompt }: PromptRequest): Promise<PromptRe
   cancels.set(sessionId, cancel);
   const update = (change: SessionUpdate) => client.notify("session/update", { sessionId, update: change });
   const say = (text: string) => update({ sessionUpdate: "agent_message_chunk", content: { type: "text", text } });
-  const context: CommandContext = { client, sessionId, folder: folders.get(sessionId) ?? "", prompt, cancelled: cancel.signal, update, say };
+  const context: CommandContext = {
+    client,
+    sessionId,
+    folder: folders.get(sessionId) ?? "",
+    prompt,
+    cancelled: cancel.signal,
+    update,
+    say,
+  };
   for (const line of textOf(prompt).split("\n")) {
     const [word = "", rest = ""] = line.split(/ (.*)/s);
     const command = COMMANDS[word];

@@ -42,7 +42,7 @@ test("a personal credential notes its use seldom, and its changes touch no other
   expect([await credentials.list(BOB), await credentials.list(EVE)]).toMatchObject([[], [{ name: "A" }]]);
 });
 
-test("the use of a tenant's credential is noted seldom, and anew after its deletion; a rotation overwrites no change", async () => {
+test("the use of a tenant's credential is noted seldom, and again after its deletion; a rotation overwrites no change", async () => {
   let now = 0;
   const entryOf = async (tenantId: string) => ({
     key: "A",
