@@ -65,12 +65,12 @@ async function* endless() {
 
 const REASON = new Error("The reason.");
 const READING = ["hash-object", "--stdin"];
-const direct = new Git({ start: (command) => ProcessGroup.start(command) }, tmpdir());
+const outside = Git.outside(tmpdir());
 
 test("a signal stops git, and its reason is the error", async () => {
   await expect(ending(0).run([], { signal: AbortSignal.abort(REASON) })).rejects.toBe(REASON);
   const stop = new AbortController();
-  const stopped = direct.read(READING, { input: endless(), signal: stop.signal }, async (output) => {
+  const stopped = outside.read(READING, { input: endless(), signal: stop.signal }, async (output) => {
     stop.abort(REASON);
     output.resume();
   });
@@ -82,11 +82,11 @@ test("a failing input stops git", async () => {
     yield Buffer.alloc(1);
     throw REASON;
   }
-  await expect(direct.run(READING, { input: failing() })).rejects.toBe(REASON);
+  await expect(outside.run(READING, { input: failing() })).rejects.toBe(REASON);
 });
 
 test("a failing reader stops git", async () => {
-  await expect(direct.read(READING, { input: endless() }, () => Promise.reject(REASON))).rejects.toBe(REASON);
+  await expect(outside.read(READING, { input: endless() }, () => Promise.reject(REASON))).rejects.toBe(REASON);
 });
 
 test("git ignores the user's settings, and later variables take precedence", async () => {
