@@ -1,6 +1,6 @@
 import { BUDGETS, type Costs, totalOf } from "../test/costs.ts";
 import { KINDS_OF_START, type Usage } from "../test/usage.ts";
-import { limitOf, type Part, type Plan } from "./plan.ts";
+import type { Part, Plan } from "./plan.ts";
 
 /* Compares a run with the recorded costs. Counts of starts do not depend on the machine; CPU times are scaled by `scaleOf`. */
 
@@ -29,7 +29,7 @@ export function slowerFiles(costs: Costs, measured: Measured, scale: number): Ma
   for (const [path, { cpu }] of measured) {
     const [scaled, recorded] = [cpu * scale, costs.get(path)?.cpu ?? 0];
     if (scaled <= Math.max(2 * recorded, recorded + WARM_UP_SECONDS)) continue;
-    const remedy = `Make it cheaper, or record at most ${limitOf(path)}: npm run test:record -- ${path}`;
+    const remedy = `Make it cheaper, or run: npm run test:record -- ${path}`;
     slower.set(path, `${path} took ${scaled.toFixed(1)} CPU-seconds instead of ${recorded}. ${remedy}`);
   }
   return slower;

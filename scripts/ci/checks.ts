@@ -7,7 +7,8 @@ const OF_SOURCES = {
   "the generated files match the spec": "generate -- --check",
   "clients of the last release still work, or the protocol's version was raised": "spec:diff -- --last-release",
   "the traces cover the whole spec": "conformance:coverage -- --check",
-  types: "types",
+  // Each further thread checks the shared types again.
+  types: "types -- --singleThreaded",
   lint: "lint",
 };
 

@@ -39,12 +39,13 @@ async function record(paths: readonly string[]): Promise<void> {
   const run = await runFiles(selected.length > 0 ? [...selected, ...referenceFiles(known, selected)] : []);
   const scale = scaleOf(costs, run.measured) ?? 1;
   const passed = [...run.measured].filter(([path]) => selected.includes(path) && run.results.get(path)?.failures.length === 0);
-  const next = withMeasured(costs, files, new Map(passed.map(([path, usage]) => [path, { ...usage, cpu: usage.cpu * scale }])));
+  const scaled = new Map(passed.map(([path, usage]) => [path, { ...usage, cpu: usage.cpu * scale }]));
+  const overruns = overrunsOf(costs, scaled);
+  for (const path of overruns.keys()) scaled.delete(path);
+  const next = withMeasured(costs, files, scaled);
   writeCosts(next);
-  console.log(`Recorded ${passed.length} files in .ci/costs.tsv.`);
-  const overruns = overrunsOf(next);
-  const concerned = new Set(passed.flatMap(([path]) => [path, next.get(path)?.schedule ?? "unit"]));
-  finish(run.passed, [...run.failures, ...problemsOf(next, files), ...[...concerned].flatMap((key) => overruns.get(key) ?? [])]);
+  console.log(`Recorded ${scaled.size} files in .ci/costs.tsv.`);
+  finish(run.passed, [...run.failures, ...overruns.values(), ...problemsOf(next, files)]);
 }
 
 async function main(command: string | undefined, args: readonly string[]): Promise<void> {

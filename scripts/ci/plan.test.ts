@@ -17,7 +17,7 @@ const COSTS = table({
   "server/a/kills.long.test.ts": [1, 20],
   "clients/cli/e2e/chat.e2e.test.ts": [2, 20],
   "concordance/log/log.long.test.ts": [3, 20],
-  "scripts/bench/tiny.long.test.ts": ["release", 90],
+  "scripts/bench/tiny.long.test.ts": ["release", 70],
 });
 const FILES = [...COSTS.keys(), "clients/cli/cheap.test.ts"];
 
@@ -52,7 +52,7 @@ test.each([
 });
 
 test("changed files beyond the budget are deferred, and marked", () => {
-  const costs = many(12, (index) => [index === 0 ? 1 : 2, 20]);
+  const costs = many(12, (index) => [index === 0 ? 1 : 2, 8]);
   const plan = planTurn(1, costs, [...costs.keys()], [...costs.keys()]);
   expect([plan.parts.changed.length, plan.excess]).toEqual([10, ["server/11.long.test.ts"]]);
   expect(describeDeferred(plan)).toContain("  server/11.long.test.ts (concerns a change)");
@@ -74,13 +74,23 @@ test.each<[string, Costs, string[]?]>([
   ["a.e2e.test.ts is not scheduled", table({ "a.e2e.test.ts": ["unit", 1] })],
   ["a.test.ts is not scheduled", table({ "a.test.ts": [1, 1] })],
   ["a.test.ts has a cost, but does not exist", table({ "a.test.ts": ["unit", 1] }), []],
-  ["takes 5.1 CPU-seconds, and the limit is 5", table({ "a.test.ts": ["unit", 5.1], "b.test.ts": ["unit", 5] })],
-  ["takes 30.1 CPU-seconds, and the limit is 30", table({ "a.e2e.test.ts": [1, 30.1], "b.e2e.test.ts": [10, 30] })],
+  ['"unit" take 601 CPU-seconds, and the budget is 600', table({ "a.test.ts": ["unit", 431] })],
   ["There are 11 slices", table({ "a.e2e.test.ts": [11, 1] })],
-  ['"1" take 630 CPU-seconds, and the budget is 600', many(41, (index) => [1 + (index % 2), 30])],
-  ['"journey" take 330 CPU-seconds, and the budget is 300', many(11, () => ["journey", 30])],
+  ['"1" take 540 CPU-seconds, and the budget is 520', many(35, (index) => [1 + (index % 2), 30])],
+  ['"journey" take 270 CPU-seconds, and the budget is 260', many(9, () => ["journey", 30])],
 ])("a table is rejected: %s", (message, costs, files = [...costs.keys()]) => {
-  expect([...problemsOf(costs, files), ...overrunsOf(costs).values()]).toEqual([expect.stringContaining(message)]);
+  expect(problemsOf(costs, files)).toEqual([expect.stringContaining(message)]);
+});
+
+test.each([
+  ["new.test.ts", 5],
+  ["new.e2e.test.ts", 30],
+  ["within.e2e.test.ts", 30],
+  ["above.e2e.test.ts", 50],
+])("%s may be recorded with %d CPU-seconds, and no more", (path, limit) => {
+  const costs = table({ "within.e2e.test.ts": [1, 29], "above.e2e.test.ts": [1, 40] });
+  const overruns = (cpu: number) => [...overrunsOf(costs, new Map([[path, usage(cpu)]])).keys()];
+  expect([overruns(limit), overruns(limit + 0.1)]).toEqual([[], [path]]);
 });
 
 test("the table is read as it was written, also with the line ends of Windows, and an invalid row is named", () => {
@@ -108,7 +118,7 @@ test("recording keeps schedules, drops deleted and cheap files, and gives a new 
 });
 
 test("a new slice begins when the others are full", () => {
-  const full = many(20, () => [1, 30]);
+  const full = many(20, () => [1, 26]);
   const next = withMeasured(full, [...full.keys(), "new.e2e.test.ts"], new Map([["new.e2e.test.ts", usage(1)]]));
   expect(next.get("new.e2e.test.ts")?.schedule).toBe(2);
 });

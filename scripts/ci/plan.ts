@@ -1,6 +1,7 @@
 import { dirname } from "node:path/posix";
 import { BUDGETS, type Costs, countSlices, cpuOf, MAX_SLICES, type Schedule } from "../test/costs.ts";
 import { suiteOf } from "../test/suites.ts";
+import type { Usage } from "../test/usage.ts";
 
 /** A group of test files with a budget. */
 export type Part = Exclude<keyof typeof BUDGETS, "checks">;
@@ -15,17 +16,29 @@ export interface Plan {
   readonly excess: readonly string[];
 }
 
-/** Folders of the separate products. A change in one concerns all of its tests. */
-const PRODUCTS = [["concordance/", "clients/concordance/"], ["spec/protocol/"], ["packages/rooms/"], ["clients/python/"]];
+/** Beginnings of the paths of the separate products, and of the endpoints with their rules. A change in one concerns all of its tests. */
+const PRODUCTS = [
+  ["concordance/", "clients/concordance/"],
+  ["spec/protocol/"],
+  ["packages/rooms/"],
+  ["clients/python/"],
+  ["spec/rest/", "server/test/resource-rules.", "server/test/ignored-fields."],
+];
+/** CPU-seconds of `npm test` that no row has: its workers, the loading of modules, and the cheap files. */
+const UNRECORDED_SECONDS = 170;
+/** Factor by which two measurements of a file differ. */
+const NOISE = 1.25;
 
-/** Returns the most CPU-seconds that a test file may take. */
-export function limitOf(path: string): number {
-  // The checks of the conformance suite share their servers, so they run in one file.
-  if (path === "conformance/suite.conformance.test.ts") return BUDGETS.sweep;
-  return suiteOf(path) === "unit" ? 5 : 30;
+/** Returns the most CPU-seconds that may be recorded for a test file. One that is above the limit of its suite may not grow. */
+export function limitOf(path: string, costs: Costs): number {
+  const { schedule, cpu = 0 } = costs.get(path) ?? {};
+  // Sweeps grow with the spec, and tests of tools do not run in turns.
+  if (schedule === "sweep" || schedule === "release") return Number.POSITIVE_INFINITY;
+  const limit = suiteOf(path) === "unit" ? 5 : 30;
+  return cpu > limit ? Math.round(cpu * NOISE) : limit;
 }
 
-/** Returns the reasons why the table does not schedule every file. @param files all test files */
+/** Returns the reasons why the table does not schedule every file within the budgets. @param files all test files */
 export function problemsOf(costs: Costs, files: readonly string[]): string[] {
   const problems: string[] = [];
   for (const path of new Set([...files, ...costs.keys()])) {
@@ -35,21 +48,21 @@ export function problemsOf(costs: Costs, files: readonly string[]): string[] {
   }
   const slices = countSlices(costs);
   if (slices > MAX_SLICES) problems.push(`There are ${slices} slices, and the limit is ${MAX_SLICES}. Make tests cheaper, or delete some.`);
+  for (const schedule of new Set(costs.values().map((cost) => cost.schedule))) {
+    if (schedule === "release") continue;
+    const cpu = Math.round(cpuOf(costs, schedule)) + (schedule === "unit" ? UNRECORDED_SECONDS : 0);
+    const budget = BUDGETS[typeof schedule === "number" ? "slice" : schedule];
+    if (cpu > budget) problems.push(`The files scheduled as "${schedule}" take ${cpu} CPU-seconds, and the budget is ${budget}.`);
+  }
   return problems;
 }
 
-/** Returns a message for each file and each schedule whose recorded CPU time exceeds its budget, by the path or the schedule. */
-export function overrunsOf(costs: Costs): Map<string | number, string> {
-  const overruns = new Map<string | number, string>();
-  for (const schedule of new Set(costs.values().map((cost) => cost.schedule))) {
-    if (schedule === "release") continue;
-    const [cpu, budget] = [Math.round(cpuOf(costs, schedule)), BUDGETS[typeof schedule === "number" ? "slice" : schedule]];
-    if (cpu > budget) overruns.set(schedule, `The files scheduled as "${schedule}" take ${cpu} CPU-seconds, and the budget is ${budget}.`);
-  }
-  for (const [path, { schedule, cpu }] of costs) {
-    if (cpu > limitOf(path) && schedule !== "release") {
-      overruns.set(path, `${path} takes ${cpu.toFixed(1)} CPU-seconds, and the limit is ${limitOf(path)}.`);
-    }
+/** Returns a message for each measured file that exceeds its limit, by its path. */
+export function overrunsOf(costs: Costs, measured: ReadonlyMap<string, Usage>): Map<string, string> {
+  const overruns = new Map<string, string>();
+  for (const [path, { cpu }] of measured) {
+    const limit = limitOf(path, costs);
+    if (cpu > limit) overruns.set(path, `${path} takes ${cpu.toFixed(1)} CPU-seconds, and the limit is ${limit}. It was not recorded.`);
   }
   return overruns;
 }

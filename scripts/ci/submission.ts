@@ -5,7 +5,7 @@ import { changesOf, readTurn } from "../test/turn.ts";
 import { cpuSeconds } from "../test/usage.ts";
 import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
 import { installAndCheck } from "./checks.ts";
-import { describeDeferred, overrunsOf, planTurn, problemsOf } from "./plan.ts";
+import { describeDeferred, planTurn, problemsOf } from "./plan.ts";
 import { printSection } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";
 
@@ -49,7 +49,6 @@ export async function checkSubmission(): Promise<void> {
     "the most expensive files, in CPU-s",
     expensive.map(([path, { cpu }]) => `${cpu.toFixed(0).padStart(5)}  ${path}`),
   );
-  printSection("recorded costs above their budgets", [...overrunsOf(costs).values()]);
   printSection("budgets", describeBudgets(plan, costs, run.measured, scale, { checks, unit: npmTest.cpu, total: cpuSeconds() }));
   printSection(
     "passed only when repeated",
