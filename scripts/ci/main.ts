@@ -1,9 +1,11 @@
+import { constants } from "node:os";
 import { countSlices, readCosts, referenceFiles, scaleOf, withMeasured, writeCosts } from "../test/costs.ts";
 import { suiteOf, testFiles } from "../test/suites.ts";
 import { advanceTurn, changesOf, readTurn } from "../test/turn.ts";
 import { overrunsOf, problemsOf, sliceOf, testsOfChanges } from "./plan.ts";
 import { installPrograms } from "./programs.ts";
 import { verifyRelease } from "./release.ts";
+import { printSection } from "./steps.ts";
 import { checkSubmission } from "./submission.ts";
 import { finish, TestRun } from "./test-run.ts";
 
@@ -18,7 +20,8 @@ const USAGE = `Usage:
 async function runFiles(files: readonly string[]): Promise<TestRun> {
   const run = new TestRun();
   if (files.length > 0) run.note(await installPrograms(files, run.folder));
-  await run.run(`${files.length} test files`, files);
+  printSection("selected", files);
+  await run.run(`test files: ${files.length}`, files);
   return run;
 }
 
@@ -36,7 +39,9 @@ async function record(paths: readonly string[]): Promise<void> {
   const isNew = (file: string) => suiteOf(file) !== "unit" && !costs.has(file);
   const selected = files.filter((file) => isNew(file) || changes.includes(file) || paths.some((path) => file.startsWith(path)));
   const known = withMeasured(costs, files, new Map());
-  const run = await runFiles(selected.length > 0 ? [...selected, ...referenceFiles(known, selected)] : []);
+  const references = selected.length > 0 ? referenceFiles(known, selected) : [];
+  if (references.length > 0) console.log(`The last ${references.length} files only measure the speed of this machine.`);
+  const run = await runFiles([...selected, ...references]);
   const scale = scaleOf(costs, run.measured) ?? 1;
   const passed = [...run.measured].filter(([path]) => selected.includes(path) && run.results.get(path)?.failures.length === 0);
   const scaled = new Map(passed.map(([path, usage]) => [path, { ...usage, cpu: usage.cpu * scale }]));
@@ -44,7 +49,7 @@ async function record(paths: readonly string[]): Promise<void> {
   for (const path of overruns.keys()) scaled.delete(path);
   const next = withMeasured(costs, files, scaled);
   writeCosts(next);
-  console.log(`Recorded ${scaled.size} files in .ci/costs.tsv.`);
+  console.log(`Files recorded in .ci/costs.tsv: ${scaled.size}.`);
   finish(run.passed, [...run.failures, ...overruns.values(), ...problemsOf(next, files)]);
 }
 
@@ -58,7 +63,7 @@ async function main(command: string | undefined, args: readonly string[]): Promi
     if (files.length === 0) throw new Error(`There is no slice ${number}. The slices are 1 to ${countSlices(costs)}.`);
     return testFilesAndFinish(files);
   }
-  if (args.length > 0) throw new Error(USAGE);
+  if (args.length > 0) throw new Error(`Unexpected arguments: ${args.join(" ")}\n${USAGE}`);
   if (command === "submission") return checkSubmission();
   if (command === "changed") return testFilesAndFinish(testsOfChanges(changesOf(readTurn()), testFiles()));
   if (command !== "turn") throw new Error(USAGE);
@@ -66,4 +71,12 @@ async function main(command: string | undefined, args: readonly string[]): Promi
   console.log(`Turn ${turn} runs slice ${sliceOf(turn, readCosts())}. Commit .ci/turn.`);
 }
 
-await main(process.argv[2], process.argv.slice(3)).catch((error: Error) => finish(0, [error.message]));
+// An exit removes the temporary folders, which the default action of a signal would leave.
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => process.exit(128 + constants.signals[signal]));
+if (!process.stdout.isTTY) process.env["NO_COLOR"] = "1";
+
+await main(process.argv[2], process.argv.slice(3)).catch((error: Error) => {
+  if (process.argv[2] === "submission") return finish(0, [error.message]);
+  console.error(error.message);
+  process.exitCode = 1;
+});

@@ -93,9 +93,9 @@ test.each([
   expect([overruns(limit), overruns(limit + 0.1)]).toEqual([[], [path]]);
 });
 
-test("the table is read as it was written, also with the line ends of Windows, and an invalid row is named", () => {
+test("the table is read as it was written, also with empty lines and the line ends of Windows, and an invalid row is named", () => {
   const text = formatCosts(COSTS);
-  expect(parseCosts(`\uFEFF${text.replaceAll("\n", "\r\n")}`)).toEqual(COSTS);
+  expect(parseCosts(`\uFEFF${text.replaceAll("\n", "\r\n \r\n")}`)).toEqual(COSTS);
   expect(() => parseCosts(`${text}a.test.ts\tnever\t1\t0\t0\t0`)).toThrow("a.test.ts\tnever");
   expect(() => parseCosts(`${text}${text.split("\n")[1]}`)).toThrow("repeated row");
 });

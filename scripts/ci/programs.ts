@@ -61,14 +61,26 @@ export async function installPrograms(files: readonly string[], folder: string):
   const missing = Object.keys(DEBIAN).filter((name) => !succeeds(DEBIAN[name] ?? ""));
   if (missing.length > 0 && succeeds("command -v apt-get")) {
     const install = `apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends ${missing.join(" ")}`;
-    steps.push(await runStep("Debian packages", [...(process.getuid?.() === 0 ? [] : ["sudo"]), "sh", "-c", install]));
+    steps.push(await runStep("installation of Debian packages", [...(process.getuid?.() === 0 ? [] : ["sudo"]), "sh", "-c", install]));
   }
 
   const sources = slow.map((path) => readFileSync(join(ROOT, path), "utf8"));
   for (const [variable, { packages, path, mention }] of Object.entries(CONDA_FORGE)) {
     if (variable in process.env || !sources.some((source) => mention.test(source)) || !succeeds("command -v micromamba")) continue;
     const prefix = join(folder, variable.toLowerCase());
-    steps.push(await runStep(packages.join(" and "), ["micromamba", "create", "-y", "-q", "-p", prefix, "-c", "conda-forge", ...packages]));
+    steps.push(
+      await runStep(`installation of ${packages.join(" and ")}`, [
+        "micromamba",
+        "create",
+        "-y",
+        "-q",
+        "-p",
+        prefix,
+        "-c",
+        "conda-forge",
+        ...packages,
+      ]),
+    );
     process.env[variable] = join(prefix, path);
   }
 
@@ -81,7 +93,7 @@ export async function installPrograms(files: readonly string[], folder: string):
     // The SDK is installed as its users install it.
     const install =
       'python3 -m venv "$0" && "$0/bin/pip" install -q --no-compile -c clients/python/constraints.txt "./clients/python[test]"';
-    steps.push(await runStep("the Python environment", ["sh", "-c", install, process.env["PYTHON_ENVIRONMENT"]]));
+    steps.push(await runStep("installation of the Python environment", ["sh", "-c", install, process.env["PYTHON_ENVIRONMENT"]]));
   }
   return steps;
 }

@@ -63,6 +63,7 @@ export async function verifyRelease(seed?: number): Promise<void> {
   save([]);
   Object.assign(process.env, { FULL: "1", TMPDIR: tmpdir(), SEED: String(progress.seed) });
   console.log(`The seed is ${progress.seed}. ${progress.passed.length} files and commands have already passed on this code.`);
+  console.log("After an interruption, the same command resumes.");
 
   const [run, files] = [new TestRun(), testFiles()];
   run.note(await installAndCheck(files, run.folder));

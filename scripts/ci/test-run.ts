@@ -27,7 +27,7 @@ export class TestRun {
   constructor() {
     // PostgreSQL and the sandbox tests run as another user.
     chmodSync(this.folder, 0o711);
-    process.once("exit", () => rmSync(this.folder, { recursive: true, force: true }));
+    process.once("exit", () => rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 }));
   }
 
   /**

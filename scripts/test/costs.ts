@@ -33,7 +33,10 @@ const MIN_FILES_FOR_SCALE = 9;
 /** @throws Error for an invalid row */
 export function parseCosts(text: string): Costs {
   const costs = new Map<string, Cost>();
-  for (const line of text.trim().split(/\r?\n/).slice(1)) {
+  for (const line of text
+    .trim()
+    .split(/\s*[\r\n]\s*/)
+    .slice(1)) {
     const [, path, schedule, ...numbers] = ROW.exec(line.trim()) ?? [];
     if (path === undefined || costs.has(path)) throw new Error(`.ci/costs.tsv has an invalid or repeated row: ${line}`);
     const [cpu = 0, gateways = 0, hosts = 0, processes = 0] = numbers.map(Number);

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestProject } from "vitest/node";
@@ -10,9 +10,10 @@ declare module "vitest" {
   }
 }
 
-/** Creates the folder of a run of tests. Returns the function that removes it. */
-export default async function createRunFolder(project: TestProject): Promise<() => Promise<void>> {
-  const folder = await mkdtemp(join(tmpdir(), "diminuendo-run-"));
+/** Creates the folder of a run of tests. */
+export default function createRunFolder(project: TestProject): void {
+  const folder = mkdtempSync(join(tmpdir(), "diminuendo-run-"));
   project.provide("runFolder", folder);
-  return () => rm(folder, { recursive: true, force: true, maxRetries: 5 });
+  // After a signal, Vitest exits without a teardown.
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 }
