@@ -28,7 +28,7 @@ test("a commit is rejected after a checkout and during a rebase, and completes a
     await expect(commit()).rejects.toThrow("A rebase is in progress");
     await rm(join(workspace, ".git", name), { recursive: true });
   }
-  const other = await sh(workspace, `git commit-tree -m Other ${headTree} | tee .git/MERGE_HEAD`);
+  const other = await sh(workspace, `git commit-tree -m Other ${headTree} > .git/MERGE_HEAD; cat .git/MERGE_HEAD`);
   await expect(commit({ isPartial: true })).rejects.toThrow("A merge is in progress");
   await commit({ tree: headTree });
   expect(await sh(workspace, "test ! -e .git/MERGE_HEAD; git log -1 --format='%P %an [%B]'; git status -s")).toBe(
