@@ -87,3 +87,12 @@ test("a rotation of several tenants adds up, opens no closed one, and needs the 
   expect(openTenant.mock.calls.flat()).toEqual(["current", "active"]);
   expect(await outcomeOf(() => serve.mock.lastCall?.[1]("old"))).toMatch(/^CONFLICT: .*different keys/);
 });
+
+test("only an operator rotates the key of all tenants", async () => {
+  const rotationFor = (isOperator: boolean) =>
+    new TenantsRotation(
+      stub({ gateways: ALONE, operators: { includes: async () => isOperator }, sessions: { storedTenants: async () => ["acme"] } }),
+    );
+  expect(await outcomeOf(() => rotationFor(false).tenantsOf(stub(BOB)))).toMatch(/^FORBIDDEN: Only operators/);
+  expect(await rotationFor(true).tenantsOf(stub(BOB))).toEqual(["acme"]);
+});
