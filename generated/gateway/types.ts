@@ -124,7 +124,7 @@ export interface AcpErrorData {
 
 /** Additional parameters of `session/new`, sent as its `_meta`. */
 export interface AcpNewSessionMeta {
-  /** Agent type to run. By default the one marked as `default` in the agent catalogue, otherwise `coding-agent`. */
+  /** Agent type to run. By default the one that has `isDefault` in the agent catalogue. */
   agentType?: AgentType;
   /** Name of the session. If omitted, the session is renamed after the first line of its first prompt. */
   name?: SessionName;

@@ -80,6 +80,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/session-store.ts: 'cloning' OR",
       "server/sessions/session-store.ts: WHERE repository LIKE",
       "server/sessions/session-store.ts: GROUP BY source",
+      "server/sessions/session-store.ts: WHERE agent_type = ? LIMIT 1",
       "server/core/jobs/job-store.ts: owner IS NOT NULL",
       "server/features/audit/retention.ts: DELETE FROM journal",
       "server/files/uploads/quota.ts: SELECT id FROM quota_items",

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "./catalogue.ts";
-import { assistantFor } from "./default-assistant.ts";
 
 const entry = (fields: Partial<AgentConfig> = {}): AgentConfig => ({ runtime: "demo", script: "echo", ...fields }) as AgentConfig;
 
@@ -21,6 +20,15 @@ test("a model agent is the default if no entry is marked", () => {
   expect(new AgentCatalogue({ mine: model, other: entry({ default: true }) }).defaultType()).toBe("other");
 });
 
+test("in production, a demonstration is the default only if it is marked or if there is no other agent", () => {
+  const program = { runtime: "acp", command: "agent" } as const;
+  const defaultOf = (entries: Record<string, AgentConfig>) => new AgentCatalogue(entries, null, true).defaultType();
+  expect(defaultOf({ other: entry(), program })).toBe("program");
+  expect(defaultOf({ other: entry({ default: true }), program })).toBe("other");
+  expect(defaultOf({ other: entry() })).toBe("coding-agent");
+  expect(new AgentCatalogue({ program }).defaultType()).toBe("coding-agent");
+});
+
 test("an entry that replaces a built-in one may be the default", () => {
   expect(new AgentCatalogue({ echo: entry({ default: true, title: "Mine" }) }).defaultType()).toBe("echo");
 });
@@ -28,19 +36,6 @@ test("an entry that replaces a built-in one may be the default", () => {
 test("the default is always an agent that there is", () => {
   const catalogue = new AgentCatalogue({ mine: entry({ default: true }) });
   expect(catalogue.list().map(({ agentType }) => agentType)).toContain(catalogue.defaultType());
-});
-
-test("a key in the environment gives an assistant, which new sessions use; the first key counts", () => {
-  expect(assistantFor({})).toBeNull();
-  expect(assistantFor({ OPENAI_API_KEY: "" })).toBeNull();
-  expect(assistantFor({ OPENAI_API_KEY: "o" })).toMatchObject({ api: "openai-responses", apiKey: "OPENAI_API_KEY" });
-  const assistant = assistantFor({ OPENAI_API_KEY: "o", ANTHROPIC_API_KEY: "a" });
-  expect(assistant).toMatchObject({ api: "anthropic", apiKey: "ANTHROPIC_API_KEY" });
-  const catalogue = new AgentCatalogue(assistant === null ? {} : { assistant });
-  expect(catalogue.defaultType()).toBe("assistant");
-  expect(catalogue.list().filter(({ isDefault }) => isDefault)).toMatchObject([
-    { agentType: "assistant", runtime: "acp", kind: "ensemble" },
-  ]);
 });
 
 test("agents of the operator take precedence over those of a tenant, whose model never names a session with a variable", async () => {

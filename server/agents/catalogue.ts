@@ -42,13 +42,16 @@ export class AgentCatalogue {
   #source: TenantAgentSource = async () => new Map();
   #models = new ModelClient();
   readonly #podium: Podium | null;
+  readonly #isProduction: boolean;
 
   /**
    * @param configured entries of `AGENTS_FILE`; they replace built-in entries of the same name
    * @param podium required if one of the entries runs on it
+   * @param isProduction true outside of dev mode; see `defaultType`
    */
-  constructor(configured: Readonly<Record<string, AgentConfig>> = {}, podium: Podium | null = null) {
+  constructor(configured: Readonly<Record<string, AgentConfig>> = {}, podium: Podium | null = null, isProduction = false) {
     this.#podium = podium;
+    this.#isProduction = isProduction;
     this.add({ ...BUILT_IN, ...configured });
   }
 
@@ -75,7 +78,7 @@ export class AgentCatalogue {
   with(agents: ReadonlyMap<string, TenantAgent>): AgentCatalogue {
     const added = [...agents].filter(([agentType]) => !this.#entries.has(agentType) || this.#tenantAgents.has(agentType));
     if (added.length === 0) return this;
-    const extended = new AgentCatalogue({}, this.#podium);
+    const extended = new AgentCatalogue({}, this.#podium, this.#isProduction);
     extended.#models = this.#models;
     extended.#tenantAgents = new Map([...this.#tenantAgents, ...added]);
     extended.#entries = new Map([...this.#entries, ...added.map(([agentType, { entry }]) => [agentType, entry] as const)]);
@@ -172,13 +175,15 @@ export class AgentCatalogue {
 
   /**
    * Returns the agent type of sessions created without one: the first entry marked as `default`, those of the tenant first, else the
-   * operator's first model agent, else an agent of the tenant, else `coding-agent`.
+   * operator's first model agent, else an agent of the tenant, else in production any agent that is no demonstration, else `coding-agent`.
    */
   defaultType(): string {
     const ofTenant = [...this.#entries].filter(([agentType]) => this.#tenantAgents.has(agentType));
     const ofOperator = [...this.#entries].filter(([agentType]) => !this.#tenantAgents.has(agentType));
     const marked = [...ofTenant, ...ofOperator].find(([, entry]) => entry.default === true);
-    return (marked ?? ofOperator.find(([, entry]) => entry.runtime === "ensemble") ?? ofTenant.at(-1))?.[0] ?? DEFAULT_TYPE;
+    const model = ofOperator.find(([, entry]) => entry.runtime === "ensemble");
+    const real = this.#isProduction ? ofOperator.find(([, entry]) => entry.runtime !== "demo") : undefined;
+    return (marked ?? model ?? ofTenant.at(-1) ?? real)?.[0] ?? DEFAULT_TYPE;
   }
 
   /** Returns the price of a turn, or undefined if turns are free. */

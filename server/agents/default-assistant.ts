@@ -1,17 +1,33 @@
 import type { EnsembleAgent } from "../../generated/gateway/types.ts";
-import { type AssistantModel, readAssistant } from "../core/config/assistant.ts";
-import type { Env } from "../core/config/variables.ts";
+import type { AssistantModel } from "../core/config/assistant.ts";
+import type { Layout } from "../core/storage/layout.ts";
+import { readIfExists } from "../core/util/missing-files.ts";
+import { parsedRecord } from "../core/util/parsed-json.ts";
+import { replaceFile } from "../core/util/replace-file.ts";
 
 /** Agent type of the model agent that needs no configuration but a key. */
 export const ASSISTANT = "assistant";
 
-/** Returns the agent that the gateway offers without `AGENTS_FILE` if the environment contains the key of a provider. Pure. */
-export function assistantFor(env: Env): EnsembleAgent | null {
-  const { assistant: model } = readAssistant(env, []);
-  return model === null ? null : assistant(model);
+/** The assistant that an installation has offered last. */
+export interface OfferedAssistant {
+  /** Null if it has offered none. */
+  readonly provider: string | null;
+  /** Model that was found at Ollama. */
+  readonly model?: string;
 }
 
 /** Creates the catalogue entry of the assistant. */
 export function assistant(model: AssistantModel): EnsembleAgent {
-  return { runtime: "ensemble", title: "Assistant", description: `Uses the model ${model.model}.`, default: true, ...model };
+  return { runtime: "ensemble", title: "Assistant", description: `Uses the model ${model.model}.`, ...model };
+}
+
+/** Returns null if nothing is recorded. */
+export async function readOfferedAssistant(layout: Layout): Promise<OfferedAssistant | null> {
+  const { provider, model } = parsedRecord((await readIfExists(layout.offeredAssistant)) ?? "") ?? {};
+  if (typeof provider !== "string" && provider !== null) return null;
+  return { provider, ...(typeof model === "string" ? { model } : {}) };
+}
+
+export function recordOfferedAssistant(layout: Layout, offered: OfferedAssistant): Promise<void> {
+  return replaceFile(layout.offeredAssistant, `${JSON.stringify(offered)}\n`);
 }

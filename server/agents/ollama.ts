@@ -1,18 +1,17 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { EnsembleAgent } from "../../generated/gateway/types.ts";
-import { assistant } from "./default-assistant.ts";
+import type { AssistantModel } from "../core/config/assistant.ts";
 import { OllamaApi } from "./model/providers/ollama-api.ts";
 
 /** Time between two attempts, in ms. */
 const RETRY_MS = 5_000;
 const MAX_MODELS = 100;
 
-/** Waits until an Ollama server answers that has a language model, and returns an agent for its language models, the newest first. */
-export async function findOllama(url: string): Promise<EnsembleAgent> {
+/** Waits until an Ollama server answers that has a language model, and returns its language models, the newest first. */
+export async function findOllama(url: string, signal?: AbortSignal): Promise<AssistantModel> {
   for (;;) {
     const [model, ...others] = await languageModels(new OllamaApi(url)).catch(() => []);
-    if (model !== undefined) return assistant({ api: "ollama", url, model, models: others.map((name) => ({ model: name })) });
-    await delay(RETRY_MS, undefined, { ref: false });
+    if (model !== undefined) return { api: "ollama", url, model, models: others.map((name) => ({ model: name })) };
+    await delay(RETRY_MS, undefined, { ref: false, signal });
   }
 }
 

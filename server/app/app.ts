@@ -4,6 +4,7 @@ import { writeFact } from "../core/platform/gateway-facts.ts";
 import type { Drain } from "../features/gateways/drain.ts";
 import type { OpenAccess } from "../identity/people/access/open-access.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";
+import { offerAssistant } from "./assistant-setup.ts";
 import { type CoreOptions, openCore } from "./core.ts";
 import { DailySweep } from "./daily-sweep.ts";
 import { createModules } from "./modules.ts";
@@ -48,6 +49,8 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   metrics.update = () => metrics.requests.inc({ operation: "Operations.health", status: 200 }, listener.takeAnswered());
   // The storage threads start while the largest library is loaded.
   const [core, { createTransports }] = await Promise.all([openCore({ ...options, metrics, now }), import("./transports.ts")]);
+  const closing = new AbortController();
+  await offerAssistant(core, closing.signal);
   const modules = await createModules(core, listener.address.port, (): Transports => transports);
   const { all, sessions: parts, people, jobs, tenants, settings, gateways } = modules;
   const transports = await createTransports(core, modules, listener);
@@ -74,7 +77,6 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const logged = (work: Promise<void>) => {
     work.catch((error: unknown) => core.log.warn({ error }, "a task in the background failed"));
   };
-  const closing = new AbortController();
   const opening = parts.directory
     .openAll()
     .then(() => core.cluster?.resumed)

@@ -1,7 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
-import { ASSISTANT } from "../agents/default-assistant.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import { withoutPipes } from "../core/config/env-files.js";
 import type { Config } from "../core/config/environment.ts";
@@ -39,7 +38,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   if (variables.length > 0) log.warn({ variables }, "unsupported OpenTelemetry variables");
   const podium = await podiumOf(config);
   const agents = await orExit(() => configuredAgents(config, log));
-  const catalogue = new AgentCatalogue(agents, podium);
+  const catalogue = new AgentCatalogue(agents, podium, !config.devMode);
   const predefinedRooms = await orExit(() => configuredRooms(config));
   await orExit(() => checkSandboxSettings(config, agents));
   const sandboxSupport = orExit(() => checkSandboxSupport(config));
@@ -84,21 +83,12 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   process.stdout.on("error", () => undefined);
   process.stdout.write(`Diminuendo listens on ${url}${mode}\n`);
   if (app.notice !== null) process.stdout.write(`${app.notice}\n`);
-  if (config.ollamaUrl !== null) void addOllama(config.ollamaUrl, catalogue, log);
 }
 
 async function podiumOf({ podium, dataDir, cluster }: Config): Promise<Podium | null> {
   if (podium === null) return null;
   const runtime = await import("../agents/podium/podium.ts");
   return new runtime.Podium(podium, cluster?.filesDir ?? dataDir, { isShared: cluster !== null });
-}
-
-/** Offers the models of a local Ollama server as soon as it answers. */
-async function addOllama(url: string, catalogue: AgentCatalogue, log: Logger): Promise<void> {
-  const { findOllama } = await import("../agents/ollama.ts");
-  const found = await findOllama(url);
-  catalogue.add({ [ASSISTANT]: found });
-  log.info({ model: found.model }, "found a model of Ollama");
 }
 
 async function identityFor(

@@ -235,6 +235,11 @@ export async function originsOfSessions(storage: Reader, tenantId: string) {
   return fromRows<Pick<SessionRecord, "source" | "repository">>(columns, await query(storage, tenantId, sql, []));
 }
 
+/** Whether a session has that agent. */
+export async function hasAgentType(storage: Reader, tenantId: string, agentType: string): Promise<boolean> {
+  return (await query(storage, tenantId, "SELECT 1 FROM sessions WHERE agent_type = ? LIMIT 1", [agentType])).length > 0;
+}
+
 export function insertSession(session: SessionRecord & Partial<StoredSession>): Statement {
   const { names, placeholders, values } = toSql(COLUMNS, session);
   return { sql: `INSERT INTO sessions (${names}) VALUES (${placeholders})`, params: values };

@@ -7,7 +7,7 @@ namespace Diminuendo;
 /** Additional parameters of `session/new`, sent as its `_meta`. */
 @published
 model AcpNewSessionMeta {
-  /** Agent type to run. By default the one marked as `default` in the agent catalogue, otherwise `coding-agent`. */
+  /** Agent type to run. By default the one that has `isDefault` in the agent catalogue. */
   agentType?: AgentType;
 
   /** Name of the session. If omitted, the session is renamed after the first line of its first prompt. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readAssistant } from "./assistant.ts";
+import { chooseAssistant, readAssistant } from "./assistant.ts";
 
 const URL_OF_PROXY = "https://a.example/v1";
 /** Variables that other programs read. */
@@ -12,9 +12,9 @@ const FOREIGN = {
   OPENAI_BASE_URL: URL_OF_PROXY,
 };
 
-function read(env: Parameters<typeof readAssistant>[0]) {
+function read(env: Parameters<typeof readAssistant>[0], offered: string | null = null) {
   const problems: string[] = [];
-  return { ...readAssistant(env, problems), problems };
+  return { ...chooseAssistant({ ...readAssistant(env, problems), agentsFile: env.AGENTS_FILE ?? null }, offered), problems };
 }
 
 test("variables of other programs neither add an agent nor change its address", () => {
@@ -32,15 +32,42 @@ test.each([
   ["openrouter", { api: "openrouter", apiKey: "OPENROUTER_API_KEY" }],
 ])("ASSISTANT_PROVIDER=%s selects that provider", (ASSISTANT_PROVIDER, fields) => {
   const env = { ...FOREIGN, ANTHROPIC_API_KEY: "a", OPENAI_API_KEY: "o", ASSISTANT_PROVIDER, ASSISTANT_MODEL: "mine" };
-  expect(read(env)).toEqual({ ...read({}), assistant: { ...fields, model: "mine" } });
+  expect(read(env)).toEqual({ provider: ASSISTANT_PROVIDER, model: { ...fields, model: "mine" }, problems: [] });
 });
 
 test.each([
-  [{ ASSISTANT_PROVIDER: "google" }, "must be one of anthropic, openai, ollama, gemini, azure, openrouter."],
+  [{ OLLAMA_HOST: "127.0.0.1" }, { ollamaUrl: "http://127.0.0.1:11434" }],
+  [{ OLLAMA_HOST: "0.0.0.0:9000" }, { ollamaUrl: "http://127.0.0.1:9000" }],
+  [{ OLLAMA_HOST: ":9000", GEMINI_API_KEY: "k" }, { ollamaUrl: "http://127.0.0.1:9000" }],
+  [{ OLLAMA_HOST: "https://models.example/" }, { ollamaUrl: "https://models.example" }],
+  [{ OLLAMA_HOST: ":9000", ASSISTANT_MODEL: "m" }, { model: { api: "ollama", url: "http://127.0.0.1:9000", model: "m" } }],
+  [{ OLLAMA_HOST: "[", OPENAI_API_KEY: "o" }, { model: { api: "openai-responses", apiKey: "OPENAI_API_KEY", model: "gpt-6-astra" } }],
+  [{ OPENAI_API_KEY: "o", ANTHROPIC_API_KEY: "a" }, { provider: "anthropic" }],
+])("%j gives this assistant", (env, source) => {
+  expect(read(env)).toMatchObject({ ...source, problems: [] });
+});
+
+test.each([
+  [{}, null, undefined],
+  [{}, "openai", "openai"],
+  [{}, "gemini", undefined],
+  [{ ASSISTANT_MODEL: "m" }, null, "anthropic"],
+  [{ ASSISTANT_MODEL: "m" }, "openai", "openai"],
+  [{ ASSISTANT_PROVIDER: "anthropic" }, "openai", "anthropic"],
+  [{ ASSISTANT_PROVIDER: "none" }, "openai", undefined],
+  [{ ANTHROPIC_API_KEY: "", OPENAI_API_KEY: "", OLLAMA_HOST: "[" }, "ollama", undefined],
+])("beside a file, %j after the provider %s gives %s", (env, offered, provider) => {
+  const result = read({ AGENTS_FILE: "agents.json", ANTHROPIC_API_KEY: "a", OPENAI_API_KEY: "o", ...env }, offered);
+  expect([result.provider, result.problems]).toEqual([provider, []]);
+});
+
+test.each([
+  [{ ASSISTANT_PROVIDER: "google" }, "must be one of anthropic, openai, ollama, gemini, azure, openrouter, none."],
   [{ ASSISTANT_PROVIDER: "openrouter", OPENAI_API_KEY: "o" }, "openrouter needs OPENROUTER_API_KEY"],
   [{ ASSISTANT_PROVIDER: "azure", AZURE_OPENAI_API_KEY: "z" }, "AZURE_OPENAI_ENDPOINT: must be"],
   [{ ASSISTANT_PROVIDER: "openai", OPENAI_API_KEY: "o", OPENAI_BASE_URL: "https://u:p@a.example" }, "OPENAI_BASE_URL: must be"],
-  [{ ASSISTANT_PROVIDER: "gemini", GEMINI_API_KEY: "g", AGENTS_FILE: "agents.json" }, "has no effect with AGENTS_FILE"],
+  [{ ASSISTANT_PROVIDER: "none", ASSISTANT_MODEL: "m" }, "has no effect"],
+  [{ OLLAMA_HOST: "[" }, "OLLAMA_HOST: must be"],
   [{ ASSISTANT_MODEL: "mine", GEMINI_API_KEY: "g" }, "needs ASSISTANT_PROVIDER"],
 ])("%j is rejected", (env, problem) => {
   expect(read(env).problems).toEqual([expect.stringContaining(problem)]);

@@ -3,17 +3,22 @@ import type { Variables } from "./variables.ts";
 
 const PORT = "11434";
 
-/** Model of the agent that the gateway offers without `AGENTS_FILE`. */
+/** Model of the agent `assistant`. */
 export type AssistantModel = Pick<EnsembleAgent, "api" | "url" | "model" | "models" | "apiKey">;
 
-/** Source of the assistant. At most one of `assistant` and `ollamaUrl` is not null. */
+/** A provider whose variable is set: a model, or an Ollama server whose models the gateway offers. */
+export type AssistantSource = ({ model: AssistantModel } | { ollamaUrl: string }) & {
+  provider: string;
+  /** Set if the assistant uses OpenAI's own address although `OPENAI_BASE_URL` is set. */
+  ignoresBaseUrl?: true;
+};
+
+/** Variables of the assistant. */
 export interface AssistantConfig {
-  /** Model that a provider's key or `ASSISTANT_MODEL` selects. */
-  assistant: AssistantModel | null;
-  /** Address of an Ollama server whose models the gateway offers. */
-  ollamaUrl: string | null;
-  /** Whether the assistant uses OpenAI's own address although `OPENAI_BASE_URL` is set. */
-  ignoresBaseUrl: boolean;
+  /** Possible sources, in the order in which they count. */
+  assistantSources: AssistantSource[];
+  /** Whether `ASSISTANT_PROVIDER` or `ASSISTANT_MODEL` is set. */
+  choosesAssistant: boolean;
 }
 
 /** Variables of the providers, with their default models. The first one that is set counts. */
@@ -33,43 +38,62 @@ const SOURCES = [
  */
 const IMPLICIT: readonly string[] = ["anthropic", "openai", "ollama"];
 
-const NONE: AssistantConfig = { assistant: null, ollamaUrl: null, ignoresBaseUrl: false };
+type Provider = (typeof SOURCES)[number];
 
 /** Reads the variables of the assistant. Nothing is sent to a provider, not even a local one, unless a variable selects it. */
 export function readAssistant(env: Variables, problems: string[]): AssistantConfig {
-  const source = sourceOf(env, problems);
-  if (source === undefined) return NONE;
+  const choosesAssistant = Boolean(env["ASSISTANT_PROVIDER"] || env["ASSISTANT_MODEL"]);
+  const needsFirst = choosesAssistant || !env["AGENTS_FILE"];
+  // Other variables may be meant for other programs, so their errors do not prevent a start.
+  const sources = providersOf(env, problems).map((provider, index) => sourceOf(provider, env, needsFirst && index === 0 ? problems : []));
+  return { assistantSources: sources.filter((source) => source !== null), choosesAssistant };
+}
+
+/**
+ * Returns the source of the assistant; null if there is none. Beside an agents file, a key may be meant for an agent program: it counts
+ * only if the installation has offered the assistant with it, or if a variable asks for the assistant.
+ *
+ * @param offered the provider with which the installation has offered the assistant last; null if it never has
+ */
+export function chooseAssistant(config: AssistantConfig & { agentsFile: string | null }, offered: string | null): AssistantSource | null {
+  const [first = null] = config.assistantSources;
+  if (config.agentsFile === null) return first;
+  return config.assistantSources.find(({ provider }) => provider === offered) ?? (config.choosesAssistant ? first : null);
+}
+
+function providersOf(env: Variables, problems: string[]): Provider[] {
+  const named = env["ASSISTANT_PROVIDER"];
+  if (named === "none") {
+    if (env["ASSISTANT_MODEL"]) problems.push("ASSISTANT_MODEL: has no effect with ASSISTANT_PROVIDER=none.");
+    return [];
+  }
+  const candidates = SOURCES.filter(({ provider }) => (named ? provider === named : IMPLICIT.includes(provider)));
+  const set = candidates.filter(({ variable }) => env[variable]);
+  if (set.length > 0) return set;
+  const variables = candidates.map(({ variable }) => variable).join(" or ");
+  if (candidates.length === 0) {
+    problems.push(`ASSISTANT_PROVIDER: must be one of ${[...new Set(SOURCES.map(({ provider }) => provider)), "none"].join(", ")}.`);
+  } else if (named) problems.push(`ASSISTANT_PROVIDER: ${named} needs ${variables}.`);
+  else if (env["ASSISTANT_MODEL"]) problems.push(`ASSISTANT_MODEL: needs ASSISTANT_PROVIDER or ${variables}.`);
+  return [];
+}
+
+function sourceOf(source: Provider, env: Variables, problems: string[]): AssistantSource | null {
+  const { provider } = source;
   const chosen = env["ASSISTANT_MODEL"];
   if (source.api === "ollama") {
     const url = readOllama(env[source.variable] ?? "", problems);
-    return chosen && url !== null ? { ...NONE, assistant: { api: "ollama", url, model: chosen } } : { ...NONE, ollamaUrl: url };
+    if (url === null) return null;
+    return chosen ? { provider, model: { api: "ollama", url, model: chosen } } : { provider, ollamaUrl: url };
   }
-  const assistant = { api: source.api, apiKey: source.variable, model: chosen || source.model };
-  if (!("urlVariable" in source)) return { ...NONE, assistant };
+  const model = { api: source.api, apiKey: source.variable, model: chosen || source.model };
+  if (!("urlVariable" in source)) return { provider, model };
   const url = env[source.urlVariable];
-  if (!env["ASSISTANT_PROVIDER"]) return { ...NONE, assistant, ignoresBaseUrl: Boolean(url) };
+  if (!env["ASSISTANT_PROVIDER"]) return { provider, model, ...(url ? { ignoresBaseUrl: true } : {}) };
   if (url ? !isBaseUrl(url) : source.api === "azure") {
     problems.push(`${source.urlVariable}: must be an http or https URL without a password or a query.`);
   }
-  return { ...NONE, assistant: { ...assistant, ...(url ? { url } : {}) } };
-}
-
-function sourceOf(env: Variables, problems: string[]): (typeof SOURCES)[number] | undefined {
-  const named = env["ASSISTANT_PROVIDER"];
-  if (env["AGENTS_FILE"]) {
-    const unused = (["ASSISTANT_PROVIDER", "ASSISTANT_MODEL"] as const).filter((name) => env[name]);
-    problems.push(...unused.map((name) => `${name}: has no effect with AGENTS_FILE. Describe the model there.`));
-    return undefined;
-  }
-  const candidates = SOURCES.filter(({ provider }) => (named ? provider === named : IMPLICIT.includes(provider)));
-  const source = candidates.find(({ variable }) => env[variable]);
-  if (source !== undefined) return source;
-  const variables = candidates.map(({ variable }) => variable).join(" or ");
-  if (candidates.length === 0) {
-    problems.push(`ASSISTANT_PROVIDER: must be one of ${[...new Set(SOURCES.map(({ provider }) => provider))].join(", ")}.`);
-  } else if (named) problems.push(`ASSISTANT_PROVIDER: ${named} needs ${variables}.`);
-  else if (env["ASSISTANT_MODEL"]) problems.push(`ASSISTANT_MODEL: needs ASSISTANT_PROVIDER or ${variables}.`);
-  return undefined;
+  return { provider, model: { ...model, ...(url ? { url } : {}) } };
 }
 
 function isBaseUrl(url: string): boolean {

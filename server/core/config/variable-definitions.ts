@@ -138,7 +138,8 @@ const EXTERNAL_PROVIDER = {
 const AGENTS = {
   AGENTS_FILE: { about: "JSON file with the [agent catalogue](../guides/agents.md)" },
   ANTHROPIC_API_KEY: {
-    about: "without `AGENTS_FILE`: adds the agent [`assistant`](../guides/models.md#use-a-language-model) with a model of Anthropic",
+    about:
+      "adds the agent [`assistant`](../guides/models.md#use-a-language-model) with a model of Anthropic; [beside `AGENTS_FILE`](../guides/models.md#the-assistant-beside-an-agents-file) only if it was offered before",
   },
   OPENAI_API_KEY: { about: "the same with a model of OpenAI. Of these two keys and `OLLAMA_HOST`, the first in this table counts" },
   OPENAI_BASE_URL: {
@@ -152,7 +153,8 @@ const AGENTS = {
   OPENROUTER_API_KEY: { about: "key for `ASSISTANT_PROVIDER=openrouter`" },
   ASSISTANT_PROVIDER: {
     ifUnset: "the first of Anthropic, OpenAI and Ollama whose variable is set",
-    about: "[provider](../guides/models.md#providers) of `assistant`: `anthropic`, `openai`, `ollama`, `gemini`, `azure` or `openrouter`",
+    about:
+      "[provider](../guides/models.md#providers) of `assistant`: `anthropic`, `openai`, `ollama`, `gemini`, `azure` or `openrouter`; `none` for no assistant",
   },
   ASSISTANT_MODEL: { ifUnset: "depends on the provider", about: "model of `assistant`; on Azure, the name of its deployment" },
   PODIUM_URL: { about: "base URL of [Podium](../guides/agents.md#agents-on-podium), a service that runs agents on other machines" },

@@ -96,6 +96,11 @@ export class Layout {
     return join(this.files, "sandbox-defaults");
   }
 
+  /** Record of the provider with which the gateway has offered the agent `assistant`. */
+  get offeredAssistant(): string {
+    return join(this.files, "assistant.json");
+  }
+
   /** Port and secret of the proxy by which git reaches GitHub. It is beside the copies, because agents may outlive them. */
   get gitProxy(): string {
     return join(this.root, this.hasCopies ? ".." : "", "git-proxy");

@@ -26,7 +26,7 @@ test("the context size is that of the loaded model, and until then what the mode
 
 test("no request exceeds the context that Ollama has at the time, whatever the entry says", async () => {
   const ollama = await startOllama();
-  const assistant = { ...(await findOllama(ollama.url)), contextTokens: 100_000, tools: [] };
+  const assistant = { runtime: "ensemble" as const, ...(await findOllama(ollama.url)), contextTokens: 100_000, tools: [] };
   const client = await (await useGateway({ catalogue: new AgentCatalogue({ assistant }) })).connect();
   const sessionId = await client.createSession("assistant", { name: "Named" });
   await client.join(sessionId);

@@ -1,36 +1,32 @@
 import type { AcpAgent, AgentConfig, EnsembleAgent } from "../../../../generated/gateway/types.ts";
 import { isProgram } from "../../../agents/agent-problems.ts";
-import { readAgentsFile } from "../../../agents/agents-file.ts";
-import { ASSISTANT, assistantFor } from "../../../agents/default-assistant.ts";
+import { ASSISTANT, assistant } from "../../../agents/default-assistant.ts";
 import { secretNames } from "../../../agents/secret-variables.ts";
 import { describeUnknownField, unknownFieldsOf } from "../../../agents/unknown-fields.ts";
-import { readAssistant } from "../../../core/config/assistant.ts";
-import { ConfigError } from "../../../core/config/environment.ts";
+import type { AssistantSource } from "../../../core/config/assistant.ts";
+import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import type { Finding } from "../../../core/util/finding.ts";
+import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
 
-/** Checks the file of agents, and whether their programs exist. */
-export async function checkAgents(file: string | null, env: Env): Promise<Finding[]> {
-  if (file === null) {
-    const assistant = assistantFor(env);
-    if (assistant !== null) return [...checkModel(ASSISTANT, assistant, env), ...checkBaseUrl(env)];
-    const message = "Only the built-in demo agents are available.";
-    const remedy =
-      "Set ANTHROPIC_API_KEY, OPENAI_API_KEY or ASSISTANT_PROVIDER for an assistant. docs/guides/agents.md shows how to add Claude, Codex, Gemini and others.";
-    return [{ check: "agents", status: "ok", message, remedy }];
-  }
+/** Checks the assistant, the file of agents, and whether their programs exist. */
+export async function checkAgents(config: Config, env: Env): Promise<Finding[]> {
   let agents: Record<string, AgentConfig>;
   try {
-    agents = await readAgentsFile(file);
+    agents = await configuredAgents(config);
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return error.problems.map((message) => ({ check: "agents", status: "failed", message }));
   }
   const checks = Object.entries(agents).map(async ([name, agent]) => [
-    ...checkFields(file, name, agent),
+    ...checkFields(config.agentsFile ?? "", name, agent),
     ...(await checkAgent(name, agent, env)),
   ]);
-  return (await Promise.all(checks)).flat();
+  const findings = [...(await Promise.all(checks)).flat(), ...checkAssistant(await configuredAssistant(config, agents), env)];
+  if (findings.length > 0) return findings;
+  const remedy =
+    "Set ANTHROPIC_API_KEY, OPENAI_API_KEY or ASSISTANT_PROVIDER for an assistant. docs/guides/agents.md shows how to add Claude, Codex, Gemini and others.";
+  return [{ check: "agents", status: "ok", message: "Only the built-in demo agents are available.", remedy }];
 }
 
 function checkFields(file: string, name: string, agent: AgentConfig): Finding[] {
@@ -45,7 +41,7 @@ function checkFields(file: string, name: string, agent: AgentConfig): Finding[] 
 async function checkAgent(name: string, agent: AgentConfig, env: Env): Promise<Finding[]> {
   if (agent.runtime === "demo") return [{ check: "agents", status: "ok", message: `${name} is built in.` }];
   if (agent.runtime === "ensemble") return checkModel(name, agent, env);
-  if (agent.runtime === "podium") return checkOnPodium(name, env);
+  if (agent.runtime === "podium") return [{ check: "agents", status: "ok", message: `${name} runs on Podium.` }];
   const { command } = agent;
   if (!(await isProgram(command, env["PATH"] ?? ""))) {
     const remedy = "Install it, or correct its `command` in AGENTS_FILE.";
@@ -65,15 +61,13 @@ function checkModel(name: string, agent: EnsembleAgent, env: Env): Finding[] {
   return [{ check: "agents", status: "warning", message, remedy: "Set it in the gateway's environment, or store the credential." }];
 }
 
-function checkBaseUrl(env: Env): Finding[] {
-  if (!readAssistant(env, []).ignoresBaseUrl) return [];
+function checkAssistant(source: AssistantSource | null, env: Env): Finding[] {
+  if (source === null) return [];
+  if ("ollamaUrl" in source) return [{ check: "agents", status: "ok", message: `${ASSISTANT} uses the models of Ollama.` }];
+  const findings = checkModel(ASSISTANT, assistant(source.model), env);
+  if (!source.ignoresBaseUrl) return findings;
   const message = `${ASSISTANT} sends its requests and OPENAI_API_KEY to OpenAI, although OPENAI_BASE_URL is set.`;
-  return [{ check: "agents", status: "warning", message, remedy: "Set ASSISTANT_PROVIDER=openai to use that address." }];
-}
-
-function checkOnPodium(name: string, env: Env): Finding[] {
-  if (env["PODIUM_URL"]) return [{ check: "agents", status: "ok", message: `${name} runs on Podium.` }];
-  return [{ check: "agents", status: "failed", message: `${name} runs on Podium, but PODIUM_URL is not set.` }];
+  return [...findings, { check: "agents", status: "warning", message, remedy: "Set ASSISTANT_PROVIDER=openai to use that address." }];
 }
 
 function missingVariables({ passEnv = [] }: AcpAgent, env: Env): string[] {

@@ -1,4 +1,5 @@
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
+import { ASSISTANT, assistant } from "../../../agents/default-assistant.ts";
 import { isMachineRoot, ROOT_RISK } from "../../../agents/sandbox/launchers/root-gateway.ts";
 import { isEarlierInstallation } from "../../../agents/sandbox/policy/earlier-installation.ts";
 import { OFF } from "../../../agents/sandbox/policy/exceptions.ts";
@@ -8,7 +9,7 @@ import { testSandboxSupport } from "../../../agents/sandbox/policy/sandbox-suppo
 import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import type { Finding } from "../../../core/util/finding.ts";
-import { configuredAgents } from "../../configured-files.ts";
+import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
 import { checkSandboxSettings, sandboxPolicyOf } from "../../sandbox-setup.ts";
 
 const check = "sandbox";
@@ -16,7 +17,9 @@ const check = "sandbox";
 /** Starts a sandbox, and names each exception. */
 export async function checkSandbox(config: Config): Promise<Finding[]> {
   // Other checks report an invalid file of agents, and a data folder that cannot be read.
-  const agents = await configuredAgents(config).catch(() => ({}));
+  const ofFile = await configuredAgents(config).catch(() => ({}));
+  const source = await configuredAssistant(config, ofFile);
+  const agents = source !== null && "model" in source ? { ...ofFile, [ASSISTANT]: assistant(source.model) } : ofFile;
   const hasEarlierData = await isEarlierInstallation(new Layout(config.cluster?.filesDir ?? config.dataDir)).catch(() => false);
   try {
     await checkSandboxSettings(config, agents);

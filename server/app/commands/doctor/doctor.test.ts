@@ -4,15 +4,20 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { readConfig } from "../../../core/config/environment.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { checkAgents } from "./check-agents.ts";
+import { checkAgents as check } from "./check-agents.ts";
 import { checkDisk, spaceFinding } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
 
 const MIB = 1024 * 1024;
 const host = "127.0.0.1";
+
+async function checkAgents(file: string | null, env: Record<string, string>) {
+  return check(readConfig({ ...env, DATA_DIR: await temporaryFolder(), ...(file && { AGENTS_FILE: file }) }), env);
+}
 
 /** A web server that is no gateway. */
 async function otherProgram(): Promise<number> {
@@ -57,6 +62,14 @@ test("an unknown field of an agent is a problem", async () => {
     { status: "failed", message: `AGENTS_FILE: ${file}: "mine": tool is not a known field. The nearest known one is tools.` },
     { status: "ok" },
   ]);
+});
+
+test("ASSISTANT_MODEL adds the assistant beside a file, and is a problem if the file has that entry", async () => {
+  const [file, env] = [join(await temporaryFolder(), "agents.json"), { OPENAI_API_KEY: "o", ASSISTANT_MODEL: "mine" }];
+  await writeFile(file, "{}");
+  expect(await checkAgents(file, env)).toMatchObject([{ message: "assistant uses the model mine." }]);
+  await writeFile(file, JSON.stringify({ assistant: { runtime: "demo", script: "echo" } }));
+  expect(await checkAgents(file, env)).toMatchObject([{ status: "failed", message: expect.stringContaining("ASSISTANT_MODEL") }]);
 });
 
 test("a data folder that does not exist yet has the space of the one above it", async () => {

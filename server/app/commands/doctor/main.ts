@@ -33,7 +33,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
   const results = await Promise.all([
     checkPort(config),
     checkIssuers(config),
-    checkAgents(config.agentsFile, env),
+    checkAgents(config, env),
     checkSandbox(config),
     checkRooms(config.roomsFile),
     checkRepositoryRoots(config.repositoryRoots),

@@ -2,10 +2,12 @@ import { accessSync, constants, existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { delimiter, isAbsolute, join } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { ASSISTANT, assistantFor } from "../../../agents/default-assistant.ts";
+import { recordOfferedAssistant } from "../../../agents/default-assistant.ts";
 import { PROVIDERS } from "../../../agents/sandbox/keys/providers.ts";
+import { readAssistant } from "../../../core/config/assistant.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import type { Env } from "../../../core/config/variables.ts";
+import { Layout } from "../../../core/storage/layout.ts";
 
 /** Settings that are taken from the user's environment. Others, such as `DATABASE_URL`, may be meant for the user's project. */
 const INHERITED = /^(ASSISTANT_|ANTHROPIC_|OPENAI_|AZURE_OPENAI_|OPENROUTER_|GEMINI_|GOOGLE_|OLLAMA_|SANDBOX|(HTTPS?|ALL|NO)_PROXY$)/;
@@ -32,9 +34,10 @@ export async function gatewayEnvironment(user: Env, dataDir: string): Promise<En
   if (existsSync(own)) return { ...env, AGENTS_FILE: own };
   const programs = installedAgents(env);
   if (programs.length === 0) return env;
-  const assistant = assistantFor(env);
-  const entries = assistant === null ? programs : [...programs, [ASSISTANT, { ...assistant, default: false }] as const];
-  await writeFile(found, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`);
+  // The gateway offers the assistant beside a file only if that is recorded.
+  const [source] = readAssistant(env, []).assistantSources;
+  if (source !== undefined) await recordOfferedAssistant(new Layout(dataDir), { provider: source.provider });
+  await writeFile(found, `${JSON.stringify(Object.fromEntries(programs), null, 2)}\n`);
   return { ...env, AGENTS_FILE: found };
 }
 
