@@ -183,11 +183,7 @@ export function configVariables(settings: readonly (readonly string[])[]): Recor
 }
 
 /** Writes the input of git. Git may exit without reading all of it, and its exit code then counts. */
-async function write(
-  input: NonNullable<GitCall["input"]>,
-  { stdin, ended }: RunningProcess,
-  fail: (error: unknown) => void,
-): Promise<void> {
+async function write(input: NonNullable<GitCall["input"]>, { stdin }: RunningProcess, fail: (error: unknown) => void): Promise<void> {
   if (typeof input === "string" || input instanceof Uint8Array) return void stdin.end(input);
   async function* watched(pieces: AsyncIterable<Uint8Array>) {
     try {
@@ -196,8 +192,6 @@ async function write(
       if (!stdin.destroyed) fail(error);
     }
   }
-  // The input of a runner's program discards what comes after the exit, so an endless stream would be read for ever.
-  void ended.then(() => stdin.destroy());
   await pipeline(watched(input), stdin).catch(() => undefined);
 }
 

@@ -59,6 +59,8 @@ export class RunnerClient {
     if (pid === null) throw connection.close("its runner has sent an invalid reply");
 
     const ended = connection.reply(stream, exitStatusOf).catch(() => this.#stopped().then(() => KILLED));
+    // As for a child process. The stream discards what comes after the exit, so a writer of endless input would never stop.
+    void ended.then(() => stdin.destroy());
     const send = (signal: NodeJS.Signals) => this.#call("kill", { key, signal }, Object).catch(() => undefined);
     const kill = async () => {
       await connection.within(this.#replyMs, Promise.all([send("SIGKILL"), ended]));
