@@ -2,7 +2,7 @@ import { constants } from "node:os";
 import { countSlices, readCosts, referenceFiles, scaleOf, withMeasured, writeCosts } from "../test/costs.ts";
 import { suiteOf, testFiles } from "../test/suites.ts";
 import { advanceTurn, changesOf, readTurn } from "../test/turn.ts";
-import { overrunsOf, problemsOf, sliceOf, testsOfChanges } from "./plan.ts";
+import { overrunsOf, problemsOf, sliceOf, testsOfChanges, withinLimits } from "./plan.ts";
 import { installPrograms } from "./programs.ts";
 import { verifyRelease } from "./release.ts";
 import { printSection } from "./steps.ts";
@@ -42,14 +42,16 @@ async function record(paths: readonly string[]): Promise<void> {
   const references = selected.length > 0 ? referenceFiles(known, selected) : [];
   if (references.length > 0) console.log(`The last ${references.length} files only measure the speed of this machine.`);
   const run = await runFiles([...selected, ...references]);
-  const scale = scaleOf(costs, run.measured) ?? 1;
+  const scale = selected.length === 0 ? 1 : scaleOf(costs, run.measured);
+  if (scale === null)
+    return finish(run.passed, [...run.failures, "Too few files have measured the speed of this machine. Nothing was recorded."]);
   const passed = [...run.measured].filter(([path]) => selected.includes(path) && run.results.get(path)?.failures.length === 0);
   const scaled = new Map(passed.map(([path, usage]) => [path, { ...usage, cpu: usage.cpu * scale }]));
   const overruns = overrunsOf(costs, scaled);
-  for (const path of overruns.keys()) scaled.delete(path);
-  const next = withMeasured(costs, files, scaled);
+  const accepted = withinLimits(costs, scaled);
+  const next = withMeasured(costs, files, accepted);
   writeCosts(next);
-  console.log(`Files recorded in .ci/costs.tsv: ${scaled.size}.`);
+  console.log(`Files recorded in .ci/costs.tsv: ${accepted.size}.`);
   finish(run.passed, [...run.failures, ...overruns.values(), ...problemsOf(next, files)]);
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type Costs, formatCosts, parseCosts, type Schedule, scaleOf, withMeasured } from "../test/costs.ts";
 import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
-import { describeDeferred, overrunsOf, planTurn, problemsOf, testsOfChanges } from "./plan.ts";
+import { describeDeferred, overrunsOf, planTurn, problemsOf, testsOfChanges, withinLimits } from "./plan.ts";
 import { batchesOf, resume } from "./release.ts";
 
 const usage = (cpu: number, gateways = 0) => ({ cpu, gateways, hosts: 0, processes: 0 });
@@ -87,10 +87,13 @@ test.each([
   ["new.e2e.test.ts", 30],
   ["within.e2e.test.ts", 30],
   ["above.e2e.test.ts", 50],
-])("%s may be recorded with %d CPU-seconds, and no more", (path, limit) => {
+])("%s may take %d CPU-seconds, and no more", (path, limit) => {
   const costs = table({ "within.e2e.test.ts": [1, 29], "above.e2e.test.ts": [1, 40] });
   const overruns = (cpu: number) => [...overrunsOf(costs, new Map([[path, usage(cpu)]])).keys()];
   expect([overruns(limit), overruns(limit + 0.1)]).toEqual([[], [path]]);
+  const recorded = (cpu: number) => withinLimits(costs, new Map([[path, usage(cpu)]])).get(path)?.cpu;
+  expect(recorded(limit + 0.1)).toBeUndefined();
+  expect(recorded(limit)).toBe(limit > 30 ? costs.get(path)?.cpu : limit);
 });
 
 test("the table is read as it was written, also with empty lines and the line ends of Windows, and an invalid row is named", () => {

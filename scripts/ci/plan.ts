@@ -29,13 +29,20 @@ const UNRECORDED_SECONDS = 170;
 /** Factor by which two measurements of a file differ. */
 const NOISE = 1.25;
 
-/** Returns the most CPU-seconds that may be recorded for a test file. One that is above the limit of its suite may not grow. */
-export function limitOf(path: string, costs: Costs): number {
+/** Returns the most CPU-seconds that may be recorded for a test file, and measured. A file above the limit of its suite may not grow. */
+function limitsOf(path: string, costs: Costs): { recorded: number; measured: number } {
   const { schedule, cpu = 0 } = costs.get(path) ?? {};
   // Sweeps grow with the spec, and tests of tools do not run in turns.
-  if (schedule === "sweep" || schedule === "release") return Number.POSITIVE_INFINITY;
-  const limit = suiteOf(path) === "unit" ? 5 : 30;
-  return cpu > limit ? Math.round(cpu * NOISE) : limit;
+  const isFree = schedule === "sweep" || schedule === "release";
+  const ofSuite = suiteOf(path) === "unit" ? 5 : 30;
+  const limit = isFree ? Number.POSITIVE_INFINITY : ofSuite;
+  return cpu > limit ? { recorded: cpu, measured: Math.round(cpu * NOISE) } : { recorded: limit, measured: limit };
+}
+
+/** Returns the usage to record. Noise does not raise a row above its limit, so that growth cannot add up over several recordings. */
+export function withinLimits(costs: Costs, measured: ReadonlyMap<string, Usage>): Map<string, Usage> {
+  const accepted = [...measured].filter(([path, { cpu }]) => cpu <= limitsOf(path, costs).measured);
+  return new Map(accepted.map(([path, usage]) => [path, { ...usage, cpu: Math.min(usage.cpu, limitsOf(path, costs).recorded) }]));
 }
 
 /** Returns the reasons why the table does not schedule every file within the budgets. @param files all test files */
@@ -61,7 +68,7 @@ export function problemsOf(costs: Costs, files: readonly string[]): string[] {
 export function overrunsOf(costs: Costs, measured: ReadonlyMap<string, Usage>): Map<string, string> {
   const overruns = new Map<string, string>();
   for (const [path, { cpu }] of measured) {
-    const limit = limitOf(path, costs);
+    const limit = limitsOf(path, costs).measured;
     if (cpu > limit) overruns.set(path, `${path} takes ${cpu.toFixed(1)} CPU-seconds, and the limit is ${limit}. It was not recorded.`);
   }
   return overruns;
