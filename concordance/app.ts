@@ -159,7 +159,7 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
   void announce({ node: started, peers, address, join, learner, link, log, stopped: stopped.signal });
   // A single node becomes leader at once. Others may have to wait for each other.
   await started.waitForLeader(options.electionMs * 4);
-  // A new leader has not applied its log yet, and would answer local reads from its last checkpoint.
+  // A new leader has not applied its log yet, and would report the revision of its last checkpoint in its status.
   if (started.isLeader) await started.confirmRead().catch(() => undefined);
   const close = async () => {
     stopped.abort();

@@ -16,6 +16,7 @@ function withOverdue() {
   const node = {
     machine,
     nowForReaders: Date.now(),
+    isReadable: true,
     leads: true,
     leaderAddress: null,
     confirmRead: async () => undefined,
@@ -32,7 +33,7 @@ function withOverdue() {
     actor: "test",
     operations: [{ op: "set", namespace: NAMESPACE, key: "k", value: '"old"', expiresAt }],
   });
-  return { entries: new Entries(node as unknown as ConcordanceNode, null as unknown as LeaderForwarder), expiresAt, apply };
+  return { node, entries: new Entries(node as unknown as ConcordanceNode, null as unknown as LeaderForwarder), expiresAt, apply };
 }
 
 const linearizable = { consistency: "linearizable", forward: true } as const;
@@ -66,4 +67,15 @@ test("a linearizable read sees a write that replaced the expired entry in the me
 test("a local read does not wait and omits the expired entry", async () => {
   const { entries } = withOverdue();
   expect(await Promise.all(reads(entries, { consistency: "local", forward: true }))).toEqual(["NOT_FOUND", "NOT_FOUND", "NOT_FOUND"]);
+});
+
+test("a local read on a node that is not readable yet waits for a confirmed state", async () => {
+  const { node, entries, expiresAt, apply } = withOverdue();
+  const confirmed = Promise.withResolvers<undefined>();
+  node.isReadable = false;
+  node.confirmRead = () => confirmed.promise;
+  const answers = reads(entries, { consistency: "local", forward: true });
+  apply(expiresAt - 1, '"new"');
+  confirmed.resolve(undefined);
+  expect(await Promise.all(answers)).toEqual(['"new"', '"new"', '"new"']);
 });

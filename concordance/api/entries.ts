@@ -19,6 +19,7 @@ import type { Applied, KvMachine } from "../store/kv-machine.ts";
 import { casConflict } from "./conditions.ts";
 import { decodeCursor, encodeCursor } from "./cursor.ts";
 import type { LeaderForwarder } from "./leader-forwarder.ts";
+import { reachState } from "./reach-state.ts";
 
 /** Reads and writes entries, for both REST and `/stream`. */
 export class Entries implements KvMethods<unknown> {
@@ -122,7 +123,10 @@ export class Entries implements KvMethods<unknown> {
     read: Pick<KvGetReceived, "consistency" | "forward">,
     look: (machine: KvMachine, now: number) => Found,
   ): Promise<Found> {
-    if (read.consistency === "local") return look(this.#node.machine, this.#node.nowForReaders);
+    if (read.consistency === "local") {
+      if (!this.#node.isReadable) await reachState(this.#node, () => this.#node.isReadable);
+      return look(this.#node.machine, this.#node.nowForReaders);
+    }
     await this.#confirm(read);
     const deadline = performance.now() + LIMITS.proposalTimeout;
     for (;;) {

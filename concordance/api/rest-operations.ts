@@ -7,6 +7,7 @@ import type { ConditionalEntries } from "./conditional-entries.ts";
 import { etagOf } from "./conditions.ts";
 import type { HttpCall } from "./http-call.ts";
 import type { Membership } from "./membership.ts";
+import { reachState } from "./reach-state.ts";
 import { withPathPrefix } from "./validation-errors.ts";
 import type { Watches } from "./watches.ts";
 
@@ -55,6 +56,8 @@ export function restOperations({ node, entries, membership, watches, metrics }: 
     },
     snapshot: {
       read: async () => {
+        // A backup must have every acknowledged write, and only a leader knows them all.
+        await reachState(node);
         const { file, remove } = await node.backup();
         return { status: 200, contentType: "application/vnd.sqlite3", body: createReadStream(file).once("close", remove) };
       },

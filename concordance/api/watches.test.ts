@@ -8,7 +8,7 @@ import { Watches } from "./watches.ts";
 const OPEN = new AbortController().signal;
 
 /** A node whose state is behind the cluster until the test replicates the missing changes. */
-function follower() {
+function follower({ isReadable = true } = {}) {
   const machine = new KvMachine({ bounds: { changes: 100, valueLength: 1e9 } });
   const hub = new WatchHub(() => machine, "c");
   onTestFinished(() => hub.close());
@@ -22,7 +22,7 @@ function follower() {
   };
   return {
     hub,
-    watches: new Watches({ machine, cluster: "c", confirmRead }, hub),
+    watches: new Watches({ machine, cluster: "c", isReadable, confirmRead }, hub),
     /** Resolves with the next read that the node has to confirm. */
     read: async () => {
       while (reads.length === 0) await asked.promise;
@@ -68,6 +68,15 @@ test("a subscription with a revision of another node begins when this node has r
   replicate("new");
   await client.received;
   expect(client.frames).toEqual([expect.stringContaining('"key":"new"')]);
+});
+
+test("a node that is not readable yet does not send old changes to a new subscription", async () => {
+  const { watches, read, replicate } = follower({ isReadable: false });
+  const subscribed = watches.subscribe({ namespace: "n" }, subscriber());
+  const confirmed = await read();
+  replicate("old");
+  confirmed.resolve();
+  expect(await subscribed).toEqual({ revision: 1, clusterId: "c" });
 });
 
 test("a revision that no node has reached belongs to another store", async () => {

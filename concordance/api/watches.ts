@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { WatchMethods, WatchSubscribeReceived, WatchUnsubscribeReceived } from "../../generated/concordance/method-handlers.ts";
 import type { ChangesListInput } from "../../generated/concordance/operations.ts";
@@ -9,18 +8,16 @@ import { compacted } from "../errors/errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import type { Subscriber } from "../watch/subscription.ts";
 import type { WatchHub } from "../watch/watch-hub.ts";
-
-/** Pause between two attempts to confirm a read while the cluster elects a leader, in ms. */
-const ELECTION_PAUSE_MS = 30;
+import { reachState } from "./reach-state.ts";
 
 /** Subscriptions on `/stream`, and the change log over REST. */
 export class Watches implements WatchMethods<Subscriber> {
-  readonly #node: Pick<ConcordanceNode, "machine" | "cluster" | "confirmRead">;
+  readonly #node: Pick<ConcordanceNode, "machine" | "cluster" | "isReadable" | "confirmRead">;
   readonly #hub: WatchHub;
   /** Ends of the last call of each subscriber for each namespace. Removed when no call is pending. */
   readonly #pending = new WeakMap<Subscriber, Map<string, Promise<void>>>();
 
-  constructor(node: Pick<ConcordanceNode, "machine" | "cluster" | "confirmRead">, hub: WatchHub) {
+  constructor(node: Pick<ConcordanceNode, "machine" | "cluster" | "isReadable" | "confirmRead">, hub: WatchHub) {
     this.#node = node;
     this.#hub = hub;
   }
@@ -58,8 +55,8 @@ export class Watches implements WatchMethods<Subscriber> {
   }
 
   /**
-   * Waits until this node has reached a revision that the client has received from another node. Also returns if no node has reached
-   * it, which means that it belongs to another store.
+   * Waits until this node is readable and has reached a revision that the client has received from another node. Also returns if no node
+   * has reached it, which means that it belongs to another store.
    *
    * @param clusterId cluster that the revision comes from, if known
    * @throws ConcordanceError COMPACTED if it is another cluster; NO_LEADER if this cannot be found out in time; STORAGE_FAILED;
@@ -67,16 +64,7 @@ export class Watches implements WatchMethods<Subscriber> {
    */
   async #reach(revision: number, clusterId = this.#node.cluster): Promise<void> {
     if (clusterId !== this.#node.cluster) throw compacted(this.#node.machine.compactedTo, this.#node.cluster);
-    const deadline = performance.now() + LIMITS.proposalTimeout;
-    while (revision > this.#node.machine.revision) {
-      try {
-        return await this.#node.confirmRead();
-      } catch (error) {
-        const isElecting = error instanceof ConcordanceError && error.code === "NO_LEADER";
-        if (!isElecting || performance.now() >= deadline) throw error;
-        await delay(ELECTION_PAUSE_MS);
-      }
-    }
+    await reachState(this.#node, () => this.#node.isReadable && revision <= this.#node.machine.revision);
   }
 
   /**

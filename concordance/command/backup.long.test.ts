@@ -73,9 +73,9 @@ test("rejects a damaged backup", async () => {
   expect(await runCommand(args)).toMatchObject({ code: 1, stderr: "backup.db is not a SQLite file.\n" });
 });
 
-test("a failed backup leaves no files", async () => {
+test("a failed backup leaves no files, and a restarted survivor serves neither a backup nor entries", async () => {
   const folder = await temporaryFolder();
-  const cluster = await Cluster.start({ folder: join(folder, "nodes"), nodes: 1, env: { CONCORDANCE_AGENT_API_KEY: "agent" } });
+  const cluster = await Cluster.start({ folder: join(folder, "nodes"), nodes: 2, env: { CONCORDANCE_AGENT_API_KEY: "agent" } });
   onTestFinished(() => cluster.end());
   const url = cluster.addresses.join(",");
   await mkdir(join(folder, "to"));
@@ -85,6 +85,19 @@ test("a failed backup leaves no files", async () => {
     stderr: expect.stringMatching(/^READ_ONLY: .*\n$/),
   });
   expect(await runCommand(["backup", join(folder, "nowhere", "b.db"), "--url", url])).toMatchObject({ code: 1 });
+
+  const [, survivor] = cluster.nodes as [NodeProcess, NodeProcess];
+  const { address } = survivor;
+  await expect.poll(() => rest(address, "PUT", kv("t:x", "a"), { body: { value: 1 } })).toMatchObject({ status: 200 });
+  await cluster.end();
+  await survivor.start();
+  const paths = ["/api/v1/snapshot", kv("t:x", "a"), "/api/v1/changes?namespace=t:x&since=0"];
+  const [command, ...answers] = await Promise.all([
+    runCommand(["backup", file, "--url", address]),
+    ...paths.map((path) => rest(address, "GET", path)),
+  ]);
+  expect(command).toMatchObject({ code: 1, stderr: expect.stringMatching(/^NO_LEADER: /) });
+  for (const answer of answers) expect(answer).toMatchObject({ status: 503, body: { error: { code: "NO_LEADER" } } });
   expect(await readdir(join(folder, "to"))).toEqual([]);
 });
 

@@ -30,9 +30,12 @@ export const backup: Run = async (line, terminal) => {
   }
 };
 
-/** Addresses to try: first the leader, whose state is the most recent. */
+/**
+ * Returns the addresses to try: first the leader, whose state is the most recent. Requires a leader, because nodes of version 0.2.0 send
+ * their state without one, however old it is.
+ */
 async function nodesOf(line: CommandLine): Promise<readonly string[]> {
-  const { leader, members } = await withClient(line, (client) => client.status());
+  const { leader, members } = await withClient(line, (client) => client.status({ consistency: "linearizable" }));
   const leading = members.filter(({ nodeId }) => nodeId === leader).map(({ address }) => address);
   return [...leading, ...line.addresses.map((address) => address.replace(/^http:\/\//, "").replace(/\/$/, ""))];
 }

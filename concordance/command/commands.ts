@@ -3,7 +3,7 @@ import type { Command, Option } from "./command.ts";
 const JSON_OPTION: Option = { flag: "--json", help: "Print JSON." };
 const LOCAL: Option = {
   flag: "--local",
-  help: "Read the local state of the node, which may be slightly outdated. Does not require a leader.",
+  help: "Read the local state of the node, which may be slightly outdated. Requires a leader only after the node has started.",
 };
 const CAS: Option = { flag: "--cas", value: "VERSION", help: "Write only if the entry has this version; 0: only if it does not exist." };
 const ACTOR: Option = { flag: "--actor", value: "NAME", help: "Name recorded as the author of the change. Default: api." };
@@ -87,7 +87,7 @@ export const COMMANDS: readonly Command[] = [
     name: "backup",
     arguments: ["FILE"],
     summary: "Write the complete state to a file and verify it.",
-    details: "The backup is a consistent snapshot of the leader. FILE must not exist. Requires the full key.",
+    details: "The backup has every acknowledged write. FILE must not exist. Requires a leader and the full key.",
     options: [],
     isOnline: true,
     load: async () => (await import("./backup.ts")).backup,

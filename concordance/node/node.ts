@@ -28,6 +28,7 @@ import type { MembershipChange } from "../raft/input.ts";
 import { memberOf } from "../raft/membership.ts";
 import type { Message, SnapshotChunk } from "../raft/messages.ts";
 import type { ProposalOutcome, Role } from "../raft/output.ts";
+import { isReadable } from "../raft/reads.ts";
 import type { RaftState } from "../raft/state.ts";
 import { type RaftStatus, snapshotsInUse, statusOf } from "../raft/status.ts";
 import type { Change } from "../store/change.ts";
@@ -77,6 +78,9 @@ export class ConcordanceNode {
     () => this.now,
     () => this.#expire(),
   );
+  /** Last entry of the log when the node started. */
+  readonly #logEnd: Pick<Entry, "index" | "term">;
+  #isReadable: boolean;
   #machine: KvMachine;
   #ids = 0;
   /** Total text length of the writes that are not committed yet. */
@@ -91,8 +95,10 @@ export class ConcordanceNode {
   constructor(parts: NodeParts) {
     this.#parts = parts;
     this.#machine = parts.machine;
-    const { logFile, peers, log } = parts;
-    this.#driver = new RaftDriver(parts.raft, {
+    const { raft, logFile, peers, log } = parts;
+    this.#logEnd = { index: raft.log.lastIndex, term: raft.log.lastTerm };
+    this.#isReadable = isReadable(raft, this.#logEnd);
+    this.#driver = new RaftDriver(raft, {
       send: (message) => peers.send(withTime(message, parts.clockKeeper.clock)),
       persist: (write) => logFile.persist(write),
       compact: (index, term) => logFile.compact(index, term),
@@ -130,6 +136,11 @@ export class ConcordanceNode {
   /** State of the store as applied by this node. */
   get machine(): KvMachine {
     return this.#machine;
+  }
+
+  /** Whether `machine` may be read without `confirmRead`. False after a start, until the node has applied its log. */
+  get isReadable(): boolean {
+    return this.#isReadable;
   }
 
   /** Time of the store in Unix milliseconds, which decides when entries expire. */
@@ -396,6 +407,7 @@ export class ConcordanceNode {
       valueLength = 0;
     }
     this.#publish(changes);
+    this.#isReadable ||= isReadable(this.#parts.raft, this.#logEnd);
     this.#scheduleExpiry();
   }
 
@@ -497,6 +509,7 @@ export class ConcordanceNode {
       this.fail(error as Error);
       return;
     }
+    this.#isReadable ||= isReadable(this.#parts.raft, this.#logEnd);
     this.#learnTime();
     this.#parts.log.info({ index: snapshot.index }, "snapshot installed");
     this.#parts.onRestored();

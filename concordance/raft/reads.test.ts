@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { TestCluster } from "./testing/test-cluster.ts";
+import { isReadable } from "./reads.ts";
+import { TestCluster, withLog } from "./testing/test-cluster.ts";
 
 const read = (lab: TestCluster, on: string, ...ids: readonly string[]) => lab.input(on, { kind: "read", ids });
 const ready = (lab: TestCluster, id: string) => lab.outputsOf(id, "reads_ready").flatMap(({ ids }) => ids);
@@ -106,4 +107,33 @@ test("a single node serves reads at once", () => {
   const lab = new TestCluster(["a"]);
   read(lab, "a", "r");
   expect(ready(lab, "a")).toEqual(["r"]);
+});
+
+test("a restarted node is readable once it has applied its log, or a later leader has replaced the rest", () => {
+  const lab = new TestCluster([]);
+  const logs = { a: [1, 1], b: [1, 1], c: [1, 1, 1, 1, 1] };
+  for (const [id, terms] of Object.entries(logs)) lab.start(id, withLog(1, ...terms));
+  const readable = () => Object.entries(logs).map(([id, { length }]) => isReadable(lab.node(id), { index: length, term: 1 }));
+  expect(readable()).toEqual([false, false, false]);
+  lab.elect("a", ({ from, to }) => from !== "c" && to !== "c");
+  expect([readable()[0], readable()[2]]).toEqual([true, false]);
+  for (const _round of [1, 2]) {
+    lab.tick("a", 50);
+    lab.deliver();
+  }
+  expect(lab.node("c").applied).toBe(3);
+  expect(readable()).toEqual([true, true, true]);
+});
+
+test("a new node is readable once it has applied the entry that adds it", () => {
+  const lab = new TestCluster(["a"]);
+  lab.elect("a");
+  const joining = lab.start("b");
+  expect(isReadable(joining, { index: 0, term: 0 })).toBe(false);
+  lab.input("a", { kind: "change_membership", id: "add", change: { kind: "add", id: "b", address: "b:4100", as: "learner" } });
+  for (const _round of [1, 2]) {
+    lab.tick("a", 50);
+    lab.deliver();
+  }
+  expect(isReadable(joining, { index: 0, term: 0 })).toBe(true);
 });

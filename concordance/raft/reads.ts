@@ -1,5 +1,6 @@
+import type { Entry } from "./entry.ts";
 import type { RequestId } from "./input.ts";
-import { isVoter, reachedByMajority, voterIds } from "./membership.ts";
+import { isVoter, memberOf, reachedByMajority, voterIds } from "./membership.ts";
 import type { ReadRequest, ReadResponse } from "./messages.ts";
 import { confirmsReads } from "./rules.ts";
 import { send } from "./send.ts";
@@ -123,4 +124,16 @@ export function releaseReads(raft: RaftState): void {
 /** Whether this node is the only voter and needs no confirmation from others. */
 export function confirmsAlone({ id, memberships }: RaftState): boolean {
   return isVoter(memberships.current, id) && voterIds(memberships.current).length === 1;
+}
+
+/**
+ * Whether the state may be read without confirmation. The commit index is not stored, so a node starts at its last snapshot, however old
+ * that is. It must first apply the log that it started with, or an entry of a later term, which replaces the uncommitted rest. A new
+ * node must first apply the entry that adds it.
+ *
+ * @param logEnd last entry of the log when the node started
+ */
+export function isReadable({ id, applied, log, memberships }: RaftState, logEnd: Pick<Entry, "index" | "term">): boolean {
+  const hasAppliedLog = applied >= logEnd.index || (log.termAt(applied) ?? 0) > logEnd.term;
+  return hasAppliedLog && memberOf(memberships.at(applied), id) !== undefined;
 }
