@@ -73,7 +73,7 @@ test("rejects a damaged backup", async () => {
   expect(await runCommand(args)).toMatchObject({ code: 1, stderr: "backup.db is not a SQLite file.\n" });
 });
 
-test("a failed backup leaves no files, and a restarted survivor serves neither a backup nor entries", async () => {
+test("a failed backup leaves no files, and a restarted survivor serves neither a backup nor entries until it is recovered", async () => {
   const folder = await temporaryFolder();
   const cluster = await Cluster.start({ folder: join(folder, "nodes"), nodes: 2, env: { CONCORDANCE_AGENT_API_KEY: "agent" } });
   onTestFinished(() => cluster.end());
@@ -96,9 +96,17 @@ test("a failed backup leaves no files, and a restarted survivor serves neither a
     runCommand(["backup", file, "--url", address]),
     ...paths.map((path) => rest(address, "GET", path)),
   ]);
-  expect(command).toMatchObject({ code: 1, stderr: expect.stringMatching(/^NO_LEADER: /) });
+  expect(command).toMatchObject({ code: 1, stderr: expect.stringMatching(/^NO_LEADER: .*concordance recover/) });
   for (const answer of answers) expect(answer).toMatchObject({ status: 503, body: { error: { code: "NO_LEADER" } } });
   expect(await readdir(join(folder, "to"))).toEqual([]);
+
+  await survivor.kill();
+  const dataDir = join(folder, "new");
+  const recovered = await runCommand(["recover", survivor.dataDir, "--data-dir", dataDir, "--node-id", "r1", "--listen", address]);
+  expect(recovered).toMatchObject({ code: 0, stderr: "" });
+  const node = await NodeProcess.start({ dataDir, args: ["--log-level", "warn"] });
+  onTestFinished(() => node.kill());
+  expect((await rest(node.address, "GET", `${kv("t:x", "a")}?consistency=linearizable`)).body).toMatchObject({ value: 1 });
 });
 
 test("reports missing and invalid options of restore", async () => {

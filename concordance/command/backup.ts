@@ -25,6 +25,10 @@ export const backup: Run = async (line, terminal) => {
     await rename(part, file);
     await terminal.print(`${file}: revision ${revision}, ${records} records, verified`);
     return EXIT.DONE;
+  } catch (error) {
+    if (!(error instanceof ConcordanceError) || error.code !== "NO_LEADER") throw error;
+    const remedy = 'If most nodes are lost permanently, stop a remaining one and run "concordance recover" on its data folder.';
+    throw new ConcordanceError(error.code, `${error.message} A backup requires a leader. ${remedy}`);
   } finally {
     await rm(part, { force: true });
   }

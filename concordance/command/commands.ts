@@ -102,6 +102,15 @@ export const COMMANDS: readonly Command[] = [
     load: async () => (await import("./restore.ts")).restore,
   },
   {
+    name: "recover",
+    arguments: ["OLD_FOLDER"],
+    summary: "Create the data folder for the first node of a new cluster from that of a surviving node.",
+    details: "Works offline, for a cluster that has permanently lost its majority. Prints which writes may be missing.",
+    options: NEW_NODE,
+    isOnline: false,
+    load: async () => (await import("./recover.ts")).recover,
+  },
+  {
     name: "erase",
     arguments: ["NAMESPACE"],
     summary: "Remove a namespace and those below it from the files of a single node.",

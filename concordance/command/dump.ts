@@ -7,7 +7,7 @@ import { StateFolder } from "../store/state/state-folder.ts";
 import type { Run } from "./command.ts";
 import { EXIT } from "./exit-codes.ts";
 import { createNode, newNodeOf } from "./new-node.ts";
-import { withStoppedNode } from "./stopped-node.ts";
+import { withSingleNode } from "./stopped-node.ts";
 
 /** First line of a dump. Each further line is a record. */
 interface Head extends MachineMeta {
@@ -19,7 +19,7 @@ interface Head extends MachineMeta {
 const CLUSTER_ID = new RegExp(SCALARS.ClusterId.pattern);
 
 export const dump: Run = (line, terminal) =>
-  withStoppedNode(line.required("--data-dir"), "dump", async ({ stored, machine }) => {
+  withSingleNode(line.required("--data-dir"), "dump", async ({ stored, machine }) => {
     const { revision, clock, compactedTo } = machine;
     const records = [...machine.records()];
     const head: Head = { clusterId: stored.contents.identity.cluster, revision, clock, compactedTo, records: records.length };

@@ -5,7 +5,7 @@ import { replaceState } from "../store/state/restore.ts";
 import { StateFolder } from "../store/state/state-folder.ts";
 import type { Run } from "./command.ts";
 import { EXIT } from "./exit-codes.ts";
-import { withStoppedNode } from "./stopped-node.ts";
+import { withSingleNode } from "./stopped-node.ts";
 
 export const erase: Run = async (line, terminal) => {
   const namespace = line.argument(0);
@@ -22,7 +22,7 @@ export const erase: Run = async (line, terminal) => {
  * @throws Error if the folder is in use or damaged, has no node, or belongs to a cluster of several nodes
  */
 export function eraseNamespace(path: string, namespace: string): Promise<number> {
-  return withStoppedNode(path, "erase", async ({ folder, stored, machine, at }) => {
+  return withSingleNode(path, "erase", async ({ folder, stored, machine, at }) => {
     const { identity, hardState } = stored.contents;
     const all = [...machine.records()];
     const kept = all.filter((record) => !coversNamespace(namespace, record.namespace));

@@ -2,8 +2,10 @@ import { mkdir } from "node:fs/promises";
 import { SCALARS } from "../../generated/concordance/scalars.ts";
 import { openLog } from "../log/log-file.ts";
 import type { SnapshotMeta } from "../raft/entry.ts";
+import type { Restored } from "../store/state/restore.ts";
 import { isAddress } from "../wire/address.ts";
 import { type CommandLine, UsageError } from "./command-line.ts";
+import type { Terminal } from "./terminal.ts";
 
 /** The only node of a cluster that is created offline. */
 export interface NewNode {
@@ -48,4 +50,14 @@ export async function createNode<State extends { readonly saved: SnapshotMeta }>
   } finally {
     await log.close();
   }
+}
+
+/** Prints the result of a restore, and the command that starts its node. */
+export async function printNewCluster(
+  terminal: Terminal,
+  { folder, nodeId, address }: NewNode,
+  { revision, records }: Restored,
+): Promise<void> {
+  await terminal.print(`Created node ${nodeId} of a new cluster in ${folder}: revision ${revision}, ${records} records.`);
+  await terminal.print(`Start it with: diminuendo concordance --data-dir ${folder} --listen ${address}`);
 }

@@ -3,26 +3,28 @@ import { LogFolder } from "../log/log-folder.ts";
 import { recoverLog } from "../log/log-recovery.ts";
 import { SEGMENT_BYTES } from "../log/segment.ts";
 import type { Entry, SnapshotMeta } from "../raft/entry.ts";
+import { NOTHING_RESTORED } from "../raft/state.ts";
 import type { EncodedCommand } from "../store/command.ts";
 import type { KvMachine } from "../store/kv-machine.ts";
 import { openState } from "../store/state/state-file.ts";
 
-/** A single node that is not running, with its whole log applied. */
+/** A node that is not running, with its whole log applied. */
 export interface StoppedNode {
   readonly folder: LogFolder;
   readonly stored: NonNullable<Awaited<ReturnType<typeof recoverLog>>>;
   readonly machine: KvMachine;
   /** Position of the last entry of the log. */
   readonly at: SnapshotMeta;
+  /** Whether its cluster has only one node. */
+  readonly isSingle: boolean;
 }
 
 /**
  * Calls a function with the state of a stopped node, while its folder is locked.
  *
- * @param action verb for the error message
- * @throws Error if the folder is in use or damaged, has no node, or belongs to a cluster of several nodes
+ * @throws Error if the folder is in use or damaged, or has no node
  */
-export async function withStoppedNode<Result>(path: string, action: string, use: (node: StoppedNode) => Promise<Result>): Promise<Result> {
+export async function withStoppedNode<Result>(path: string, use: (node: StoppedNode) => Promise<Result>): Promise<Result> {
   const folder = new LogFolder(path);
   const noNode = new Error(`${path} is not the data folder of a node.`);
   if (!folder.has("mark")) throw noNode;
@@ -34,13 +36,25 @@ export async function withStoppedNode<Result>(path: string, action: string, use:
     // Nothing is written through this file.
     const { state, saved, machine } = await openState(path, { logBase: base, onFailure: () => undefined });
     await state.close();
-    const at = saved === null ? null : applyAll(machine, saved, entries);
-    // Other nodes have the same records, and this one may not have the end of the log.
-    if (at?.membership.length !== 1) throw new Error(`The node belongs to a cluster of several nodes. Only a single node can ${action}.`);
-    return await use({ folder, stored, machine, at });
+    // A node that has joined has no state before its first checkpoint.
+    const at = applyAll(machine, saved ?? NOTHING_RESTORED.snapshot, entries);
+    return await use({ folder, stored, machine, at, isSingle: saved !== null && at.membership.length === 1 });
   } finally {
     lock.release();
   }
+}
+
+/**
+ * Like `withStoppedNode`, but rejects a node of a cluster of several.
+ *
+ * @param action verb for the error message
+ */
+export function withSingleNode<Result>(path: string, action: string, use: (node: StoppedNode) => Promise<Result>): Promise<Result> {
+  return withStoppedNode(path, (node) => {
+    // Other nodes have the same records, and this one may not have the end of the log.
+    if (!node.isSingle) throw new Error(`The node belongs to a cluster of several nodes. Only a single node can ${action}.`);
+    return use(node);
+  });
 }
 
 /** Applies the entries that follow a state, as a single node does when it starts. Returns the position afterwards. */

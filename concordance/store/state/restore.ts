@@ -9,6 +9,7 @@ import { CHECKSUM, type Field, pushRecord, rowOf } from "./record-row.ts";
 import { writeCopy } from "./state-copy.ts";
 import { StateError } from "./state-error.ts";
 import { FILES, StateFolder } from "./state-folder.ts";
+import type { StateHead } from "./state-head.ts";
 import { openReadOnly } from "./state-reader.ts";
 
 export interface RestoreOptions {
@@ -35,26 +36,35 @@ export interface Restored {
  * @param folder the new node's data folder, which must not contain a state
  * @throws {StateError} if the backup is damaged or not a backup, or the folder contains a state; nothing is changed then
  */
-export function restoreState(file: string, folder: string, { nodeId, address, now = Date.now() }: RestoreOptions): Restored {
-  const target = new StateFolder(folder);
-  if (target.has("state")) throw new StateError("exists", `${FILES.state} already exists in this folder. Restore into an empty one.`);
+export function restoreState(file: string, folder: string, options: RestoreOptions): Restored {
   const { reader, close } = openReadOnly(file);
   try {
-    const { at, machine: before } = reader.head;
-    const revision = restoredRevision(before.revision, now, randomInt);
-    const meta = { revision, clock: before.clock, compactedTo: revision };
-    // An empty change log keeps only the last record of each key.
-    const machine = KvMachine.of(reader.changes(), meta, { bounds: { changes: 0, valueLength: 0 } });
-    // Not index 0: nodes that join have an empty log and must be sent this state.
-    const saved: SnapshotMeta = {
-      index: Math.max(1, at.index),
-      term: Math.max(1, at.term),
-      membership: [{ id: nodeId, address, role: "voter" }],
-    };
-    return { saved, revision, records: replaceState(target, saved, meta, machine.records()) };
+    return restoreRecords(reader.head, reader.changes(), folder, options);
   } finally {
     close();
   }
+}
+
+/** Like `restoreState`, from the records of a state, in order. */
+export function restoreRecords(
+  { at, machine: before }: Pick<StateHead, "at" | "machine">,
+  records: Iterable<Change>,
+  folder: string,
+  { nodeId, address, now = Date.now() }: RestoreOptions,
+): Restored {
+  const target = new StateFolder(folder);
+  if (target.has("state")) throw new StateError("exists", `${FILES.state} already exists in this folder. Restore into an empty one.`);
+  const revision = restoredRevision(before.revision, now, randomInt);
+  const meta = { revision, clock: before.clock, compactedTo: revision };
+  // An empty change log keeps only the last record of each key.
+  const machine = KvMachine.of(records, meta, { bounds: { changes: 0, valueLength: 0 } });
+  // Not index 0: nodes that join have an empty log and must be sent this state.
+  const saved: SnapshotMeta = {
+    index: Math.max(1, at.index),
+    term: Math.max(1, at.term),
+    membership: [{ id: nodeId, address, role: "voter" }],
+  };
+  return { saved, revision, records: replaceState(target, saved, meta, machine.records()) };
 }
 
 /**
