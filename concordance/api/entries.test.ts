@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../generated/concordance/limits.ts";
+import { ConcordanceError } from "../errors/concordance-error.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import { KvMachine } from "../store/kv-machine.ts";
 import { Entries } from "./entries.ts";
@@ -17,6 +18,7 @@ function withOverdue() {
     machine,
     nowForReaders: Date.now(),
     isReadable: true,
+    startedAt: performance.now(),
     leads: true,
     leaderAddress: null,
     confirmRead: async () => undefined,
@@ -78,4 +80,16 @@ test("a local read on a node that is not readable yet waits for a confirmed stat
   apply(expiresAt - 1, '"new"');
   confirmed.resolve(undefined);
   expect(await Promise.all(answers)).toEqual(['"new"', '"new"', '"new"']);
+});
+
+test("a node that is not readable waits for an election only shortly after its start", async () => {
+  const { node, entries } = withOverdue();
+  const read = () => entries.get({ namespace: NAMESPACE, key: "k", consistency: "local", forward: true });
+  const noLeader = new ConcordanceError("NO_LEADER", "There is no leader.");
+  node.isReadable = false;
+  node.confirmRead = vi.fn(async () => undefined).mockRejectedValueOnce(noLeader);
+  await expect(read()).rejects.toMatchObject({ code: "NOT_FOUND" });
+  node.startedAt -= LIMITS.proposalTimeout;
+  node.confirmRead = vi.fn(async () => undefined).mockRejectedValueOnce(noLeader);
+  await expect(read()).rejects.toBe(noLeader);
 });

@@ -19,7 +19,7 @@ import type { Applied, KvMachine } from "../store/kv-machine.ts";
 import { casConflict } from "./conditions.ts";
 import { decodeCursor, encodeCursor } from "./cursor.ts";
 import type { LeaderForwarder } from "./leader-forwarder.ts";
-import { reachState } from "./reach-state.ts";
+import { becomeReadable } from "./reach-state.ts";
 
 /** Reads and writes entries, for both REST and `/stream`. */
 export class Entries implements KvMethods<unknown> {
@@ -124,7 +124,7 @@ export class Entries implements KvMethods<unknown> {
     look: (machine: KvMachine, now: number) => Found,
   ): Promise<Found> {
     if (read.consistency === "local") {
-      if (!this.#node.isReadable) await reachState(this.#node, () => this.#node.isReadable);
+      if (!this.#node.isReadable) await becomeReadable(this.#node);
       return look(this.#node.machine, this.#node.nowForReaders);
     }
     await this.#confirm(read);

@@ -22,7 +22,7 @@ function follower({ isReadable = true } = {}) {
   };
   return {
     hub,
-    watches: new Watches({ machine, cluster: "c", isReadable, confirmRead }, hub),
+    watches: new Watches({ machine, cluster: "c", isReadable, startedAt: performance.now(), confirmRead }, hub),
     /** Resolves with the next read that the node has to confirm. */
     read: async () => {
       while (reads.length === 0) await asked.promise;

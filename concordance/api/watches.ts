@@ -8,16 +8,18 @@ import { compacted } from "../errors/errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import type { Subscriber } from "../watch/subscription.ts";
 import type { WatchHub } from "../watch/watch-hub.ts";
-import { reachState } from "./reach-state.ts";
+import { becomeReadable, reachState } from "./reach-state.ts";
+
+type WatchedNode = Pick<ConcordanceNode, "machine" | "cluster" | "isReadable" | "startedAt" | "confirmRead">;
 
 /** Subscriptions on `/stream`, and the change log over REST. */
 export class Watches implements WatchMethods<Subscriber> {
-  readonly #node: Pick<ConcordanceNode, "machine" | "cluster" | "isReadable" | "confirmRead">;
+  readonly #node: WatchedNode;
   readonly #hub: WatchHub;
   /** Ends of the last call of each subscriber for each namespace. Removed when no call is pending. */
   readonly #pending = new WeakMap<Subscriber, Map<string, Promise<void>>>();
 
-  constructor(node: Pick<ConcordanceNode, "machine" | "cluster" | "isReadable" | "confirmRead">, hub: WatchHub) {
+  constructor(node: WatchedNode, hub: WatchHub) {
     this.#node = node;
     this.#hub = hub;
   }
@@ -64,7 +66,8 @@ export class Watches implements WatchMethods<Subscriber> {
    */
   async #reach(revision: number, clusterId = this.#node.cluster): Promise<void> {
     if (clusterId !== this.#node.cluster) throw compacted(this.#node.machine.compactedTo, this.#node.cluster);
-    await reachState(this.#node, () => this.#node.isReadable && revision <= this.#node.machine.revision);
+    if (!this.#node.isReadable) await becomeReadable(this.#node);
+    await reachState(this.#node, () => revision <= this.#node.machine.revision);
   }
 
   /**

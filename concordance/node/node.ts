@@ -64,6 +64,8 @@ export interface NodeParts {
 
 /** A member of the cluster. Connects the Raft core with files and peers. */
 export class ConcordanceNode {
+  /** Time at which the node started, by `performance.now()`. */
+  readonly startedAt = performance.now();
   readonly #parts: NodeParts;
   readonly #driver: RaftDriver;
   readonly #writes = new PendingRequests<Applied>(LIMITS.proposalTimeout, outcomeUnknown);

@@ -240,6 +240,9 @@ export interface SnapshotOperations<Call> {
   /**
    * Downloads a backup. It is a consistent SQLite file with the whole state of the node. Requires a key with write access,
    * because it contains all entries. `concordance restore` starts a new cluster from it.
+   *
+   * It has every write that was acknowledged before the request, so it fails with `NO_LEADER` unless a leader confirms the state.
+   * For a cluster that has permanently lost its majority, use `concordance recover`.
    */
   readonly read: (input: SnapshotReadInput, call: Call) => Promise<SnapshotReadResult>;
 }

@@ -63,7 +63,8 @@ enum ErrorCode {
 
   /**
    * The cluster has no leader at the moment. Also occurs if the leader was lost before it replicated a write, or if a read could
-   * not be confirmed. Over REST, `Retry-After` contains `retryAfter`, as in all responses with status 503.
+   * not be confirmed. Local reads and watches fail with it on a node that has not applied its log since it started; another node
+   * may serve them. Over REST, `Retry-After` contains `retryAfter`, as in all responses with status 503.
    */
   @httpStatus(503) @rpcCode(-32007) @retryable NO_LEADER,
 

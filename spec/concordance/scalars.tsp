@@ -123,7 +123,10 @@ scalar Base64 extends string;
 
 /** Consistency of a read. */
 enum Consistency {
-  /** Reads the state of the node that receives the request, which may be slightly out of date. */
+  /**
+   * Reads the state of the node that receives the request, which may be slightly out of date. A node that has not applied its log
+   * since it started, or is still joining, needs a leader first, and fails with `NO_LEADER` without one.
+   */
   local,
 
   /** The result reflects every write that was acknowledged before the read started. */

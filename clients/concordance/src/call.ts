@@ -63,7 +63,7 @@ export class Call implements Routed, Waiter {
     const connection = this.#connection;
     this.#connection = null;
     this.#problem = error;
-    if (connection !== null) this.#router.handleError(error, connection, this.#isForwarded);
+    if (connection !== null) this.#router.handleError(error, this, connection, this.#isForwarded);
     switch (decideAfterError(error.code, this)) {
       case "fail":
         this.#reject(error);

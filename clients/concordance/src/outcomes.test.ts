@@ -201,6 +201,15 @@ test("a cluster without a leader is told apart from nodes that cannot be reached
   for (const address of cluster.addresses) expect((error as Error).message).toContain(`${address} cannot be reached`);
 });
 
+test("local reads and watches leave a node that needs a leader for them", async () => {
+  const cluster = await ScriptedCluster.start(2);
+  cluster.store.write([{ key: "k", value: 1 }]);
+  cluster.elect(null);
+  cluster.node("n1").script = () => new Rejection("NO_LEADER");
+  await expect(testClient(cluster.addresses).get("a", "k")).resolves.toMatchObject({ value: 1 });
+  await expect(testClient(cluster.addresses).watch("a", { since: 0 }).next()).resolves.toMatchObject({ value: { key: "k" } });
+});
+
 test("a key that is not known is rejected at once, by its code", async () => {
   const { createServer } = await import("node:http");
   const server = createServer();

@@ -47,6 +47,12 @@ async def test_the_leader_is_followed_at_once() -> None:
     assert known.leader == "c:1"
 
 
+async def test_a_local_read_leaves_a_node_that_needs_a_leader_for_it() -> None:
+    asked, attempt = script(ConcordanceError("NO_LEADER", "wait"), "done")
+    assert await make_call(nodes(), plan("idempotent", goes_to_leader=False), attempt) == "done"
+    assert [destination.address for destination in asked] == ["a:1", "b:1"]
+
+
 async def test_nodes_that_send_a_call_to_each_other_are_not_believed_for_ever() -> None:
     refusals = [ConcordanceError("NOT_LEADER", "no", {"leader": f"{name}:1"}) for name in "bababababababa"]
     asked, attempt = script(*refusals)

@@ -6,12 +6,10 @@ import { LeaderState } from "./leader-state.ts";
 import type { Node } from "./node.ts";
 import { type Nodes, PARALLEL_AFTER_MS } from "./nodes.ts";
 import { requestStatus } from "./request-status.ts";
-import { concernsLeading, concernsNode } from "./retry-policy.ts";
+import { concernsLeading } from "./retry-policy.ts";
 
 /** Minimum interval between searches for the leader, in ms. */
 const SEARCH_MS = 12;
-/** Time for which an unavailable node is avoided, in ms. */
-const AVOID_MS = 500;
 /** Time after which calls are forwarded through another node if the leader is unreachable from here, in ms. */
 const FORWARD_AFTER_MS = 500;
 /** Interval of status requests to a node with subscriptions, in ms. */
@@ -64,9 +62,8 @@ export class LeaderTracker {
     return this.#via !== null && this.#via.open === connection;
   }
 
-  /** Updates the leader and node states from an error. @param isForwarded whether the node should have forwarded the call */
+  /** Updates the leader from an error. @param isForwarded whether the node should have forwarded the call */
   handleError(error: ConcordanceError, connection: Connection, isForwarded: boolean): void {
-    if (concernsNode(error)) this.#nodes.at(connection.address).avoid(AVOID_MS);
     if (!concernsLeading(error)) return;
     const { address } = this.#leader;
     // Only the current leader can step down.

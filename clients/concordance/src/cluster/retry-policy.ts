@@ -63,9 +63,9 @@ function isPassing(code: ErrorCode): boolean {
   return ERROR_CODES[code].retryable && code !== "TRANSFER_FAILED";
 }
 
-/** Whether an error means that the node is unavailable for all calls. */
-export function concernsNode({ code }: ConcordanceError): boolean {
-  return code === "STORAGE_FAILED" || code === "SHUTTING_DOWN";
+/** Whether an error means that the node is unavailable for all calls. A node that needs a leader for a local read is too far behind. */
+export function concernsNode({ code }: ConcordanceError, goesToLeader: boolean): boolean {
+  return code === "STORAGE_FAILED" || code === "SHUTTING_DOWN" || (code === "NO_LEADER" && !goesToLeader);
 }
 
 /** Whether an error means that the node is not the leader, or cannot act as one. */

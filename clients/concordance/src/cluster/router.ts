@@ -3,6 +3,7 @@ import { ConcordanceError, ConnectionError } from "./errors.ts";
 import { LeaderTracker } from "./leader-tracker.ts";
 import type { Node } from "./node.ts";
 import { Nodes } from "./nodes.ts";
+import { concernsNode } from "./retry-policy.ts";
 
 /** An item to be sent to a node. */
 export interface Routed {
@@ -42,6 +43,8 @@ const EAGER_ROUNDS = 120;
 const LATER_ROUND_MS = 250;
 /** Interval of connection checks, in ms. */
 const CHECK_MS = 250;
+/** Time for which an unavailable node is avoided, in ms. */
+const AVOID_MS = 500;
 
 /** Routes calls and subscriptions to nodes, and queues them until a node is available. */
 export class Router {
@@ -97,7 +100,8 @@ export class Router {
   }
 
   /** Updates the leader and node states from an error. @param isForwarded whether the node should have forwarded the call */
-  handleError(error: ConcordanceError, connection: Connection, isForwarded: boolean): void {
+  handleError(error: ConcordanceError, { goesToLeader }: Routed, connection: Connection, isForwarded: boolean): void {
+    if (concernsNode(error, goesToLeader)) this.nodes.at(connection.address).avoid(AVOID_MS);
     this.#leaderTracker.handleError(error, connection, isForwarded);
     this.#notifyState(null);
   }

@@ -162,7 +162,7 @@ export class Subscription implements Routed, Listener {
 
   #rejected(error: ConcordanceError, connection: Connection): void {
     const { router } = this.#connections;
-    router.handleError(error, connection, false);
+    router.handleError(error, this, connection, false);
     if (error.code === "COMPACTED") {
       this.#compacted(error, connection);
     } else if (error.code === "TOO_MANY_SUBSCRIPTIONS") {

@@ -75,7 +75,7 @@ async def make_call(nodes: Nodes, plan: Plan, attempt: Callable[[Destination, fl
             nodes.failed(destination.address, error)
         except ConcordanceError as error:
             problem = error
-            nodes.handle_error(destination.address, error)
+            nodes.handle_error(destination.address, error, goes_to_leader=plan.goes_to_leader)
             if ERROR_CODES[error.code].outcome_unknown:
                 if plan.retry_policy == "never":
                     raise OutcomeUnknownError(plan.name, error) from error

@@ -70,12 +70,12 @@ class Nodes:
         if is_leader:
             self._follow(address)
 
-    def handle_error(self, address: str, error: ConcordanceError) -> None:
-        """Updates the leader and node states from an error."""
+    def handle_error(self, address: str, error: ConcordanceError, *, goes_to_leader: bool) -> None:
+        """Updates the leader and node states from an error. A node that needs a leader for a local read is too far behind."""
         if error.code == "NOT_LEADER":
             leader = error.data.get("leader")
             self._follow(leader if isinstance(leader, str) and _ADDRESS.fullmatch(leader) else None)
-        elif error.code in ("STORAGE_FAILED", "SHUTTING_DOWN"):
+        elif error.code in ("STORAGE_FAILED", "SHUTTING_DOWN") or (error.code == "NO_LEADER" and not goes_to_leader):
             self.failed(address, error)
         elif error.code == "NO_LEADER":
             self._follow(None)

@@ -148,7 +148,7 @@ class Watch:
                 nodes.failed(address, error, BEHIND * 2)
                 delay = BEHIND
             except ConcordanceError as error:
-                nodes.handle_error(address, error)
+                nodes.handle_error(address, error, goes_to_leader=False)
                 if not error.retryable:
                     self._finish(error)
                     return

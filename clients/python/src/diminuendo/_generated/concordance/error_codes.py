@@ -21,7 +21,8 @@
 - `NOT_LEADER`: This node is not the leader. Occurs only with `forward=false`. `leader` contains the address of the leader. Over REST, the
   response is a redirect to the same request on the leader.
 - `NO_LEADER`: The cluster has no leader at the moment. Also occurs if the leader was lost before it replicated a write, or if a read could
-  not be confirmed. Over REST, `Retry-After` contains `retryAfter`, as in all responses with status 503.
+  not be confirmed. Local reads and watches fail with it on a node that has not applied its log since it started; another node
+  may serve them. Over REST, `Retry-After` contains `retryAfter`, as in all responses with status 503.
 - `PROPOSAL_TIMEOUT`: The write did not commit in time. Its outcome is unknown: it may still take effect. Read the entry to find out, or repeat the
   write if that is safe. The limit is `proposalTimeout`.
 - `OVERLOADED`: Too many writes are pending. The limits are `pendingProposals` and `pendingProposalBytes`.
