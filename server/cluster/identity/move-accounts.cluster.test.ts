@@ -9,6 +9,7 @@ import { PostgresAccounts } from "../../identity/provider/store/postgres-account
 import { deviceOf, PASSWORD } from "../../test/fixtures/identity-gateway.ts";
 import { IdentityProcess } from "../../test/fixtures/identity-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { copyFiles } from "../move/copy-files.ts";
 import { OWNER } from "../testing/create-database.ts";
 import { movePart } from "../testing/move-part.ts";
 import { startPooler } from "../testing/pooler.ts";
@@ -44,6 +45,7 @@ test("passwords, second factors, sessions and keys work after a move into a clus
     expect(identity.ended).toContain(endedId);
   };
   await identity.restart(async () => {
+    await copyFiles(before, cluster.filesDir, () => undefined);
     await movePart(ACCOUNTS_PART.import, before, cluster);
     identity.place = { folder: identityFolder(cluster.filesDir), databaseUrl: cluster.databaseUrl };
   });
@@ -53,6 +55,7 @@ test("passwords, second factors, sessions and keys work after a move into a clus
   const accounts = new PostgresAccounts(cluster.databaseUrl);
   const recovery = await createRecovery(accounts, EMAIL, Date.now()).finally(() => accounts.close());
   await identity.restart(async () => {
+    await copyFiles(cluster.filesDir, after, () => undefined);
     await movePart(ACCOUNTS_PART.export, after, cluster);
     identity.place = { folder: identityFolder(after), databaseUrl: null };
   });

@@ -1,13 +1,11 @@
 import { existsSync } from "node:fs";
-import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import Database from "better-sqlite3";
 import { createLogger } from "../../core/observability/logger.ts";
+import { ACCOUNT_SECRETS } from "../../core/storage/folder-rules.ts";
 import { identityFolder } from "../../identity/builtin/identity-folder.ts";
 import { type IdentityAnswers, OwnIdentity } from "../../identity/builtin/own-identity.ts";
-import { audienceFile } from "../../identity/people/auth/audience-file.ts";
-import { SECRETS_FILE } from "../../identity/provider/secrets.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
 import { accountsSchemaSql } from "../../identity/provider/store/postgres-schema.ts";
 import { ACCOUNT_TABLES, MARKER_TABLE } from "../../identity/provider/store/postgres-tables.ts";
@@ -36,10 +34,9 @@ const AT_ONCE = 500;
 const LOOK_MS = 100;
 const START_MS = 120_000;
 
-/** Moves people's accounts with their sessions, keys and secrets, and the audiences of other issuers. */
+/** Moves people's accounts with their sessions and keys. The file that decrypts them has been copied before. */
 export const ACCOUNTS_PART: DataPart = {
   async import({ dataDir, filesDir, databaseUrl, query, report }) {
-    await copyIfExists(audienceFile(dataDir), audienceFile(filesDir));
     const path = join(identityFolder(dataDir), DATABASE_FILE);
     if (!existsSync(path)) return;
     await dropUnusedTables(databaseUrl);
@@ -58,7 +55,6 @@ export const ACCOUNTS_PART: DataPart = {
   },
 
   async export({ dataDir, filesDir, databaseUrl, query, report }) {
-    await copyIfExists(audienceFile(filesDir), audienceFile(dataDir));
     const tables = await tablesOf(query, databaseUrl);
     if (tables.length === 0) return;
     await createTables(filesDir, dataDir, null, query);
@@ -114,11 +110,11 @@ async function dropUnusedTables(databaseUrl: string): Promise<void> {
   }
 }
 
-/** Copies the secrets, and lets an identity process create the tables at the destination: only its library knows them. */
+/** Lets an identity process create the tables at the destination: only its library knows them. */
 async function createTables(from: string, to: string, databaseUrl: string | null, query: Query): Promise<void> {
   const folder = identityFolder(to);
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  await copyFile(join(identityFolder(from), SECRETS_FILE), join(folder, SECRETS_FILE));
+  // The identity process would create other secrets, which cannot decrypt the accounts.
+  if (!existsSync(join(from, ACCOUNT_SECRETS))) throw new Error(`${ACCOUNT_SECRETS} is missing`);
   const identity = new OwnIdentity({
     ...{ publicUrl: "http://localhost", folder, databaseUrl, smtpUrl: null, mailFrom: "", isOpen: false, providerNetworks: [] },
     // Without accounts and requests, it asks nothing else.
@@ -141,10 +137,6 @@ async function createTables(from: string, to: string, databaseUrl: string | null
   } finally {
     await identity.close();
   }
-}
-
-async function copyIfExists(from: string, to: string): Promise<void> {
-  if (existsSync(from)) await copyFile(from, to);
 }
 
 function quoted(columns: readonly string[]): string {

@@ -3,6 +3,7 @@ import { chmod, lstat, lutimes, mkdir, open, readdir, readlink, realpath, stat, 
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { isOperatorsPlace, moveOf } from "../../core/storage/folder-rules.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { OpenFolder } from "../../core/util/open-folder.ts";
 import { syncDisk } from "../../core/util/sync-disk.ts";
@@ -11,25 +12,22 @@ import { OpenFile } from "../../files/workspace/open-file.ts";
 import { PERMISSIONS } from "../../files/workspace/workspace.ts";
 import { nullIfMissing, READ_ENTRY } from "../../files/workspace/workspace-path.ts";
 
-/** Entries of a data folder that a cluster has in its shared folder. */
-const SHARED = ["sessions", "tenants", "api-keys", "encryption-keys", "sandbox-defaults", "podium"];
-/** Databases and parked events, directly in the folder of a session or tenant. A workspace may have files with such names. */
-const LOCAL = /^(sessions|tenants)\/[^/]+\/[^/]+\.(db|db-wal|db-shm|journal)$/;
-
 /**
- * Copies everything but the databases between a data folder and a shared folder. Skips sockets and pipes, and keeps links as they are.
- * Follows no link, even if an agent that has outlived its gateway puts one in the place of a folder.
+ * Copies files between a data folder and a shared folder, as the rules of `folder-rules.ts` decide. Skips sockets and pipes. Follows only
+ * links of the operator, even if an agent that has outlived its gateway puts one in the place of a folder, and keeps others as they are.
  *
+ * @param report receives a line that names what the operator has to transfer
  * @throws StorageError
  */
-export async function copyFiles(from: string, to: string): Promise<void> {
-  for (const name of SHARED) {
-    // An operator may have put one of these on another disk.
-    const source = await realpath(join(from, name)).catch(nullIfMissing);
-    if (source === null) continue;
-    await mkdir(to, { recursive: true });
-    await copyEntry(source, (await realpath(join(to, name)).catch(nullIfMissing)) ?? join(to, name), name);
+export async function copyFiles(from: string, to: string, report: (line: string) => void): Promise<void> {
+  const names = (await readdir(from)).sort();
+  await mkdir(to, { recursive: true });
+  for (const name of names.filter((each) => moveOf(each) === "copy")) {
+    // An operator may have put the target on another disk.
+    await copyEntry(join(from, name), (await realpath(join(to, name)).catch(nullIfMissing)) ?? join(to, name), name);
   }
+  const left = names.filter((name) => moveOf(name) === "report");
+  if (left.length > 0) report(`Not moved: ${left.join(", ")}. Copy them yourself if the gateways need them.`);
 }
 
 /** Waits until the target of a move is on the disk, with those of its entries that are on other disks. @throws StorageError */
@@ -38,7 +36,8 @@ export async function syncTarget(folder: string): Promise<void> {
     await syncDisk(folder);
     await syncPath(dirname(folder));
     const { dev } = await stat(folder);
-    for (const path of SHARED.map((name) => join(folder, name))) {
+    for (const name of (await readdir(folder)).filter((each) => moveOf(each) === "copy")) {
+      const path = join(folder, name);
       const facts = await lstat(path).catch(nullIfMissing);
       if (facts !== null && (facts.isSymbolicLink() || facts.dev !== dev)) await syncDisk(path);
     }
@@ -48,12 +47,15 @@ export async function syncTarget(folder: string): Promise<void> {
 }
 
 /** @param path relative to the data folder */
-async function copyEntry(source: string, target: string, path: string): Promise<void> {
-  if (LOCAL.test(path)) return;
+async function copyEntry(entry: string, target: string, path: string): Promise<void> {
+  if (moveOf(path) !== "copy") return;
   try {
+    const source = isOperatorsPlace(path) ? await realpath(entry) : entry;
     const facts = await lstat(source);
-    // An earlier attempt may have left something.
     const present = await lstat(target).catch(nullIfMissing);
+    // Both folders may lead to the same place, which must not be removed.
+    if (present?.dev === facts.dev && present.ino === facts.ino) return;
+    // An earlier attempt may have left something.
     if (present !== null && !(present.isDirectory() && facts.isDirectory())) await removeTree(target);
     if (facts.isDirectory()) await copyFolder(source, target, path, facts);
     else if (facts.isSymbolicLink()) await symlink(await readlink(source, "buffer"), target);

@@ -41,7 +41,7 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
       for (const tenantId of tenantIds) sessions += await exportSessions(query, pool, tenantId);
       pool.close();
       options.report("Copying the files …");
-      await copyFiles(options.filesDir, layout.root);
+      await copyFiles(options.filesDir, layout.root, options.report);
       for (const part of DATA_PARTS) await part.export({ ...options, query, tenantIds });
       await mkdir(layout.journal);
       await syncTarget(layout.root);

@@ -47,7 +47,7 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
       pool.close();
       await loadTables(query, { layout, tenantIds });
       options.report("Copying the files …");
-      await copyFiles(layout.root, options.filesDir);
+      await copyFiles(layout.root, options.filesDir, options.report);
       for (const part of DATA_PARTS) await part.import({ ...options, query, tenantIds });
       await syncTarget(options.filesDir);
       return { tenants: tenantIds.length, sessions };

@@ -130,16 +130,16 @@ describe("while another process replaces a folder by a link", () => {
 
   testWith("Linux")("moving the data folder to a cluster copies nothing else", async () => {
     const { base, workspace } = await prepare();
-    await mkdir(join(base, "data"));
-    await symlink(workspace, join(base, "data", "sessions"));
+    await mkdir(join(base, "data", "sessions"), { recursive: true });
+    await symlink(workspace, join(base, "data", "sessions", "one"));
     const stop = await startSwapper(join(workspace, FOLDER), join(workspace, "link"));
     for (let round = 0; round < ROUNDS / 3; round++) {
-      await copyFiles(join(base, "data"), join(base, "copies", String(round))).catch((error: unknown) => {
+      await copyFiles(join(base, "data"), join(base, "copies", String(round)), expect.fail).catch((error: unknown) => {
         if (!(error instanceof StorageError)) expect(error).toHaveProperty("code");
       });
     }
     await stop();
-    await copyFiles(join(base, "data"), join(base, "copies", "last"));
+    await copyFiles(join(base, "data"), join(base, "copies", "last"), expect.fail);
     const copied = execFileSync("find", [join(base, "copies"), "-type", "f", "-exec", "cat", "{}", "+"], { encoding: "utf8" });
     expect(copied).toContain("inside");
     expect(copied).not.toContain("secret");

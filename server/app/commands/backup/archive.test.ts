@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { randomBytes } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
 import { chmod, cp, type FileHandle, mkdir, open, rename, rm, symlink, truncate, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -179,7 +179,8 @@ test("after a restore was killed among its moves, no gateway starts, and the nex
 
 test("keys are in the archive only on request, and a restore says which ones it has not found", async () => {
   const paths = ["api-keys/secret", "encryption-keys", "identity/secrets.json", "sign-ins/codex@1/auth", "tenants/a/sign-ins/b/auth"];
-  const dataDir = await folderWith(Object.fromEntries([...paths, "concordance-keys.json", "git-proxy"].map((path) => [path, "SECRET"])));
+  const others = ["concordance-keys.json", "git-proxy", `encryption-keys.${randomUUID()}.new`, `api-keys/secret.${randomUUID()}`];
+  const dataDir = await folderWith(Object.fromEntries([...paths, ...others].map((path) => [path, "SECRET"])));
   const { file } = await backupOf(dataDir, { keyVariable: "k:SECRET" });
   expect(gunzipSync(readFileSync(file)).includes("SECRET")).toBe(false);
   const states = async (into?: string) => (await restored(file, into)).keys.map(({ state }) => state).join(" ");

@@ -2,6 +2,7 @@ import { existsSync, realpathSync, statSync } from "node:fs";
 import { mkdtemp, rename } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import type { BucketConfig } from "../../../core/config/objects.ts";
+import { isOmitted } from "../../../core/storage/folder-rules.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { namesIn } from "../../../core/util/missing-files.ts";
@@ -11,7 +12,6 @@ import { readArchive } from "./archive-reader.ts";
 import { writeArchive } from "./archive-writer.ts";
 import { BucketObjects } from "./bucket-objects.ts";
 import type { BytePath } from "./entry.ts";
-import { isOmitted } from "./folder-rules.ts";
 import { LiveCopy, type LiveCopyOptions } from "./live-copy.ts";
 import type { Manifest } from "./manifest.ts";
 

@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { testWith } from "../../../../scripts/test/needs.ts";
 import { Layout } from "../../../core/storage/layout.ts";
+import { unruledEntries } from "../../../core/storage/testing/unruled-entries.ts";
 import { joinRoom } from "../../../features/rooms/testing/rooms-gateway.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { createRepository, git, registerRepository, runShell, shellAgents } from "../../../test/fixtures/git-repository.ts";
@@ -117,6 +118,7 @@ test("a restore ends every login, keeps accounts and API keys, and says what is 
   const { key } = (await created.json()) as { key: string };
   const file = await newArchive();
   expect(await diminuendo(running.dataDir, ["backup", file])).toMatchObject({ code: 0, errors: expect.stringContaining("has no keys") });
+  expect(unruledEntries(running.dataDir)).toEqual([]);
   const later = new Person(url);
   await later.signIn(email);
   const tokens = [earlier, await later.token(), key];
@@ -157,6 +159,7 @@ test("a clone works in another folder, with the mirror from which it borrows", a
   await runShell(client, sessionId, "echo new > new.txt; git add -A; git -c user.name=A -c user.email=a@example.com commit -qm Second");
   const { file } = await backupOf(gateway.dataDir);
   await gateway.close();
+  expect(unruledEntries(gateway.dataDir)).toEqual([]);
   for (const folder of [gateway.dataDir, path]) await rm(folder, { recursive: true });
   const layout = new Layout((await restored(file)).dataDir);
   expect(await git(layout.workspace(sessionId), "log", "--format=%s")).toBe("Second\nFirst commit");

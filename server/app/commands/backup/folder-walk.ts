@@ -1,9 +1,9 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readdirSync, readlinkSync, readSync, realpathSync } from "node:fs";
+import { isOperatorsPlace } from "../../../core/storage/folder-rules.ts";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import type { Item } from "./archive-writer.ts";
 import { type BytePath, bytesOf, shown, storedFacts, toBytePath } from "./entry.ts";
-import { isOperatorsPlace } from "./folder-rules.ts";
 
 export interface FolderWalkOptions {
   readonly includes: (path: BytePath) => boolean;

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
+import { CONFIGURATION_FILE, isOmitted, KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/folder-rules.ts";
 import { type Layout, segmentName } from "../../../core/storage/layout.ts";
 import { identityOf } from "../../../core/storage/session-database.ts";
 import { namesIn } from "../../../core/util/missing-files.ts";
@@ -13,7 +14,6 @@ import type { BucketObjects, ListedObject } from "./bucket-objects.ts";
 import { backUpConfiguration } from "./configuration.ts";
 import { DatabaseCopies, type DatabaseCopy, withDatabase } from "./database-copies.ts";
 import { type BytePath, shown } from "./entry.ts";
-import { CONFIGURATION_FILE, isOmitted, KEY_VARIABLE_FILE, lossWithout } from "./folder-rules.ts";
 import { FolderWalk, targetOf } from "./folder-walk.ts";
 import type { DatabaseKind, Manifest, OutsidePart } from "./manifest.ts";
 import { PendingLog, type RegisteredSession } from "./pending-log.ts";

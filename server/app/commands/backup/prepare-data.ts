@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { ACCOUNT_SECRETS, CONFIGURATION_FILE, lossWithout } from "../../../core/storage/folder-rules.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { namesIn } from "../../../core/util/missing-files.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";
@@ -10,7 +11,6 @@ import { DATABASE_FILE } from "../../../identity/provider/store/sqlite-accounts.
 import { setEpochs } from "../../../sessions/session-store.ts";
 import { restoreConfiguration } from "./configuration.ts";
 import { withDatabase } from "./database-copies.ts";
-import { ACCOUNT_SECRETS, CONFIGURATION_FILE, lossWithout } from "./folder-rules.ts";
 import { fingerprintOf } from "./live-copy.ts";
 import type { Manifest } from "./manifest.ts";
 

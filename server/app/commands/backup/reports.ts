@@ -1,6 +1,6 @@
+import { KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/folder-rules.ts";
 import type { WrittenBackup } from "./back-up.ts";
 import { shown } from "./entry.ts";
-import { KEY_VARIABLE_FILE, lossWithout } from "./folder-rules.ts";
 import type { Manifest, OutsidePart } from "./manifest.ts";
 import type { OmittedKey } from "./prepare-data.ts";
 import type { Restored } from "./restore.ts";

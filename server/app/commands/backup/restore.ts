@@ -13,6 +13,7 @@ import {
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { lockFolder } from "../../../core/storage/folder-lock.ts";
+import { isStaying, mayHaveKeys, REPLACED, UNPACKED } from "../../../core/storage/folder-rules.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { syncDisk } from "../../../core/util/sync-disk.ts";
@@ -20,7 +21,6 @@ import { syncUpTo, syncUpToBlocking } from "../../../core/util/sync-files.ts";
 import { socketFolderOf } from "../../../sessions/hosting/host-sockets.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
-import { KEY_ENTRIES, REPLACED, STAYING, UNPACKED } from "./folder-rules.ts";
 import type { Manifest } from "./manifest.ts";
 import { type OmittedKey, prepareData } from "./prepare-data.ts";
 import { unpack } from "./unpack.ts";
@@ -113,7 +113,7 @@ function checkMayReplace({ root, journal, platform, unfinishedRestore }: Layout,
     throw new CommandFailure(`${root} has data of a gateway. Pass --replace to move it aside, or name another folder with --data-dir.`);
   }
   // A mistyped folder, such as a home, must not have its files moved.
-  const isExpected = (name: string) => STAYING.test(name) || KEY_ENTRIES.test(name) || join(root, name) === resolve(file);
+  const isExpected = (name: string) => isStaying(name) || mayHaveKeys(name) || join(root, name) === resolve(file);
   const other = (existsSync(root) ? readdirSync(root) : []).find((name) => !isExpected(name));
   if (other !== undefined && !replaces) {
     throw new CommandFailure(`${root} is not empty: it has ${other}. Pass --replace to move everything aside, or name another folder.`);
@@ -123,8 +123,8 @@ function checkMayReplace({ root, journal, platform, unfinishedRestore }: Layout,
 /** Moves the data aside, and the unpacked data into its place. @param archive path of the backup, relative to the data folder */
 function swap({ root, unfinishedRestore }: Layout, unpacked: string, archive: string): Pick<Restored, "replaced" | "links"> {
   const replaced = join(root, REPLACED + new Date().toISOString().replace(/[-:.]/g, ""));
-  const arriving = readdirSync(unpacked).filter((name) => !STAYING.test(name));
-  const isLeaving = (name: string) => arriving.includes(name) || (!STAYING.test(name) && name !== archive.split(sep)[0]);
+  const arriving = readdirSync(unpacked).filter((name) => !isStaying(name));
+  const isLeaving = (name: string) => arriving.includes(name) || (!isStaying(name) && name !== archive.split(sep)[0]);
   const leaving = readdirSync(root).filter(isLeaving);
   const links = leaving.filter((name) => arriving.includes(name) && lstatSync(join(root, name)).isSymbolicLink());
   const moves = [...leaving.map((name) => [root, replaced, name] as const), ...arriving.map((name) => [unpacked, root, name] as const)];
