@@ -1,15 +1,12 @@
-import { readFile, writeFile } from "node:fs/promises";
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
 import { SCHEMA_PARAMETER } from "../../core/util/postgres/database-url.ts";
 import { identityFolder } from "../../identity/builtin/identity-folder.ts";
-import { audienceFile } from "../../identity/people/auth/audience-file.ts";
 import { createRecovery } from "../../identity/provider/account-recovery.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
 import { deviceOf, PASSWORD } from "../../test/fixtures/identity-gateway.ts";
 import { IdentityProcess } from "../../test/fixtures/identity-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { copyFiles } from "../move/copy-files.ts";
 import { OWNER } from "../testing/create-database.ts";
 import { movePart } from "../testing/move-part.ts";
 import { startPooler } from "../testing/pooler.ts";
@@ -32,7 +29,6 @@ test("passwords, second factors, sessions and keys work after a move into a clus
   let refreshToken = await deviceOf(identity.person(), ada);
   const [endedId] = identity.ended;
   const { body: keys } = await ada.auth(".well-known/jwks.json");
-  await writeFile(audienceFile(before), "{}");
 
   const check = async (path: string, code: string) => {
     await ada.token();
@@ -45,7 +41,6 @@ test("passwords, second factors, sessions and keys work after a move into a clus
     expect(identity.ended).toContain(endedId);
   };
   await identity.restart(async () => {
-    await copyFiles(before, cluster.filesDir, () => undefined);
     await movePart(ACCOUNTS_PART.import, before, cluster);
     identity.place = { folder: identityFolder(cluster.filesDir), databaseUrl: cluster.databaseUrl };
   });
@@ -55,11 +50,9 @@ test("passwords, second factors, sessions and keys work after a move into a clus
   const accounts = new PostgresAccounts(cluster.databaseUrl);
   const recovery = await createRecovery(accounts, EMAIL, Date.now()).finally(() => accounts.close());
   await identity.restart(async () => {
-    await copyFiles(cluster.filesDir, after, () => undefined);
     await movePart(ACCOUNTS_PART.export, after, cluster);
     identity.place = { folder: identityFolder(after), databaseUrl: null };
   });
   await check("verify-backup-code", backupCodes[0]);
   expect((await ada.auth("reset-password", { token: recovery?.token, newPassword: `${PASSWORD} again` })).status).toBe(200);
-  expect(await readFile(audienceFile(after), "utf8")).toBe("{}");
 });

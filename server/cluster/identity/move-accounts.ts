@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import Database from "better-sqlite3";
@@ -34,7 +35,7 @@ const AT_ONCE = 500;
 const LOOK_MS = 100;
 const START_MS = 120_000;
 
-/** Moves people's accounts with their sessions and keys. The file that decrypts them has been copied before. */
+/** Moves people's accounts with their sessions, keys and secrets. */
 export const ACCOUNTS_PART: DataPart = {
   async import({ dataDir, filesDir, databaseUrl, query, report }) {
     const path = join(identityFolder(dataDir), DATABASE_FILE);
@@ -110,11 +111,11 @@ async function dropUnusedTables(databaseUrl: string): Promise<void> {
   }
 }
 
-/** Lets an identity process create the tables at the destination: only its library knows them. */
+/** Copies the secrets, and lets an identity process create the tables at the destination: only its library knows them. */
 async function createTables(from: string, to: string, databaseUrl: string | null, query: Query): Promise<void> {
   const folder = identityFolder(to);
-  // The identity process would create other secrets, which cannot decrypt the accounts.
-  if (!existsSync(join(from, ACCOUNT_SECRETS))) throw new Error(`${ACCOUNT_SECRETS} is missing`);
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await copyFile(join(from, ACCOUNT_SECRETS), join(to, ACCOUNT_SECRETS));
   const identity = new OwnIdentity({
     ...{ publicUrl: "http://localhost", folder, databaseUrl, smtpUrl: null, mailFrom: "", isOpen: false, providerNetworks: [] },
     // Without accounts and requests, it asks nothing else.

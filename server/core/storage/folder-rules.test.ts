@@ -61,7 +61,7 @@ function filesIn(folder: string): string[] {
 }
 
 test("a move copies files and keys, and names what the operator has to transfer", async () => {
-  const moved = ["audiences.json", "identity/secrets.json", "sessions/a/workspace/session.db", "sign-ins/b@1/c", "tenants/a/sign-ins/b/c"];
+  const moved = ["audiences.json", "encryption-keys", "sessions/a/workspace/session.db", "sign-ins/b@1/c", "tenants/a/sign-ins/b/c"];
   const left = ["caches/a", "identity/identity.db", "sessions/a/session.db", "tenants/a/search.db-journal", "agents.json", "notes"];
   const [from, to] = [await folderWith([...moved, ...left]), await temporaryFolder()];
   const lines: string[] = [];

@@ -54,7 +54,9 @@ const RULES: readonly FolderRule[] = [
   { ...COPIED, paths: ["encryption-keys"], loss: LOST_SECRETS },
   { backup: "copy", move: "report", paths: [KEY_VARIABLE_FILE], loss: LOST_SECRETS },
   {
-    ...COPIED,
+    backup: "copy",
+    // Moves with the accounts, so that it never replaces the key of other accounts.
+    move: "convert",
     paths: [ACCOUNT_SECRETS],
     loss: "authenticator apps and backup codes do not work; their users need `diminuendo operator recover`",
   },
