@@ -43,7 +43,7 @@ const databases = (...paths: string[]) => paths.flatMap((path) => ["", "-wal", "
 /** The first rule that matches a path applies. */
 const RULES: readonly FolderRule[] = [
   { ...COPIED, isMixed: true, paths: ["identity", "tenants", "tenants/*", "sessions", "sessions/*"] },
-  { ...COPIED, paths: ["api-keys", "audiences.json", "podium", "sandbox-defaults"] },
+  { ...COPIED, paths: ["api-keys", "assistant.json", "audiences.json", "podium", "sandbox-defaults"] },
   { ...COPIED, paths: below("tenants/*", "mirrors", "objects", "skills", "uploads") },
   { ...COPIED, paths: below("sessions/*", "workspace", "baseline", "blobs", "checkpoints", "checkpoints.pack", "branches", "saved") },
   { ...COPIED, paths: below("sessions/*", "home", "home.json", "agent.json", "key-placeholder", "no-sign-in", "transcripts") },
@@ -74,7 +74,7 @@ const RULES: readonly FolderRule[] = [
   { ...OMITTED, paths: ["git-proxy", "concordance-keys.json", "cluster-id*", "tenants/*/search.db*"] },
   // Unfinished files, which may contain a key.
   { ...OMITTED, paths: ["encryption-keys", "api-keys/secret", "sandbox-defaults"].map((path) => `${path}.${ANY_UUID}`) },
-  { ...OMITTED, paths: ["concordance-keys.json.new", "git-proxy.new", "identity/*.new", "sessions/*/*.new"] },
+  { ...OMITTED, paths: ["assistant.json.new", "concordance-keys.json.new", "git-proxy.new", "identity/*.new", "sessions/*/*.new"] },
   { ...OMITTED, paths: ["audiences.json.new", "authorities.pem.new", "open-logs.new", "process.new", "restart-rejected.new"] },
   // Scratch space, and copies of the accounts from before an upgrade.
   { ...OMITTED, paths: [...below("sessions/*", "delivery", "git-*", "lfs-push"), "tenants/*/configuration.part*"] },
