@@ -262,6 +262,11 @@ export class Layout {
     return join(this.session(sessionId), "branches");
   }
 
+  /** Record of a push that has failed in a turn of a session. */
+  failedPush(sessionId: string): string {
+    return join(this.session(sessionId), "failed-push.json");
+  }
+
   /** Folder for a restore of workspace files that is not complete. */
   restoring(sessionId: string): string {
     return join(this.session(sessionId), "restoring");

@@ -26,6 +26,8 @@ export interface AgentTerms {
   readonly requests: RequestPolicy;
   /** Limits of a new session; null for none. One that continues keeps its own. */
   readonly restrictions: SessionRestrictions | null;
+  /** Whether the turn fails if a push of its agent has failed. */
+  readonly failsWithPush: boolean;
 }
 
 /** A turn that the gateway runs for a member. */

@@ -2,6 +2,7 @@ import { LaterError } from "../../core/jobs/job.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { toScaled } from "../../core/util/decimal.ts";
 import { readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
@@ -14,6 +15,7 @@ import { sessionMadePrivate } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { TurnFollower } from "../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
+import { failedPushOf } from "../repositories/origins/failed-pushes.ts";
 import { answerRequests } from "../turn-calls/request-policy.ts";
 import type { AgentTurn, AgentTurnResult } from "./agent-turns.ts";
 import { restoreSettings } from "./policy/restore-settings.ts";
@@ -22,7 +24,7 @@ import { outcomeOf } from "./turn-outcome.ts";
 export interface LocalTurnOptions {
   readonly turns: Pick<TurnsService, "acceptTurn">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
-  readonly storage: Pick<Storage, "applyWal" | "query" | "transact">;
+  readonly storage: Pick<Storage, "applyWal" | "query" | "transact" | "layout">;
   readonly log: Logger;
 }
 
@@ -64,12 +66,21 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     }
     const text = ended.outcome === "completed" ? await readLastMessage(await upToDateQuery(storage, sessionId), end) : "";
     const result = { sessionId, turnId, ...ended, text };
-    if (!overspent.signal.aborted || result.outcome === "completed") return result;
+    if (result.outcome === "completed") return terms?.failsWithPush ? await withPushOutcome(options, result) : result;
+    if (!overspent.signal.aborted) return result;
     const message = `The agent was stopped because it exceeded the limit of ${maxCost} credits.`;
     return { ...result, outcome: "failed", error: { code: "BUDGET_EXCEEDED", message } };
   } finally {
     follower.close();
   }
+}
+
+/** Returns a complete turn as failed if a push of its agent has failed, whatever the agent has answered. */
+async function withPushOutcome({ storage }: LocalTurnOptions, result: AgentTurnResult): Promise<AgentTurnResult> {
+  const failure = await failedPushOf(storage.layout, result.sessionId, result.turnId);
+  if (failure === null) return result;
+  const message = safeMessage(`A push of the agent has failed. ${failure.reason}`);
+  return { ...result, outcome: "failed", error: { code: "OUTPUT_INVALID", message } };
 }
 
 /** @param onTurn called with the ID of the turn before it begins */

@@ -1,5 +1,8 @@
+import { mkdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { ScriptedTurn } from "../../agents/testing/scripted-agents.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import { FailedPushes } from "../repositories/origins/failed-pushes.ts";
 import { AutomatedGateway } from "./testing/automated-gateway.ts";
 
 /** Narrates, uses a tool, and answers. */
@@ -27,6 +30,23 @@ test.each([
   expect(await acme.watcher.next("inbox_item")).toMatchObject({ kind: "automationFailed", text: expect.stringContaining(reason) });
   const { body } = await acme.call<{ items: object[] }>("GET", `/api/v1/sessions/${run.sessionId}/events`);
   expect(body.items).toContainEqual(expect.objectContaining({ type: "turn_complete", stopReason }));
+});
+
+test("a failed push fails its run, but not the next one in the same session", async () => {
+  const acme = await AutomatedGateway.start();
+  const { id } = await acme.create({ session: "own" });
+  await acme.run(id);
+  const turn = await acme.agents.next();
+  const [{ sessionId = "", turnId } = {}] = await acme.runs(id);
+  const layout = new Layout(acme.gateway.dataDir);
+  await mkdir(layout.session(sessionId), { recursive: true });
+  await new FailedPushes(layout, async () => turnId).set("acme", sessionId, { reason: "Rejected." });
+  thinkAloud(turn, "Pushed.");
+  const error = { code: "OUTPUT_INVALID", message: "A push of the agent has failed. Rejected." };
+  expect(await acme.until("failed")).toMatchObject({ answer: "Pushed.", error });
+  await acme.run(id);
+  (await acme.agents.next()).complete();
+  expect(await acme.until("succeeded")).toMatchObject({ sessionId });
 });
 
 test("the answer and the report are the last message, and a shortened answer is marked", async () => {

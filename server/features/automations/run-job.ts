@@ -105,7 +105,7 @@ async function work(
     const { outcome, text: answer, cost, error } = result;
     if (outcome === "completed") return { status: "succeeded", cost, answer };
     if (timeout.signal.aborted) return { status: "failed", cost, answer: null, error: tooLong };
-    return error === null ? { status: "cancelled", cost, answer: null } : { status: "failed", cost, answer: null, error };
+    return error === null ? { status: "cancelled", cost, answer: null } : { status: "failed", cost, answer: answer || null, error };
   } catch (error) {
     if (timeout.signal.aborted) return { status: "failed", cost: null, answer: null, error: tooLong };
     if (!(error instanceof GatewayError)) throw error;

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import type { InboxPage, RecordedRun } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startEndpoint } from "../../agents/model/testing/start-endpoint.ts";
+import { withGithub } from "../../features/automations/github/testing/posting-gateway.ts";
 import { commitFiles, GitServer, git } from "../fixtures/git-repository.ts";
 import { startMailServer } from "../fixtures/mail-server.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
@@ -28,7 +29,9 @@ async function follow(heading: string, commandFor: (prompt: string) => string, c
     return { steps: [{ call: `call${index}`, name: "run_command", input: JSON.stringify({ command }) }] };
   });
   const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url: model.url, model: "m", default: true } });
-  const gateway = await startTestGateway({ catalogue, config });
+  const gateway = await startTestGateway({ catalogue, config: { integrationNetworks: ["127.0.0.1"], ...config } });
+  const github = PAGE.section(heading).text.includes("$api/projects") ? (await withGithub(gateway)).github : null;
+  await github?.addRepository("acme", "website");
   const { stdout, stderr, code } = await PAGE.with("https://github.com/acme/website", location)
     .section(heading)
     .runShell("curl", gateway.url);
@@ -47,7 +50,8 @@ async function follow(heading: string, commandFor: (prompt: string) => string, c
     location,
     run: async (status = "succeeded") => until((await call<RecordedRun>("POST", `automations/${id}/run`)).id, status),
     inbox: async () => (await call<InboxPage>("GET", "inbox")).items,
-    branches: () => git(server.pathOf("acme/website"), "for-each-ref", "--format=%(refname:short) %(subject)"),
+    branches: () =>
+      git(github?.pathOf("acme", "website") ?? server.pathOf("acme/website"), "for-each-ref", "--format=%(refname:short) %(subject)"),
   };
 }
 
@@ -84,9 +88,9 @@ test("the summary of the commits arrives by email", async () => {
   await expect.poll(() => mails.messages).toEqual([expect.stringMatching(/Morning summary.*First commit/s)]);
 });
 
-test("the workflow plans in a clone, waits for a decision, and pushes its branch", async () => {
-  const work = `cd website; git switch -qc simpler; ${COMMIT} -m Simplify; git push -q origin simpler`;
-  const commandFor = (prompt: string) => (prompt.includes("is approved") ? work : "git clone -q $URL; echo Remove $(ls website)");
+test("the workflow plans in a clone, waits for a decision, and succeeds only if its push arrives", async () => {
+  const commandFor = (prompt: string) =>
+    prompt.includes("is approved") ? `git switch -qc simpler; ${COMMIT} -m Simplify$$; git push -q origin simpler` : "echo Remove $(ls)";
   const { run, until, call, inbox, branches } = await follow("Plan, decide, do", commandFor);
   const { id, steps } = await run("waiting");
   expect(steps?.[1]?.question).toContain("Remove README.md");
@@ -94,4 +98,9 @@ test("the workflow plans in a clone, waits for a decision, and pushes its branch
   await call("POST", `automation-runs/${id}/steps/decide/decide`, { approved: true });
   await until(id, "succeeded");
   expect(await branches()).toContain("simpler Simplify");
+
+  // The next run chooses the same name, which git rejects by itself.
+  const next = await run("waiting");
+  await call("POST", `automation-runs/${next.id}/steps/decide/decide`, { approved: true });
+  expect((await until(next.id, "failed")).error?.message).toMatch(/^Step work: A push of the agent has failed\. Git did not send/);
 });

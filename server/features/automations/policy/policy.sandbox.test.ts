@@ -29,7 +29,8 @@ test("a read-only session fetches, but cannot push, even if it undoes git's sett
   const fields = { projectId, prompt, triggers: [{ type: "webhook", scheme: "none" }] };
   const branches = () => git(server.pathOf("acme/shop"), "for-each-ref", "--format=%(subject)");
 
-  const { answer = "", sessionId = "" } = await runOnce(gateway, fields);
+  const { answer = "", sessionId = "", error } = await runOnce(gateway, fields);
+  expect(error?.message).toContain("read-only");
   expect(answer).toContain("fetched");
   expect(answer.match(/This session is read-only/g)).toHaveLength(2);
   await gateway.close();

@@ -35,7 +35,13 @@ export function effectivePolicy(definition: Definition, input: Run["input"] = {}
 export function termsOf({ definition, input }: Run, step?: AgentStep): AgentTerms {
   const { permissions, questions, ...limits } = effectivePolicy(definition, input);
   const inherited = step === undefined || hasAgentOfAutomation(step, definition) ? definition.settings : undefined;
-  return { requests: { permissions, questions }, restrictions: restrictionsOf(limits), settings: combined(inherited, step?.settings) };
+  return {
+    requests: { permissions, questions },
+    restrictions: restrictionsOf(limits),
+    settings: combined(inherited, step?.settings),
+    // For a pull request, the gateway pushes the work itself.
+    failsWithPush: definition.github?.post !== "pullRequest",
+  };
 }
 
 /** Whether the settings of an automation apply to a step. Modes and options differ between agents. */

@@ -1,14 +1,18 @@
+import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
+import { Layout } from "../../../core/storage/layout.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { GitServer } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { FailedPushes, failedPushOf } from "./failed-pushes.ts";
 import { GitProxy } from "./git-proxy.ts";
 import type { Origin } from "./origin.ts";
 import { packetLine } from "./ref-updates.ts";
 import { type Remote, Remotes, type RemotesOptions } from "./remotes.ts";
+import { SessionBranches } from "./session-branches.ts";
 
 /** A path below a repository, and the body of a POST. */
 type GitCall = readonly [suffix: string, body?: string];
@@ -36,6 +40,9 @@ async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}
     (name): Origin => stub({ tenantId: "acme", id: name, name, kind: "git", location: `${server.url}/acme/${name}.git` }),
   ) as [Origin, Origin];
   const pushes: unknown[] = [];
+  const layout = new Layout(await temporaryFolder());
+  for (const id of ["session", "reader"]) await mkdir(layout.workspace(id), { recursive: true });
+  const branches = new SessionBranches(layout);
   const remotes = new Remotes({
     proxy: new GitProxy(join(await temporaryFolder(), "git-proxy")),
     open: restrictedRequest(["127.0.0.1"]),
@@ -45,7 +52,9 @@ async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}
       token: async () => "token",
       nextToken: async () => null,
     },
-    branches: { add: async () => undefined },
+    github: stub({ ask: async () => ({ default_branch: "trunk" }) }),
+    branches,
+    failures: new FailedPushes(layout, async () => "turn"),
     refresh: async () => undefined,
     owns: () => true,
     onPush: async (_tenantId, _sessionId, updates) => pushes.push(...updates.map(({ ref }) => ref)),
@@ -53,7 +62,7 @@ async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}
   });
   onTestFinished(() => remotes.close());
   const forSession = (fields: object = {}) =>
-    remotes.forSession(origin, { id: "session", source: { branch: "own" }, restrictions: null, ...fields });
+    remotes.forSession(origin, { id: "session", source: { branch: "own" }, repository: null, restrictions: null, ...fields });
   /** Sends a request to the proxy. Returns its answer, and the logins of the requests that have reached the server. */
   const send = async ({ gitProxy, secrets }: Remote, [suffix, body]: GitCall, repository = "acme/shop.git") => {
     const url = `http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/${repository}/${suffix}`;
@@ -64,17 +73,19 @@ async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}
       logins: server.arrived.splice(0).map(({ authorization }) => authorization),
     };
   };
-  return { origin, remotes, pushes, forSession, send };
+  const failure = async (id = "session", turnId = "turn") => (await failedPushOf(layout, id, turnId))?.reason;
+  return { origin, remotes, pushes, branches, failure, forSession, send };
 }
 
 const PASSED = { status: 200, logins: [LOGIN] };
 const denied = (reason: string) => ({ status: 403, text: expect.stringContaining(reason), logins: [] });
 
 test("a read-only session fetches and downloads, but neither pushes nor uploads", async () => {
-  const { forSession, send } = await prepared(await answering());
+  const { failure, forSession, send } = await prepared(await answering());
   const reader = await forSession({ id: "reader", restrictions: { git: "read" } });
   for (const call of READS) expect(await send(reader, call), call[0]).toMatchObject(PASSED);
   for (const call of WRITES) expect(await send(reader, call), call[0]).toEqual(denied("read-only"));
+  expect([await failure("reader"), await failure("reader", "next")]).toEqual([expect.stringContaining("read-only"), undefined]);
   for (const call of WRITES) expect(await send(await forSession(), call), call[0]).toMatchObject(PASSED);
 });
 
@@ -114,9 +125,55 @@ test("a push reaches the server, and is recorded, only if each ref is exactly th
   for (const ref of ["refs/heads/own2", "refs/heads/own/inner", "refs/heads/other/own", "refs/heads/ow", "refs/tags/own"]) {
     expect(await send(remote, push("refs/heads/own", ref)), ref).toEqual(rejected);
   }
-  expect(await send(await forSession({ id: "without", source: null }), push("refs/heads/null"))).toEqual(rejected);
   expect(await send(remote, push("refs/heads/own"))).toMatchObject(PASSED);
   expect(pushes).toEqual(["refs/heads/own"]);
+});
+
+const [NONE, OLD, NEW] = ["0", "2", "1"].map((digit) => digit.repeat(40));
+const update = (old = "", commit = "", ref = ""): GitCall => ["git-receive-pack", `${packetLine(`${old} ${commit} refs/${ref}\n`)}0000`];
+const WITH_REPOSITORY = { source: null, repository: { owner: "acme", name: "shop", ref: "base" } };
+
+/** Starts a server that answers each push with the lines of `report`. */
+async function reporting() {
+  const [server, report] = [await GitServer.start(), ["unpack ok"]];
+  server.intercept = (request, response) =>
+    Boolean(request.resume().on("end", () => response.end(`${report.map(packetLine).join("")}0000`)));
+  return { report, ...(await prepared(server)) };
+}
+
+test("a session with repository changes a branch only after the server has created it for the session, and until it is deleted", async () => {
+  const { report, branches, forSession, send } = await reporting();
+  const remote = await forSession(WITH_REPOSITORY);
+  const arrives = async (...command: (string | undefined)[]) => (await send(remote, update(...command))).logins.length > 0;
+  await branches.add("session", ["base", "trunk"]);
+  for (const ref of ["heads/base", "heads/trunk", "heads/theirs", "tags/v1"]) {
+    expect([await arrives(OLD, NEW, ref), await arrives(OLD, NONE, ref), await arrives(NONE, NONE, ref)], ref).toEqual([
+      false,
+      false,
+      false,
+    ]);
+  }
+  for (const ref of ["tags/v2", "notes/commits", "heads/base"]) expect(await arrives(NONE, NEW, ref), ref).toBe(false);
+  expect(await arrives(OLD, NEW, "heads/diminuendo/session")).toBe(true);
+
+  report.push("ng refs/heads/theirs exists", "ok refs/heads/fix");
+  for (const name of ["theirs", "unconfirmed", "fix"]) {
+    expect([await arrives(NONE, NEW, `heads/${name}`), await arrives(OLD, NEW, `heads/${name}`)], name).toEqual([true, name === "fix"]);
+  }
+  expect([await arrives(NEW, NONE, "heads/fix"), await arrives(OLD, NEW, "heads/fix")]).toEqual([true, false]);
+});
+
+test("a push that arrives makes up for a failed one, but not for a rejected tag", async () => {
+  const { report, failure, forSession, send } = await reporting();
+  const remote = await forSession(WITH_REPOSITORY);
+  const after = (call: GitCall) => send(remote, call).then(() => failure());
+  report.push("ng refs/heads/locked hook declined", "ok refs/heads/fix");
+  expect(await after(update(OLD, NEW, "heads/base"))).toContain("The gateway rejected refs/heads/base");
+  expect(await after(push())).toContain("The gateway rejected refs/heads/base");
+  expect(await after(push("refs/heads/fix", "refs/heads/locked"))).toBe("The server did not accept refs/heads/locked: hook declined");
+  expect(await after(push("refs/heads/fix"))).toBeUndefined();
+  await after(push("refs/tags/v1"));
+  expect(await after(push("refs/heads/fix"))).toContain("refs/tags/v1");
 });
 
 test("git is not asked for a password when the server rejects the token", async () => {
@@ -149,9 +206,10 @@ const [FETCH_REFS, PUSH_REFS]: [GitCall, GitCall] = [["info/refs?service=git-upl
 test.each([401, 403, 404])("a request without a body that the server answers with %i is repeated with the next token", async (status) => {
   const nextToken = vi.fn<RemotesOptions["origins"]["nextToken"]>(async (_origin, { retries }) => (retries === 0 ? "next" : null));
   const origins = { current: async (given: Origin) => given, token: async () => "token", nextToken };
-  const { forSession, send } = await prepared(await answering({}, status), { origins: stub(origins) });
+  const { failure, forSession, send } = await prepared(await answering({}, status), { origins: stub(origins) });
   const remote = await forSession();
   expect(await send(remote, PUSH_REFS)).toMatchObject({ status: Math.max(status, 403), logins: [LOGIN, `Basic ${btoa("oauth2:next")}`] });
+  expect(await failure()).toMatch(status === 401 ? "rejects the token" : `status ${status}`);
   expect((await send(remote, ["git-upload-pack", "0000"])).logins).toEqual([LOGIN]);
   expect(nextToken.mock.calls.map(([, rejected]) => rejected)).toEqual([
     { status, retries: 0, isPush: true, token: "token" },
@@ -181,19 +239,12 @@ test("only harmless headers pass in both directions, and a push must not be comp
   expect(compressed.status).toBe(415);
 });
 
-test("a session of the integration owns the branches that it creates, and access follows the origin and the owner", async () => {
+test("access follows the origin and the owner", async () => {
   const server = await answering();
-  const add = vi.fn(async () => undefined);
   let isOwned = true;
-  const { origin, remotes, send } = await prepared(server, { branches: { add }, owns: () => isOwned });
+  const { origin, remotes, forSession, send } = await prepared(server, { owns: () => isOwned });
   const location = `${server.url}/acme/shop`;
-  const remote = await remotes.forSession(
-    { ...origin, id: null, kind: "github", location },
-    { id: "older", source: null, restrictions: null },
-  );
-  const [suffix, body] = push("refs/heads/a/b", "refs/tags/v1");
-  await send(remote, [suffix, `${packetLine(`${"2".repeat(40)} ${"1".repeat(40)} refs/heads/theirs`)}${body}`]);
-  expect(add.mock.calls).toEqual([["older", ["a/b"]]]);
+  const remote = await forSession();
   for (const [kind, path] of [
     ["gitlab", "shop.git"],
     ["git", "shop"],

@@ -127,7 +127,8 @@ function parsed(text: string | null): { readonly port: number; readonly secret: 
   return isPort && typeof secret === "string" && secret !== "" ? { port, secret } : null;
 }
 
-function reasonOf(error: unknown): string {
+/** Returns the message that git shows for an error. Pure. */
+export function reasonOf(error: unknown): string {
   if (error instanceof Rejection || error instanceof GatewayError || error instanceof GitError) return error.message;
   if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit the network with INTEGRATION_NETWORKS.`;
   return `The server cannot be reached: ${safeMessage(error instanceof Error ? error.message : String(error))}`;

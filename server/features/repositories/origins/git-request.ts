@@ -36,6 +36,10 @@ const ACTIONS: Readonly<Record<string, GitAction["action"]>> = {
   "POST info/lfs/objects/batch": "lfs-batch",
 };
 
+export function isPush({ action }: GitAction): boolean {
+  return action === "push-refs" || action === "push";
+}
+
 /** Classifies a request. Pure. @throws Rejection unless it is part of a fetch or a push */
 export function gitRequestOf(method: string | undefined, path: string, query: URLSearchParams): GitAction {
   const [, repository = "", end = ""] = PATH.exec(path) ?? [];

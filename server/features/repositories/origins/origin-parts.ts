@@ -3,6 +3,7 @@ import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { Integrations } from "../../integrations/integrations-module.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
+import { FailedPushes } from "./failed-pushes.ts";
 import { GitProxy } from "./git-proxy.ts";
 import { MirrorRemoval } from "./mirror-removal.ts";
 import { Mirrors } from "./mirrors.ts";
@@ -29,7 +30,9 @@ export function createOriginParts(
     proxy: new GitProxy(layout.gitProxy),
     open: restrictedRequest(config.integrationNetworks),
     origins,
+    github,
     branches,
+    failures: new FailedPushes(layout, async (...session) => (await directory.find(...session)).state.active?.turn.turnId),
     refresh: (origin) => mirrors.refresh(origin),
     owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
     onPush: (tenantId, sessionId, updates) => storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now())),

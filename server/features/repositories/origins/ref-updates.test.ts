@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { packetLine, pushCommandsOf, readPush, rejectionReport } from "./ref-updates.ts";
+import { packetLine, pushCommandsOf, readPush, rejectionReport, reportOf } from "./ref-updates.ts";
 
 const [NONE, OLD, NEW] = ["0", "a", "b"].map((digit) => digit.repeat(40));
 const push = (...lines: string[]) => Buffer.concat([...lines.map(packetLine), Buffer.from("0000")]);
@@ -41,4 +41,12 @@ test("a rejection names each ref, in parts of a side band if git has asked for o
   expect(plain).toEqual(push("unpack ok\n", `ng refs/a ${reason}\n`, `ng refs/b ${reason}\n`));
   const parts = [plain.subarray(0, 995), plain.subarray(995)].map((part) => `\x01${part}`);
   expect(rejectionReport({ updates, capabilities: ["side-band-64k"] }, reason)).toEqual(push(...parts));
+});
+
+test("a report is read across the parts of its band, and the output of hooks is not part of it", () => {
+  const report = push("unpack ok\n", "ok refs/a\n", "ng refs/b not now\n");
+  const banded = push(`\x02${packetLine("ok refs/c")}`, `\x01${report.subarray(0, 20)}`, "\x01", `\x01${report.subarray(20)}`);
+  const read = (bytes: Buffer, ...capabilities: string[]) => Object.fromEntries(reportOf({ updates: [], capabilities }, bytes));
+  expect([read(report), read(banded, "side-band-64k")]).toEqual(Array(2).fill({ "refs/a": null, "refs/b": "not now" }));
+  expect([read(report.subarray(0, 25)), read(Buffer.from("<html>"))]).toEqual([{}, {}]);
 });

@@ -1,6 +1,6 @@
 import { Rejection } from "./git-request.ts";
 
-/* The beginning of a push, and its rejection. See "Reference Update Request" and "Report Status" in gitprotocol-pack(5). */
+/* The beginning of a push, and the report on it. See "Reference Update Request" and "Report Status" in gitprotocol-pack(5). */
 
 export interface RefUpdate {
   readonly ref: string;
@@ -15,6 +15,8 @@ export interface PushCommands {
   readonly capabilities: readonly string[];
 }
 
+export const BRANCHES = "refs/heads/";
+const NO_COMMIT = "0".repeat(40);
 /** Length of the field that has the length of a line in git's protocol. */
 const LENGTH_BYTES = 4;
 const MAX_COMMAND_BYTES = 1024 * 1024;
@@ -43,7 +45,8 @@ export function pushCommandsOf(bytes: Buffer): PushCommands | null {
     if (SHALLOW.test(line)) continue;
     const [, old = "", commit = "", ref, listed] = COMMAND.exec(line) ?? [];
     if (ref === undefined) break;
-    updates.push({ ref, commit, isCreation: /^0+$/.test(old) });
+    // A server deletes a ref whatever its old value is.
+    updates.push({ ref, commit, isCreation: old === NO_COMMIT && commit !== NO_COMMIT });
     capabilities.push(...(listed?.split(" ") ?? []));
   }
   throw unreadable();
@@ -75,6 +78,34 @@ export function rejectionReport({ updates, capabilities }: PushCommands, reason:
     parts.push(packetLine(Buffer.concat([Buffer.of(1), report.subarray(offset, offset + BAND_BYTES)])));
   }
   return Buffer.concat([...parts, FLUSH]);
+}
+
+/** Reads a server's answer to a push. Returns for each ref that it names the reason of the rejection, or null if it is accepted. Pure. */
+export function reportOf({ capabilities }: PushCommands, answer: Buffer): Map<string, string | null> {
+  const hasBands = capabilities.some((name) => name.startsWith("side-band"));
+  // The other bands have the output of hooks.
+  const report = hasBands ? Buffer.concat(packetsOf(answer).flatMap((data) => (data[0] === 1 ? [data.subarray(1)] : []))) : answer;
+  const results = new Map<string, string | null>();
+  for (const line of packetsOf(report)) {
+    const [status, ref = "", ...words] = line.toString().replace(/\n$/, "").split(" ");
+    if (status === "ok" || status === "ng") results.set(ref, status === "ok" ? null : words.join(" "));
+  }
+  return results;
+}
+
+export function isDeletion({ commit }: RefUpdate): boolean {
+  return commit === NO_COMMIT;
+}
+
+/** Returns the data of the complete lines before the first flush. */
+function packetsOf(bytes: Buffer): Buffer[] {
+  const packets: Buffer[] = [];
+  for (let offset = 0; ; ) {
+    const length = Number.parseInt(bytes.toString("latin1", offset, offset + LENGTH_BYTES), 16);
+    if (!(length >= LENGTH_BYTES) || offset + length > bytes.length) return packets;
+    packets.push(bytes.subarray(offset + LENGTH_BYTES, offset + length));
+    offset += length;
+  }
 }
 
 /** Returns data as a line of git's protocol. Pure. */

@@ -7,6 +7,7 @@ import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { testWith } from "../../../../scripts/test/needs.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
+import { stub } from "../../../core/request/testing/access-checks.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import { commitFiles, createRepository, GitServer, git } from "../../../test/fixtures/git-repository.ts";
@@ -17,7 +18,7 @@ import type { Origin } from "./origin.ts";
 import { type Remote, Remotes } from "./remotes.ts";
 
 const TOKEN = "token-of-the-tenant";
-const SESSION = { id: "session", source: { branch: "own" }, restrictions: null };
+const SESSION = { id: "session", source: { branch: "own" }, repository: null, restrictions: null };
 
 async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 30) {
   const folder = await temporaryFolder();
@@ -43,7 +44,9 @@ async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 
       token: async () => TOKEN,
       nextToken: async () => null,
     },
-    branches: { add: async () => undefined },
+    github: stub({}),
+    branches: stub({}),
+    failures: { begin: async () => undefined, set: async () => undefined },
     refresh: (given) => mirrors.refresh(given),
     owns: () => true,
     onPush: async () => undefined,
@@ -58,7 +61,7 @@ async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 
   return { origin, remotes, mirrors, shell };
 }
 
-test("a session pushes its own branch only, and one of the GitHub integration every branch", async () => {
+test("a session pushes its own branch only", async () => {
   const server = await GitServer.start({ password: TOKEN });
   const { origin, remotes, shell } = await prepared("gitea", await server.add("acme/shop"));
   const refs = () => git(server.pathOf("acme/shop"), "for-each-ref", "--format=%(refname) %(subject)");
@@ -71,10 +74,7 @@ test("a session pushes its own branch only, and one of the GitHub integration ev
   expect(await shell(remote, "git -C work push -o merge origin HEAD:own")).toContain("cannot push with options");
   expect(await refs()).toBe("refs/heads/main First commit");
   await shell(remote, "git -C work push origin HEAD:own");
-
-  const older = await remotes.forSession({ ...origin, id: null }, { id: "older", source: null, restrictions: null });
-  await shell(older, "git -C work push origin HEAD:main HEAD:other");
-  expect(await refs()).toBe("refs/heads/main Work\nrefs/heads/other Work\nrefs/heads/own Work");
+  expect(await refs()).toBe("refs/heads/main First commit\nrefs/heads/own Work");
 });
 
 test("a neighbour on the server is asked without the token, and transfers of LFS hide it", async () => {

@@ -3,32 +3,27 @@ import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
-import type { GitProxy, ProxyAccess } from "./git-proxy.ts";
-import { type GitRequest, Rejection } from "./git-request.ts";
+import { type GitProxy, type ProxyAccess, reasonOf } from "./git-proxy.ts";
+import { type GitRequest, isPush, Rejection } from "./git-request.ts";
 import { serveMirror } from "./mirror-server.ts";
 import type { Origin } from "./origin.ts";
 import type { Origins } from "./origins.ts";
-import type { PushCommands, RefUpdate } from "./ref-updates.ts";
+import { type PushGuardOptions, pushGuard } from "./push-guard.ts";
 import { ServerRelay, type Target } from "./server-relay.ts";
-import type { SessionBranches } from "./session-branches.ts";
+import type { BranchHolder } from "./session-branches.ts";
 
-export interface RemotesOptions {
+export interface RemotesOptions extends PushGuardOptions {
   readonly proxy: GitProxy;
   readonly open: OpenRequest;
   readonly origins: Pick<Origins, "current" | "list" | "token" | "nextToken">;
-  readonly branches: Pick<SessionBranches, "add">;
   /** Brings the mirror of an origin up to date. */
   readonly refresh: (origin: Origin) => Promise<void>;
   /** Whether this gateway still owns a session. Only its owner learns that it was archived or deleted. */
   readonly owns: (tenantId: string, sessionId: string) => boolean;
-  /** Called before a push of a session is passed on, because the server may report it before it answers. */
-  readonly onPush: (tenantId: string, sessionId: string, updates: readonly RefUpdate[]) => Promise<unknown>;
 }
 
 /** The fields of a session that decide on its access. */
-interface GitHolder extends Pick<SessionRecord, "id" | "restrictions"> {
-  readonly source: { readonly branch: string } | null;
-}
+type GitHolder = BranchHolder & Pick<SessionRecord, "restrictions">;
 
 /** The way by which git reaches an origin. */
 export interface Remote {
@@ -44,7 +39,6 @@ export interface Remote {
 /** Server in the URL of a folder. The name never resolves, and sessions do not learn the folder's path. */
 const FOLDER_SERVER = "http://folder.invalid";
 const READ_ONLY = "This session is read-only: the policy of its automation does not permit pushing.";
-const BRANCHES = "refs/heads/";
 
 /** Gives git access to origins. Tokens stay in the gateway. */
 export class Remotes {
@@ -59,13 +53,15 @@ export class Remotes {
   /**
    * Gives the programs of a session access to its origin, and to no other repository, until `end`. They fetch a folder from its mirror.
    *
-   * They may push only the session's branch; without a registered repository, every ref that the token can; in a read-only session, nothing.
+   * They may push only as `mayPushTo` permits; in a read-only session, nothing.
    */
-  async forSession(origin: Origin, { id: sessionId, source, restrictions }: GitHolder): Promise<Remote> {
-    const branch = source?.branch ?? null;
-    const { proxy, origins, refresh, onPush } = this.#options;
+  async forSession(origin: Origin, session: GitHolder): Promise<Remote> {
+    const { id: sessionId, restrictions } = session;
+    const { proxy, origins, refresh, failures } = this.#options;
+    const rights =
+      restrictions?.git === "read" ? { readOnlyReason: READ_ONLY } : { push: pushGuard(this.#options, origin.tenantId, session) };
     const url = origin.kind === "folder" ? `${FOLDER_SERVER}/${origin.id}.git` : origin.location;
-    const answer = async (git: GitRequest) => {
+    const serve = async (git: GitRequest) => {
       if (!isSameRepository({ kind: origin.kind, location: url }, new URL(url).origin + git.repository)) {
         throw new Rejection(403, `This session has access to ${origin.name} only.`);
       }
@@ -74,14 +70,13 @@ export class Remotes {
         if (git.action === "fetch-refs") await refresh(current);
         return serveMirror(git, current.mirror);
       }
-      if (restrictions?.git === "read") return this.#relay.answer(git, { ...(await this.#targetOf(current)), readOnlyReason: READ_ONLY });
-      const checkPush = async (commands: PushCommands) => {
-        const reason = await this.#checkPush(current, sessionId, branch, commands);
-        if (reason === null && commands.updates.length > 0) await onPush(origin.tenantId, sessionId, commands.updates);
-        return reason;
-      };
-      return this.#relay.answer(git, { ...(await this.#targetOf(current)), checkPush });
+      return this.#relay.answer(git, { ...(await this.#targetOf(current)), ...rights });
     };
+    const answer = (git: GitRequest) =>
+      serve(git).catch(async (error: unknown) => {
+        if (isPush(git)) await failures.set(origin.tenantId, sessionId, { reason: reasonOf(error) });
+        throw error;
+      });
     const access = await proxy.open(sessionId, { isValid: () => this.serves(origin.tenantId, sessionId), answer });
     return { url, environment: gitEnvironment(access.url, url), secrets: [access.key], gitProxy: access.listener };
   }
@@ -96,7 +91,7 @@ export class Remotes {
     const { proxy, origins } = this.#options;
     const [holder, server] = [randomUUID(), new URL(url).origin];
     const targetOf = async (location: string): Promise<Target> => {
-      if (isSameRepository(origin, location)) return { ...(await this.#targetOf(origin)), checkPush: async () => null };
+      if (isSameRepository(origin, location)) return { ...(await this.#targetOf(origin)), push: { check: async () => null } };
       const registered = (await origins.list(origin.tenantId)).find((other) => isSameRepository(other, location));
       return registered === undefined ? { location, authorization: null } : this.#targetOf(registered);
     };
@@ -142,19 +137,5 @@ export class Remotes {
         return authorization();
       },
     };
-  }
-
-  async #checkPush(origin: Origin, sessionId: string, branch: string | null, commands: PushCommands): Promise<string | null> {
-    const { branches } = this.#options;
-    const { updates, capabilities } = commands;
-    if (origin.id !== null) {
-      // At GitLab, options can merge a branch without a review.
-      if (capabilities.includes("push-options")) return "this session cannot push with options";
-      const isOwn = updates.every(({ ref }) => branch !== null && ref === BRANCHES + branch);
-      return isOwn ? null : `this session can push only its own branch: git push origin HEAD:${BRANCHES}${branch}`;
-    }
-    const created = updates.flatMap(({ ref, isCreation }) => (isCreation && ref.startsWith(BRANCHES) ? [ref.slice(BRANCHES.length)] : []));
-    if (created.length > 0) await branches.add(sessionId, created);
-    return null;
   }
 }

@@ -1,22 +1,32 @@
 import type { IncomingMessage } from "node:http";
 import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { withoutEnding } from "./git-address.ts";
-import { type GitRequest, Rejection } from "./git-request.ts";
+import { type GitRequest, isPush, Rejection } from "./git-request.ts";
 import { LfsRelay } from "./lfs-relay.ts";
 import { type PushCommands, readPush, rejectionReport } from "./ref-updates.ts";
-import { isRedirect, passedOn, relay, send, type UpstreamRequest } from "./upstream.ts";
+import { isRedirect, passedOn, relay, relayObserved, send, type UpstreamRequest } from "./upstream.ts";
 
 /** Statuses by which servers deny access. */
 const DENIALS = [401, 403, 404];
+
+/** Functions that decide on a push, and learn its outcome. */
+export interface PushHooks {
+  /** Returns the reason why a push is rejected, or null to pass it on. */
+  check(commands: PushCommands): Promise<string | null>;
+  /** Called with the start of the server's answer, before git has all of it. @param commands null for the listing of refs before a push */
+  onAnswer?(body: Buffer, commands: PushCommands | null): Promise<void>;
+  /** Called instead if the answer has another status than 200. */
+  onError?(status: number): Promise<void>;
+}
 
 /** A repository on a server, and the rights of one holder in it. */
 export interface Target {
   readonly location: string;
   /** Value of the header; null for a public repository. */
   readonly authorization: string | null;
-  /** Returns the reason why a push is rejected, or null to pass it on. Absent if the repository may only be read. */
-  readonly checkPush?: (commands: PushCommands) => Promise<string | null>;
-  /** Message that git shows if there is no `checkPush`. */
+  /** Absent if the repository may only be read. */
+  readonly push?: PushHooks;
+  /** Message that git shows if there is no `push`. */
   readonly readOnlyReason?: string;
   /** Called when the server denies access. Returns the header with which to try again, or null. May throw the reason. */
   readonly onRejected?: (rejected: { status: number; retries: number; isPush: boolean }) => Promise<string | null>;
@@ -34,7 +44,7 @@ export class ServerRelay {
 
   /** @throws Rejection */
   async answer(git: GitRequest, target: Target): Promise<void> {
-    const { action, request, response } = git;
+    const { action, response } = git;
     if (action === "lfs-transfer") return this.#lfs.transfer(git);
     if (action === "lfs-batch") {
       const { isUpload, ...batch } = await this.#lfs.readBatch(git);
@@ -43,31 +53,36 @@ export class ServerRelay {
       const answer = await this.#send(git, sent, target);
       return answer.statusCode === 200 ? this.#lfs.answerBatch(git, sent, answer) : relay(answer, response);
     }
-    let passed = passedOn(git);
-    if (action === "push-refs" || action === "push") {
-      requireWritable(target);
-      if (request.headers["content-encoding"] !== undefined) throw new Rejection(415, "A push must not be compressed.");
+    if (isPush(git)) return this.#push(git, target);
+    await relay(await this.#send(git, addressed(passedOn(git), `${target.location}/${git.suffix}`, target), target), response);
+  }
+
+  async #push(git: GitRequest, target: Target): Promise<void> {
+    const { action, request, response } = git;
+    const hooks = requireWritable(target);
+    if (request.headers["content-encoding"] !== undefined) throw new Rejection(415, "A push must not be compressed.");
+    const push = action === "push" ? await readPush(request) : null;
+    const reason = push && (await hooks.check(push));
+    if (push !== null && reason !== null) {
+      // Git reads the answer only after it has sent everything.
+      for await (const _ of push.body);
+      response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(rejectionReport(push, reason));
+      return;
     }
-    if (action === "push") {
-      const { body, ...commands } = await readPush(request);
-      const reason = (await target.checkPush?.(commands)) ?? null;
-      if (reason !== null) {
-        // Git reads the answer only after it has sent everything.
-        for await (const _ of body);
-        response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(rejectionReport(commands, reason));
-        return;
-      }
-      passed = { ...passed, body };
-    }
-    await relay(await this.#send(git, addressed(passed, `${target.location}/${git.suffix}`, target), target), response);
+    const { method, headers, body } = passedOn(git);
+    // The hooks read the answer.
+    const passed = { method, headers: { ...headers, "accept-encoding": "identity" }, body: push?.body ?? body };
+    const answer = await this.#send(git, addressed(passed, `${target.location}/${git.suffix}`, target), target);
+    if (answer.statusCode === 200) return relayObserved(answer, response, async (start) => hooks.onAnswer?.(start, push));
+    await hooks.onError?.(answer.statusCode ?? 502);
+    await relay(answer, response);
   }
 
   async #send(git: GitRequest, request: UpstreamRequest, target: Target, retries = 0): Promise<IncomingMessage> {
     const answer = await send(this.#open, request, git.response);
     const status = answer.statusCode ?? 0;
     if (DENIALS.includes(status)) {
-      const isPush = git.action === "push-refs" || git.action === "push";
-      const authorization = (await target.onRejected?.({ status, retries, isPush })) ?? null;
+      const authorization = (await target.onRejected?.({ status, retries, isPush: isPush(git) })) ?? null;
       // A body has been consumed, but each fetch and push begins with a request that has none.
       if (authorization !== null && request.method === "GET") {
         answer.resume();
@@ -86,8 +101,9 @@ export class ServerRelay {
   }
 }
 
-function requireWritable({ checkPush, readOnlyReason }: Target): void {
-  if (checkPush === undefined) throw new Rejection(403, readOnlyReason ?? "This repository can only be read.");
+function requireWritable({ push, readOnlyReason }: Target): PushHooks {
+  if (push === undefined) throw new Rejection(403, readOnlyReason ?? "This repository can only be read.");
+  return push;
 }
 
 function addressed(request: Omit<UpstreamRequest, "url">, url: string, { authorization }: Target): UpstreamRequest {

@@ -16,6 +16,8 @@ const REQUEST_HEADERS = ["accept", "accept-encoding", "content-type", "content-e
 const RESPONSE_HEADERS = ["cache-control", "content-type", "content-encoding", "content-length"];
 /** Time without data after which a request fails, in ms. */
 const SILENCE_MS = 120_000;
+/** Size from which the rest of an answer is only passed on. */
+const MAX_OBSERVED_BYTES = 2 * 1024 * 1024;
 
 /** Returns the method, the body and the harmless headers of a request at the proxy. */
 export function passedOn({ request }: GitRequest): Omit<UpstreamRequest, "url"> {
@@ -38,6 +40,23 @@ export async function send(open: OpenRequest, { url, body, ...options }: Upstrea
 export async function relay(answer: IncomingMessage, response: ServerResponse): Promise<void> {
   response.writeHead(answer.statusCode ?? 502, picked(answer, RESPONSE_HEADERS));
   await pipeline(answer, response);
+}
+
+/** Like `relay`, but lets a function see the start of the body before git can finish. */
+export async function relayObserved(answer: IncomingMessage, response: ServerResponse, observe: (body: Buffer) => Promise<void>) {
+  const { "content-length": _, ...headers } = picked(answer, RESPONSE_HEADERS);
+  response.writeHead(answer.statusCode ?? 502, headers);
+  const kept: Buffer[] = [];
+  let bytes = 0;
+  async function* observed(): AsyncGenerator<Buffer> {
+    for await (const chunk of answer as AsyncIterable<Buffer>) {
+      if (bytes < MAX_OBSERVED_BYTES) kept.push(chunk);
+      bytes += chunk.length;
+      yield chunk;
+    }
+    await observe(Buffer.concat(kept));
+  }
+  await pipeline(observed(), response);
 }
 
 export function isRedirect({ statusCode = 0 }: IncomingMessage): boolean {

@@ -6,18 +6,10 @@ import { minimalEnvironment } from "../../../agents/process/process-environment.
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../../test/fixtures/mock-github.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
-import { isUsableBranch } from "../origins/session-branches.ts";
 
 const run = promisify(execFile);
 
-test("names that could mean another ref are not used for a branch", () => {
-  for (const name of ["refs/heads/main", "heads/main", "HEAD", "a:refs/heads/main", "*", "-f", "diminuendo/0123abcd"]) {
-    expect(isUsableBranch(name), name).toBe(false);
-  }
-  for (const name of ["fix/login", "größe", "diminuendo/logo"]) expect(isUsableBranch(name), name).toBe(true);
-});
-
-test("a pull request pushes to branches that its session has created, and to no others", async () => {
+test("an agent and a pull request push to branches that their session has created, and to no others", async () => {
   const github = await MockGithub.start();
   await github.addRepository("acme", "website");
   const remote = async (...args: string[]) => (await run("git", args, { cwd: github.pathOf("acme", "website") })).stdout.trim();
@@ -56,6 +48,8 @@ test("a pull request pushes to branches that its session has created, and to no 
   await git("checkout", "-b", "pushed");
   await git("push", "origin", "pushed");
   expect(await propose()).toBe("pushed");
+  await git("push", "--force", "origin", "HEAD~:pushed");
+  await expect(git("push", "--force", "origin", "HEAD:main", ":colleague")).rejects.toThrow("can push only its own branch");
   expect(await post(`/sessions/${id}/pull-request`, { title: "Review", base: own })).toMatchObject({ code: "INVALID_MESSAGE" });
   Object.assign(github.lists.get("/user/repos")?.[0] ?? {}, { default_branch: "pushed" });
   expect(await propose()).toBe(own);

@@ -7,9 +7,8 @@ import { Layout } from "../../../../core/storage/layout.ts";
 import { Git, OUTSIDE } from "../../../../sessions/git/git.ts";
 import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
-import { SessionBranches } from "../../origins/session-branches.ts";
+import { mayPushTo, SessionBranches } from "../../origins/session-branches.ts";
 import { folderRemoteUrl } from "./folder-remote.ts";
-import { mayPushTo } from "./github-branch.ts";
 import { Pusher } from "./pusher.ts";
 import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
 
@@ -104,13 +103,20 @@ test.each([
   ["remotes/origin/x", false, false],
   ["@", false, false],
   ["head", false, false],
+  ["heads/main", false, false],
+  ["a:refs/heads/main", false, false],
+  ["diminuendo/4567abcd", false, false],
+  ["diminuendo/fix-4567abcd", false, false],
+  ["diminuendo/größe", false, true],
+  ["default", false, true],
   ["my/refs/x", false, true],
 ])("a session may push to %s (exists: %s): %s", async (name, exists, expected) => {
   const sources = {
     github: { ask: async () => ({ default_branch: "default" }) },
     branches: { has: async (sessionId: string, branch: string) => sessionId === ID && branch !== "theirs" },
   };
-  expect(await mayPushTo(stub(sources), stub({ sessionId: ID, repository: { ref: "base" }, name }), exists)).toBe(expected);
+  const session = { id: ID, source: null, repository: { ref: name === "default" ? name : "base" } };
+  expect(await mayPushTo(stub(sources), "acme", stub(session), { name, isNew: !exists })).toBe(expected);
 });
 
 test("the answer of a server tells lost commits from other failures, whose reason does not name the proxy", async () => {

@@ -12,9 +12,8 @@ import type { GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import type { SessionRuntime } from "../../../../sessions/session-runtime.ts";
 import type { Origin } from "../../origins/origin.ts";
 import type { Remotes } from "../../origins/remotes.ts";
-import { defaultBranchOf } from "../../origins/session-branches.ts";
+import { type BranchSources, mayPushTo, ownBranchOf } from "../../origins/session-branches.ts";
 import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
-import { type BranchSources, mayPushTo } from "./github-branch.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
 import { checkSubmodules } from "./submodule-check.ts";
@@ -112,13 +111,12 @@ export class Pusher {
 
   async #push(attempt: Attempt): Promise<Pushed> {
     const { session, origin, preferred, base, branches } = attempt;
-    const { id: sessionId, source, repository } = session.record;
-    const own = source?.branch ?? defaultBranchOf(sessionId);
+    const own = ownBranchOf(session.record);
     if (base === own) throw invalidField("/base", "must not be the branch of the session");
     if (base !== undefined) await checkBase(attempt, base);
-    if (repository !== null && preferred !== null && preferred !== base) {
+    if (preferred !== null && ![own, base, session.record.repository?.ref].includes(preferred)) {
       const exists = branches.has(preferred);
-      if (await mayPushTo(this.#options, { tenantId: origin.tenantId, sessionId, repository, name: preferred }, exists)) {
+      if (await mayPushTo(this.#options, origin.tenantId, session.record, { name: preferred, isNew: !exists })) {
         if (exists) return this.#update(attempt, preferred);
         if (await this.#create(attempt, preferred)) return { branch: preferred, previous: undefined };
       }
