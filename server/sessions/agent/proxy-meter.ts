@@ -213,8 +213,8 @@ export class ProxyMeter implements RequestMeter {
     this.#hasAgentRequests ||= request.isOfAgent;
     return (usage) => {
       if (!this.#running.delete(request)) return;
-      if (usage !== null) {
-        this.#counted = withModel(this.#counted, usage);
+      if (usage.length > 0) {
+        this.#counted = usage.reduce(withModel, this.#counted);
         if (this.#account === null) this.#options.needTurn();
         else this.#emit();
       }

@@ -28,7 +28,7 @@ export class Exchange {
   #counter: ResponseCounter | null = null;
   /** Whether the provider has the whole request, and has not answered. */
   #isAwaited = false;
-  #usage: ModelUsage | null = null;
+  #usage: readonly ModelUsage[] = [];
 
   /** @param counted null if the request uses no tokens */
   constructor(response: ServerResponse, keys: SecretValues, counted: CountedRequest | null) {
@@ -63,11 +63,11 @@ export class Exchange {
     await this.#relay(answer, abandoned);
   }
 
-  /** Ends the request if it is still running. Returns what it has used; null if it is nothing. */
-  end(): ModelUsage | null {
+  /** Ends the request if it is still running. Returns what it has used. */
+  end(): readonly ModelUsage[] {
     if (this.#ended.signal.aborted) return this.#usage;
     // The provider charges the input of a request that it has received, also if nobody waits for the answer.
-    const unanswered = this.#isAwaited && this.#counted !== null ? { ...this.#counted.expected, outputTokens: 0 } : null;
+    const unanswered = this.#isAwaited && this.#counted !== null ? [{ ...this.#counted.expected, outputTokens: 0 }] : [];
     this.#usage = this.#counter?.end() ?? unanswered;
     this.#ended.abort();
     return this.#usage;

@@ -23,7 +23,7 @@ const TENANT_KEY = "made-up-key-of-the-tenant";
 async function open(fields: Partial<AcpAgent>, provided: Partial<AgentProvisions> = {}) {
   const entry: AcpAgent = { runtime: "acp", command: "agent", ...fields };
   const provisions = { ...NO_PROVISIONS, ...provided };
-  const [used, notices] = [[] as (ModelUsage | null)[], [] as AgentEvent[]];
+  const [used, notices] = [[] as (readonly ModelUsage[])[], [] as AgentEvent[]];
   const routes: string[] = [];
   const proxy = new KeyProxy({
     entry,
@@ -116,7 +116,7 @@ test("follows no redirect, and returns the key neither in a body nor in a header
   const response = await post("/embeddings");
   expect([response.status, response.headers.get("x-echo")]).toEqual([401, "[redacted]"]);
   expect(await response.text()).toBe(`Wrong key: ${"*".repeat(KEY.length)}`);
-  expect([provider.requests.length, used]).toEqual([2, [null, null]]);
+  expect([provider.requests.length, used]).toEqual([2, [[], []]]);
 });
 
 test("asks for the usage of a compressed chat request, and hides it from a program that has not", async () => {
@@ -127,7 +127,7 @@ test("asks for the usage of a compressed chat request, and hides it from a progr
   const response = await post("/chat/completions", null, { body, headers: { "content-encoding": "zstd" } });
   expect(await response.text()).toBe(`${events(text)}\n${events("[DONE]")}`);
   expect(JSON.parse(provider.requests[0]?.body ?? "")).toEqual({ stream: true, stream_options: { include_usage: true } });
-  expect(used).toMatchObject([{ model: "m", inputTokens: 9 }]);
+  expect(used).toMatchObject([[{ model: "m", inputTokens: 9 }]]);
 });
 
 test.each([
@@ -147,7 +147,7 @@ test.each([
   await reader?.cancel();
   isGone.resolve();
   await eventually(() => expect(used).not.toEqual([]));
-  expect(used).toMatchObject([usage]);
+  expect(used).toMatchObject([[usage]]);
 });
 
 test("a base URL of the tenant receives no key of the operator, and must be public", async () => {

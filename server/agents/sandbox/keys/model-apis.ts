@@ -21,15 +21,32 @@ const MEDIA = /^(?:data:[^,]{0,100},)?[A-Za-z0-9+/]{1000}/;
 /** Parameters of a query. Others can remove the usage from a response, like Google's `fields`. */
 const PARAMETERS =
   /^(?:beta=.*|alt=(?:sse|json)|api-version=.*|client_version=.*|key=.*|limit=.*|(?:after|before)_id=.*|page(?:Size|Token)=.*)$/;
+/** Categories in which Anthropic bills nothing for declining a request before any output. Unknown ones count as billed. */
+const FREE_DECLINES: ReadonlySet<unknown> = new Set([null, "cyber", "cryptanalysis", "general_harms"]);
+/** Limits the work for a response. Real ones have far fewer. */
+const MAX_ITERATIONS = 1_000;
 
 export type Fields = Readonly<Record<string, unknown>>;
+
+/** Tokens that a provider bills for one step of a request. */
+interface BilledStep extends TokenCounts {
+  /** Absent if it is the model of the response. */
+  readonly model?: string;
+}
 
 /** An endpoint of a provider that uses tokens. */
 export interface ModelApi {
   /** Matches the path after the version. Its group, if any, is the model. */
   readonly path: RegExp;
-  /** Reads the fields of all usage reports of a response, later ones over earlier ones. */
-  readonly tokens: (usage: Fields) => TokenCounts;
+  /**
+   * Returns the billed steps of a response, starting with its answer.
+   *
+   * @param usage the fields of all usage reports, later ones over earlier ones
+   * @param declines the results of `declinesIn` for all events
+   */
+  readonly tokens: (usage: Fields, declines: readonly unknown[]) => BilledStep[];
+  /** Returns the category of each attempt that an event reports as declined; null for one without a category. */
+  readonly declinesIn?: (event: Fields) => unknown[];
   /** Whether an event of a stream has the final usage. */
   readonly isFinal: (event: Fields) => boolean;
   /** Whether a stream reports usage only if `stream_options` asks for it. */
@@ -41,7 +58,12 @@ const hasUsage = (event: Fields) => isRecord(event["usage"]);
 const GOOGLE_MODEL = String.raw`(?:/publishers/google)?/models/([\w-][\w.-]*)`;
 
 const MODEL_APIS: readonly ModelApi[] = [
-  { path: /^\/messages$/, tokens: anthropicTokens, isFinal: (event) => event["type"] === "message_delta" && hasUsage(event) },
+  {
+    path: /^\/messages$/,
+    tokens: anthropicTokens,
+    declinesIn: anthropicDeclines,
+    isFinal: (event) => event["type"] === "message_delta" && hasUsage(event),
+  },
   { path: /^\/(?:chat\/)?completions$/, tokens: openAiTokens, isFinal: hasUsage, needsStreamOptions: true },
   { path: /^\/responses(?:\/compact)?$/, tokens: openAiTokens, isFinal: (event) => hasUsage(fieldsOf(event["response"])) },
   { path: /^\/embeddings$/, tokens: openAiTokens, isFinal: hasUsage, hasNoOutput: true },
@@ -103,8 +125,7 @@ export async function prepareRequest(api: ModelApi, modelInPath: string | undefi
   const request = body.length <= SMALL_JSON ? parsedRecord(body.toString()) : await parsedLargeRecord(await decodeInSlices(body));
   if (request === null) throw new KeyProxyError(400, `The body must be a JSON object with at most ${LIMITS.bulkJsonValues} values.`);
   if (request["background"]) throw new KeyProxyError(400, "The key proxy cannot count a request in the background. Omit `background`.");
-  const named = modelInPath ?? request["model"];
-  const model = typeof named === "string" && named !== "" ? named.slice(0, MAX_MODEL_LENGTH) : "unknown";
+  const model = modelName(modelInPath ?? request["model"]) ?? "unknown";
   const expected = { model, inputTokens: inputTokensOf(request, body.length), outputTokens: api.hasNoOutput ? 0 : longestAnswer(request) };
   const options = fieldsOf(request["stream_options"]);
   if (!api.needsStreamOptions || !request["stream"] || options["include_usage"] === true) return { body, expected, hidesUsage: false };
@@ -139,26 +160,48 @@ function longestAnswer(request: Fields): number {
   return Math.min((count(limit) || ANSWER_TOKENS) * (count(request["n"] ?? candidateCount) || 1), Number.MAX_SAFE_INTEGER);
 }
 
-/** Anthropic counts cached tokens apart from the input, and a compaction only in `iterations`. */
-function anthropicTokens(usage: Fields): TokenCounts {
-  const { iterations } = usage;
-  const steps = [usage, ...(Array.isArray(iterations) ? iterations.map(fieldsOf).filter(({ type }) => type === "compaction") : [])];
-  const total = (name: string) => sumOf(...steps.map((step) => step[name]));
-  const [read, written] = [total("cache_read_input_tokens"), total("cache_creation_input_tokens")];
-  return tokenCounts(sumOf(total("input_tokens"), read, written), total("output_tokens"), read, written);
+/** Anthropic's totals omit compactions, advisors, and the attempts before a fallback to another model. Only `iterations` has them. */
+function anthropicTokens(usage: Fields, declines: readonly unknown[]): BilledStep[] {
+  const iterations = itemsOf(usage["iterations"]).slice(0, MAX_ITERATIONS).map(fieldsOf);
+  const isAttempt = ({ type }: Fields) => type === "message" || type === "fallback_message";
+  const hasFallback = iterations.some(({ type }) => type === "fallback_message");
+  // An attempt has several iterations if it calls tools of the server.
+  const attempts = Map.groupBy((hasFallback ? iterations.filter(isAttempt) : [usage]).map(anthropicStep), ({ model }) => model);
+  const billed = [...attempts.values()].filter(
+    (steps, index) => !FREE_DECLINES.has(declines[index]) || steps.some(({ outputTokens }) => outputTokens > 0),
+  );
+  return [...billed.reverse().flat(), ...iterations.filter((step) => !isAttempt(step)).map(anthropicStep)];
 }
 
-function openAiTokens(usage: Fields): TokenCounts {
+/** Anthropic counts cached tokens apart from the input. */
+function anthropicStep(step: Fields): BilledStep {
+  const [read, written] = [sumOf(step["cache_read_input_tokens"]), sumOf(step["cache_creation_input_tokens"])];
+  const tokens = tokenCounts(sumOf(step["input_tokens"], read, written), sumOf(step["output_tokens"]), read, written);
+  const model = modelName(step["model"]);
+  return model === undefined ? tokens : { model, ...tokens };
+}
+
+/** A `fallback` block follows each declined attempt but the last, which has the reason for the stop instead. */
+function anthropicDeclines(event: Fields): unknown[] {
+  const blocks = [event["content_block"], ...itemsOf(event["content"])].map(fieldsOf);
+  const reasons = blocks.filter(({ type }) => type === "fallback").map(({ trigger }) => trigger);
+  const end = fieldsOf(event["delta"] ?? event);
+  if (end["stop_reason"] === "refusal") reasons.push(end["stop_details"]);
+  return reasons.map((reason) => fieldsOf(reason)["category"] ?? null);
+}
+
+function openAiTokens(usage: Fields): BilledStep[] {
   const details = fieldsOf(usage["input_tokens_details"] ?? usage["prompt_tokens_details"]);
   const input = sumOf(usage["input_tokens"] ?? usage["prompt_tokens"]);
   // Some compatible servers include reasoning only in the total.
   const output = Math.max(sumOf(usage["output_tokens"] ?? usage["completion_tokens"]), sumOf(usage["total_tokens"]) - input);
-  return tokenCounts(input, output, sumOf(details["cached_tokens"]), sumOf(details["cache_write_tokens"]));
+  return [tokenCounts(input, output, sumOf(details["cached_tokens"]), sumOf(details["cache_write_tokens"]))];
 }
 
-function geminiTokens(usage: Fields): TokenCounts {
+function geminiTokens(usage: Fields): BilledStep[] {
   const input = sumOf(usage["promptTokenCount"], usage["toolUsePromptTokenCount"]);
-  return tokenCounts(input, sumOf(usage["candidatesTokenCount"], usage["thoughtsTokenCount"]), sumOf(usage["cachedContentTokenCount"]), 0);
+  const output = sumOf(usage["candidatesTokenCount"], usage["thoughtsTokenCount"]);
+  return [tokenCounts(input, output, sumOf(usage["cachedContentTokenCount"]), 0)];
 }
 
 function tokenCounts(inputTokens: number, outputTokens: number, read: number, written: number): TokenCounts {
@@ -169,6 +212,21 @@ function tokenCounts(inputTokens: number, outputTokens: number, read: number, wr
 
 function sumOf(...values: unknown[]): number {
   return values.reduce<number>((total, value) => sum(total, count(value) ?? 0), 0);
+}
+
+/** Returns whether an event or a body reports that the request has failed, although its HTTP status is that of a success. */
+export function isFailure(event: Fields): boolean {
+  const { type, error, promptFeedback } = event;
+  return type === "error" || type === "response.failed" || Boolean(error || fieldsOf(promptFeedback)["blockReason"]);
+}
+
+/** Returns a value if it is the name of a model, cut to the maximum length. */
+export function modelName(value: unknown): string | undefined {
+  return typeof value === "string" && value !== "" ? value.slice(0, MAX_MODEL_LENGTH) : undefined;
+}
+
+function itemsOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
 }
 
 /** Returns no fields for anything but an object. */

@@ -12,8 +12,8 @@ export interface MeteredRequest {
   cutOff(): void;
 }
 
-/** Records what a request has used; null if it is nothing. Only the first call counts. */
-export type RecordUsage = (usage: ModelUsage | null) => void;
+/** Records what a request has used, in any number of steps with their models. Only the first call counts. */
+export type RecordUsage = (usage: readonly ModelUsage[]) => void;
 
 /** Route of an agent to its model. With `unknown`, only its requests show that it uses the proxy. */
 export type AgentRoute = "proxy" | "sign-in" | "unknown";

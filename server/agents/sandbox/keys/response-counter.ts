@@ -3,15 +3,15 @@ import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
 import { parsedJson, parsedLargeRecord, parsedRecord } from "../../../core/util/parsed-json.ts";
 import { parseInSlices, SMALL_JSON } from "../../../core/util/sliced-json.ts";
-import { BYTES_PER_TOKEN, MAX_MODEL_LENGTH } from "../../runtime/token-counts.ts";
-import { type Fields, fieldsOf, type ModelApi } from "./model-apis.ts";
+import { BYTES_PER_TOKEN } from "../../runtime/token-counts.ts";
+import { type Fields, fieldsOf, isFailure, type ModelApi, modelName } from "./model-apis.ts";
 
 /** Fields of an answer that hold generated text. */
 const GENERATED = new Set(["text", "content", "delta", "thinking", "partial_json", "arguments", "reasoning", "reasoning_content"]);
 const MAX_DEPTH = 10;
 const STREAM_LINE = /^(?:data:|event:|id:|retry:|:)/;
 
-/** Counts the tokens of a successful response, streamed or not. Estimates what the provider has not reported. */
+/** Counts the tokens of a response with the HTTP status of a success, streamed or not. Estimates what the provider has not reported. */
 export class ResponseCounter {
   readonly #api: ModelApi;
   readonly #expected: ModelUsage;
@@ -24,7 +24,11 @@ export class ResponseCounter {
   readonly #largeEvents: Fields[] = [];
   #usage: Fields | null = null;
   #model: string | undefined;
+  readonly #declines: unknown[] = [];
   #isFinal = false;
+  #hasFailed = false;
+  /** Whether the Responses API has begun an item of output, which for reasoning may have no text. */
+  #hasItem = false;
   #generatedTokens = 0;
 
   constructor(api: ModelApi, expected: ModelUsage) {
@@ -63,24 +67,26 @@ export class ResponseCounter {
     this.#parsed = "value" in result ? result : { value: undefined };
   }
 
-  /** Returns the usage of what was read. Call it once. */
-  end(): ModelUsage {
+  /** Returns the usage of what was read, for each step that the provider bills. Call it once. */
+  end(): ModelUsage[] {
     this.#readEvent(parsedRecord(this.#data), true);
     const document = this.#parsed === null ? parsedJson(this.#document) : this.#parsed.value;
     if (document === undefined) this.#generatedTokens += Math.ceil(this.#document.length / BYTES_PER_TOKEN);
     // Without `alt=sse`, Gemini streams an array.
     const parts = [document].flat().filter(isRecord);
     for (const part of parts) this.#add(part);
-    const reported = this.#usage === null ? null : this.#api.tokens(this.#usage);
     const model = this.#model ?? this.#expected.model;
-    if (reported !== null && (this.#isFinal || document !== undefined)) return { model, ...reported };
+    const isExact = this.#usage !== null && (this.#isFinal || (document !== undefined && !this.#hasFailed));
+    const steps = this.#usage === null ? [] : this.#api.tokens(this.#usage, isExact ? this.#declines : []);
+    const reported = steps.map((step) => ({ model, ...step }));
+    if (isExact) return reported;
     for (const part of [...this.#largeEvents, ...parts]) this.#estimate(part);
-    return {
-      model,
-      ...reported,
-      inputTokens: reported?.inputTokens || this.#expected.inputTokens,
-      outputTokens: this.#api.hasNoOutput ? 0 : Math.max(reported?.outputTokens ?? 0, this.#generatedTokens),
-    };
+    // A failure before any output, such as a rate limit, takes the place of an HTTP error.
+    if (this.#hasFailed && !this.#hasItem && this.#generatedTokens === 0) return reported;
+    const [answer, ...others] = reported;
+    const inputTokens = answer?.inputTokens || this.#expected.inputTokens;
+    const outputTokens = this.#api.hasNoOutput ? 0 : Math.max(answer?.outputTokens ?? 0, this.#generatedTokens);
+    return [{ model, ...answer, inputTokens, outputTokens }, ...others];
   }
 
   #add(event: Fields): void {
@@ -88,9 +94,11 @@ export class ResponseCounter {
     const usage = answer["usage"] ?? answer["usageMetadata"];
     if (isRecord(usage))
       this.#usage = { ...this.#usage, ...Object.fromEntries(Object.entries(usage).filter(([, value]) => value !== null)) };
-    const model = answer["model"] ?? answer["modelVersion"];
-    if (typeof model === "string" && model !== "") this.#model = model.slice(0, MAX_MODEL_LENGTH);
-    this.#isFinal ||= this.#api.isFinal(event);
+    this.#model = modelName(answer["model"] ?? answer["modelVersion"]) ?? this.#model;
+    for (const category of this.#api.declinesIn?.(event) ?? []) this.#declines.push(category);
+    this.#isFinal ||= this.#api.isFinal(event) || (isFailure(event) && isRecord(usage));
+    this.#hasFailed ||= isFailure(event);
+    this.#hasItem ||= event["type"] === "response.output_item.added";
   }
 
   #estimate(event: Fields): void {
