@@ -1,5 +1,6 @@
 import type { ModelMessage } from "ai";
 import type { EnsembleAgent, ReasoningEffort } from "../../../generated/gateway/types.ts";
+import type { TokenCounts } from "../runtime/token-counts.ts";
 import type { TurnFailure } from "../runtime/turn-outcome.ts";
 import type { EndpointLimit } from "./requests/endpoint-limit.ts";
 import type { ToolCall, ToolDescription } from "./tools/tool-set.ts";
@@ -50,17 +51,6 @@ export type ModelPart =
   /** The model has begun to write the input of a tool call. */
   | { readonly type: "call"; readonly id: string; readonly name: string };
 
-/** Tokens of a request. */
-export interface ModelUsage {
-  /** All input tokens, with the cached ones. */
-  readonly inputTokens: number;
-  /** Input tokens that the endpoint has read from its cache. */
-  readonly cachedInputTokens: number;
-  /** Input tokens that the endpoint has written to its cache. Absent if there are none. */
-  readonly cacheWriteTokens?: number;
-  readonly outputTokens: number;
-}
-
 /** A tool call in an answer. Its `id` is that of its events, and unique. */
 export interface ModelCall extends ToolCall {
   /** ID of the call in the messages. */
@@ -73,7 +63,6 @@ export interface ModelAnswer {
   readonly messages: readonly ModelMessage[];
   readonly calls: readonly ModelCall[];
   readonly end: "complete" | "max_tokens" | "refusal";
-  readonly usage: ModelUsage;
 }
 
 /** Reason for a failed request. */
@@ -97,7 +86,10 @@ export type ToModelThread =
   | { readonly type: "taken"; readonly id: number; readonly units: number };
 
 /** End of a request. */
-export type ModelEnd<Answer = ModelAnswer | ModelTraits> = { readonly answer: Answer } | { readonly failure: ModelFailure };
+export type ModelEnd<Answer = ModelAnswer | ModelTraits> = ({ readonly answer: Answer } | { readonly failure: ModelFailure }) & {
+  /** Tokens of each billed step, also of a request that has failed. */
+  readonly used?: readonly TokenCounts[];
+};
 
 /** Everything that has happened in the thread since its last message. */
 export interface FromModelThread {

@@ -1,12 +1,13 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ModelMessage } from "ai";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
+import { addReported, type TokenCounts } from "../runtime/token-counts.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import { hasPdfs } from "./attachments/pdf-part.ts";
 import type { ContextWindow } from "./history/context-window.ts";
 import type { TurnRecord } from "./history/turn-records.ts";
 import { resultMessages, textOf, userMessage } from "./model-messages.ts";
-import type { ModelAnswer, ModelCall, ModelPart, ModelRequest, ModelUsage } from "./model-request.ts";
+import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "./model-request.ts";
 import { LimitWaits } from "./recovery/limit-waits.ts";
 import { NO_OMISSION, type Omission, omissionNotice, omissionsFor } from "./recovery/omissions.ts";
 import { PartialAnswer } from "./recovery/partial-answer.ts";
@@ -50,7 +51,9 @@ export class TurnLoop {
   #isAnswered = false;
   /** Omission with which the endpoint has accepted the last request. */
   #omission: Omission = NO_OMISSION;
-  #usage: ModelUsage = { inputTokens: 0, cachedInputTokens: 0, outputTokens: 0 };
+  #usage: TokenCounts = { inputTokens: 0, cachedInputTokens: 0, outputTokens: 0 };
+  /** Tokens of the last request; null if none were billed. */
+  #last: TokenCounts | null = null;
 
   constructor(options: TurnLoopOptions) {
     this.#options = options;
@@ -187,7 +190,7 @@ export class TurnLoop {
           await (isCertain ? rejected.remember(omission) : rejected.suspect(omission));
         } else if (omission === NO_OMISSION) await rejected.clearSuspicion();
         this.#omission = omission;
-        window.sent(messages, answer.usage.inputTokens);
+        window.sent(messages, this.#last?.inputTokens ?? 0);
         return answer;
       } catch (error) {
         // A second answer would repeat text that users have seen.
@@ -202,8 +205,9 @@ export class TurnLoop {
   }
 
   async #send(request: Pick<ModelRequest, "messages" | "tools">, reader: PartReader): Promise<ModelAnswer> {
-    const answer = await this.#options.request(request, reader, this.#cancelled.signal);
-    this.#count(answer.usage);
+    const answer = await this.#options.request(request, { ...reader, count: (used) => this.#count(used) }, this.#cancelled.signal);
+    // A turn without any report would cost `unreported`.
+    if (this.#last === null) this.#report();
     return answer;
   }
 
@@ -242,17 +246,15 @@ export class TurnLoop {
     return signal.aborted ? null : resultMessages(results);
   }
 
-  #count(usage: ModelUsage): void {
-    const { inputTokens, cachedInputTokens, outputTokens } = this.#usage;
-    const cacheWriteTokens = (this.#usage.cacheWriteTokens ?? 0) + (usage.cacheWriteTokens ?? 0);
-    this.#usage = {
-      inputTokens: inputTokens + usage.inputTokens,
-      cachedInputTokens: cachedInputTokens + usage.cachedInputTokens,
-      ...(cacheWriteTokens === 0 ? {} : { cacheWriteTokens }),
-      outputTokens: outputTokens + usage.outputTokens,
-    };
+  #count(used: readonly TokenCounts[]): void {
+    this.#last = used.at(-1) ?? null;
+    for (const tokens of used) this.#usage = addReported(this.#usage, tokens);
+    if (this.#last !== null) this.#report();
+  }
+
+  #report(): void {
     const { output, model, contextTokens } = this.#options;
-    const context = { used: usage.inputTokens + usage.outputTokens, size: contextTokens() };
-    output.emit({ type: "usage.updated", ...this.#usage, models: [{ model, ...this.#usage }], context });
+    const context = this.#last && { context: { used: this.#last.inputTokens + this.#last.outputTokens, size: contextTokens() } };
+    output.emit({ type: "usage.updated", ...this.#usage, models: [{ model, ...this.#usage }], ...context });
   }
 }

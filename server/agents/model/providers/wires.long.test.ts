@@ -1,5 +1,6 @@
 import type { ModelMessage } from "ai";
 import { afterAll, expect, test } from "vitest";
+import type { TokenCounts } from "../../runtime/token-counts.ts";
 import { portableCallId, resultMessages } from "../model-messages.ts";
 import type { ModelAnswer, ModelPart, ModelRequest } from "../model-request.ts";
 import { ModelClient } from "../requests/model-client.ts";
@@ -23,6 +24,7 @@ interface Exchange {
   readonly answer: ModelAnswer | null;
   readonly error: unknown;
   readonly parts: readonly ModelPart[];
+  readonly used: readonly TokenCounts[];
   readonly requests: readonly ReceivedRequest[];
 }
 
@@ -47,12 +49,13 @@ async function exchange(
     parts.push(...next);
     arrived.resolve();
   };
-  const reader = { read, ready: async () => undefined };
+  const used: TokenCounts[] = [];
+  const reader = { read, count: (steps: readonly TokenCounts[]) => void used.push(...steps), ready: async () => undefined };
   const settled = await client.request(request, reader, new AbortController().signal).then(
     (answer) => ({ answer, error: null }),
     (error: unknown) => ({ answer: null, error }),
   );
-  return { ...settled, parts, requests: endpoint.requests };
+  return { ...settled, parts, used, requests: endpoint.requests };
 }
 
 const textOf = (parts: readonly ModelPart[], type: "text" | "thought") =>
@@ -62,7 +65,7 @@ const textOf = (parts: readonly ModelPart[], type: "text" | "thought") =>
 const onAll = <Case>(cases: readonly Case[]) => APIS.flatMap((api) => cases.map((one) => [api, one] as const));
 
 test.each(APIS)("%s: an answer arrives whole in pieces of one byte, with reasoning, parallel calls and usage", async (api) => {
-  const { answer, parts } = await exchange(api, {
+  const { answer, parts, used } = await exchange(api, {
     pieceBytes: 1,
     steps: [
       { thought: "Überlegen …" },
@@ -78,7 +81,7 @@ test.each(APIS)("%s: an answer arrives whole in pieces of one byte, with reasoni
     ["read_file", { path: "a.txt" }],
     ["read_file", { path: "ß.txt" }],
   ]);
-  expect(answer?.usage).toEqual({ inputTokens: 120, cachedInputTokens: 100, outputTokens: 9 });
+  expect(used).toEqual([{ inputTokens: 120, cachedInputTokens: 100, outputTokens: 9 }]);
 });
 
 test.each(APIS)("%s: the next request repeats the answer, and gives each call its result", async (api) => {

@@ -2,6 +2,7 @@ import type { Worker } from "node:worker_threads";
 import { PendingCalls } from "../../../../packages/async/pending-calls.ts";
 import { startWorker } from "../../../core/storage/thread-client.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
+import type { TokenCounts } from "../../runtime/token-counts.ts";
 import type {
   FromModelThread,
   ModelAnswer,
@@ -43,6 +44,8 @@ export class ModelError extends AgentError {
 export interface PartReader {
   /** Called with parts in their order. */
   read(parts: readonly ModelPart[]): void;
+  /** Called at the end of the request, also of one that has failed or was cancelled, with the tokens of each billed step. */
+  count?(used: readonly TokenCounts[]): void;
   /** Resolves when the reader accepts more. */
   ready(): Promise<void>;
 }
@@ -77,6 +80,7 @@ export class ModelClient {
     const send = (id: number) => this.#post({ type: "request", id, request });
     const cancellation = { signal, send: (id: number) => this.#post({ type: "cancel", id }) };
     const end = await this.#pending.call<ModelEnd<ModelAnswer>>({ reader, units: 0 }, send, cancellation);
+    reader.count?.(end.used ?? []);
     if ("failure" in end) throw new ModelError(end.failure);
     return end.answer;
   }

@@ -2,8 +2,10 @@ import { parentPort } from "node:worker_threads";
 import type { ModelRequest, ToModelThread } from "../model-request.ts";
 import { modelTraits } from "../providers/model-traits.ts";
 import { EndpointFetch } from "./endpoint-fetch.ts";
+import { expectedUsage } from "./expected-usage.ts";
 import { modelFailure } from "./model-failure.ts";
 import { Outbox } from "./outbox.ts";
+import { RequestCounter } from "./request-counter.ts";
 import { type PartSink, streamRequest } from "./stream-request.ts";
 import { retryTransient } from "./transient-retry.ts";
 
@@ -41,11 +43,13 @@ async function run(id: number, request: ModelRequest): Promise<void> {
   const cancelled = new AbortController();
   running.set(id, cancelled);
   const sink = outbox.open(id, cancelled.signal);
-  const send = (parts: PartSink) => streamRequest(request, fetches, parts, cancelled.signal);
+  const counter = new RequestCounter(expectedUsage(request), cancelled.signal);
+  const counted: Pick<EndpointFetch, "of"> = { of: (...endpoint) => counter.watch(fetches.of(...endpoint)) };
+  const send = (parts: PartSink) => streamRequest(request, counted, parts, cancelled.signal);
   try {
-    sink.end({ answer: await retryTransient(send, sink, cancelled.signal) });
+    sink.end({ answer: await retryTransient(send, sink, cancelled.signal), used: counter.end() });
   } catch (error) {
-    sink.end({ failure: modelFailure(error, request) });
+    sink.end({ failure: modelFailure(error, request), used: counter.end() });
   } finally {
     running.delete(id);
   }

@@ -5,6 +5,7 @@ import type { ModelEndpoint } from "../model-request.ts";
 import { type MockApi, type MockResponse, rejection, startProvider } from "../testing/provider-mock.ts";
 import { EndpointFetch } from "./endpoint-fetch.ts";
 import { modelFailure } from "./model-failure.ts";
+import { RequestCounter } from "./request-counter.ts";
 import { streamRequest } from "./stream-request.ts";
 
 const chunk = (finish_reason: string | null) => ({ choices: [{ index: 0, delta: { content: "Hello" }, finish_reason }] });
@@ -70,4 +71,32 @@ test("other models receive no inserted answers", async () => {
   const { url, accepted } = await startProvider(answering(chunk("stop")));
   await send("openai", url, INTERRUPTED);
   expect(rolesOf(accepted[0]?.body)).toBe("system user user assistant tool user");
+});
+
+const SILENT = 'data: {"choices":[{"delta":{"content":"12345678"}}]}\n\n';
+
+test.each([
+  ["/v1/responses", 'data: {"type":"response.failed","response":{"usage":null}}\n\n', []],
+  ["/v1/chat/completions", SILENT, [{ inputTokens: 777, outputTokens: 2 }]],
+  ["/v1/chat/completions", `${SILENT}data: {"usage":{"prompt_tokens":5,"total_tokens":9}}`, [{ inputTokens: 5, outputTokens: 4 }]],
+  ["/tunedModels/m:streamGenerateContent?alt=sse", '{"usageMetadata":{"promptTokenCount":5}}', [{ inputTokens: 5 }]],
+  ["/api/v1/stream", 'data: {"input_tokens":5,"cached_input_tokens":3}\n\n', [{ inputTokens: 5, cachedInputTokens: 3 }]],
+])("a response of %s is counted as the key proxy counts it (%#)", async (path, body, used) => {
+  const counter = new RequestCounter({ model: "m", inputTokens: 777, outputTokens: 9 }, new AbortController().signal);
+  const pieces = new Blob([body.slice(0, 9), body.slice(9)]).stream();
+  const response = await counter.watch(async () => new Response(pieces))(`https://models.example${path}`);
+  expect(await response.text()).toBe(body);
+  expect(counter.end()).toMatchObject(used);
+});
+
+test.each([
+  [true, [{ inputTokens: 777, outputTokens: 0 }]],
+  [false, []],
+])("a request without a response counts its input only if it was cancelled (%s)", async (isCancelled, used) => {
+  const cancelled = new AbortController();
+  const counter = new RequestCounter({ model: "m", inputTokens: 777, outputTokens: 9 }, cancelled.signal);
+  const sent = counter.watch(() => Promise.reject(new Error("Closed.")))("https://models.example/messages");
+  if (isCancelled) cancelled.abort();
+  await expect(sent).rejects.toThrow("Closed.");
+  expect(counter.end()).toEqual(used);
 });

@@ -31,7 +31,7 @@ export interface PartSink {
  */
 export async function streamRequest(
   { endpoint, instructions, messages, tools, outputTokens }: ModelRequest,
-  fetches: EndpointFetch,
+  fetches: Pick<EndpointFetch, "of">,
   sink: PartSink,
   signal: AbortSignal,
 ): Promise<ModelAnswer> {
@@ -85,7 +85,7 @@ export async function streamRequest(
     }
     await sink.ready();
   }
-  const [finishReason, usage, response] = await Promise.all([result.finishReason, result.usage, result.responseMessages]);
+  const [finishReason, response] = await Promise.all([result.finishReason, result.responseMessages]);
   const rawReason = await result.rawFinishReason;
   if (finishReason === "error" && rawReason !== undefined) throw new Error(`The answer ended with the reason "${rawReason}".`);
   // OpenRouter ends each complete answer with a reason, but its client does not report that one is missing.
@@ -97,12 +97,6 @@ export async function streamRequest(
       .map((message) => prepared.withOrigin(message)),
     calls,
     end: finishReason === "length" ? "max_tokens" : finishReason === "content-filter" ? "refusal" : "complete",
-    usage: {
-      inputTokens: usage.inputTokens ?? 0,
-      cachedInputTokens: usage.inputTokenDetails.cacheReadTokens ?? 0,
-      ...(usage.inputTokenDetails.cacheWriteTokens ? { cacheWriteTokens: usage.inputTokenDetails.cacheWriteTokens } : {}),
-      outputTokens: usage.outputTokens ?? 0,
-    },
   };
 }
 

@@ -47,6 +47,8 @@ export interface ModelApi {
   readonly tokens: (usage: Fields, declines: readonly unknown[]) => BilledStep[];
   /** Returns the category of each attempt that an event reports as declined; null for one without a category. */
   readonly declinesIn?: (event: Fields) => unknown[];
+  /** Returns the usage in an event, for an API that has no field for it. */
+  readonly usageIn?: (event: Fields) => Fields | undefined;
   /** Whether an event of a stream has the final usage. */
   readonly isFinal: (event: Fields) => boolean;
   /** Whether a stream reports usage only if `stream_options` asks for it. */
@@ -79,6 +81,23 @@ const MODEL_APIS: readonly ModelApi[] = [
     hasNoOutput: true,
   },
 ];
+
+const isEnsembleEnd = (event: Fields) => "input_tokens" in event || "output_tokens" in event;
+
+/** The protocol of an Ensemble gateway, which only model agents use. */
+const ENSEMBLE_API: ModelApi = {
+  path: /^\/stream$/,
+  usageIn: (event) => (isEnsembleEnd(event) ? event : undefined),
+  tokens: (usage) => [tokenCounts(sumOf(usage["input_tokens"]), sumOf(usage["output_tokens"]), sumOf(usage["cached_input_tokens"]), 0)],
+  isFinal: isEnsembleEnd,
+};
+
+/** Returns the API of a model agent's request by the end of its path; undefined if it uses no tokens. Pure. */
+export function modelApiAt(path: string): ModelApi | undefined {
+  // Gemini's method follows the name of the model, which can have any form here.
+  const end = path.slice(path.lastIndexOf("/")).replace(/^.*:/, "/models/any:");
+  return [...MODEL_APIS, ENSEMBLE_API].find((api) => api.path.test(end));
+}
 
 /** Requests that use no tokens: lists of models, and token counts. */
 const FREE = new RegExp(

@@ -62,7 +62,7 @@ test.each([
   ["/responses", events(CREATED, { type: "error", code: "rate_limit_exceeded", message: "Try again later." })],
   ["/responses", JSON.stringify(FAILED.response)],
   ["/chat/completions", events({ choices: [{ delta: { role: "assistant", content: "" } }] }, ERROR)],
-  ["/v1/messages", events({ type: "ping" }, { type: "error", ...ERROR })],
+  ["/v1/messages", events(START, { type: "error", ...ERROR })],
   [GEMINI_STREAM, JSON.stringify([ERROR], null, 2)],
   [GEMINI_STREAM, events({ promptFeedback: { blockReason: "OTHER" } })],
 ])("a failure of %s before any output counts nothing (%#)", async (path, body) => {
@@ -73,9 +73,9 @@ test.each([
   ["/responses", events(CREATED), 777, 0],
   ["/responses", events(CREATED, { type: "response.output_text.delta", delta: "12345678" }, FAILED), 777, 2],
   ["/responses", events(CREATED, { type: "response.output_item.added", item: { type: "reasoning" } }, FAILED), 777, 0],
-  ["/v1/messages", events(START, { type: "error", ...ERROR }), 1000, 1],
+  ["/v1/messages", events(START, { type: "content_block_start", content_block: {} }, { type: "error", ...ERROR }), 1000, 1],
   [GEMINI_STREAM, events(GEMINI_TEXT) + JSON.stringify(ERROR, null, 2), 1000, 2],
-])("a stream of %s counts if it is cut off, or fails after output or usage (%#)", async (path, body, inputTokens, outputTokens) => {
+])("a stream of %s counts if it is cut off, or fails after output (%#)", async (path, body, inputTokens, outputTokens) => {
   expect(await count(path, body)).toMatchObject([{ inputTokens, outputTokens }]);
 });
 

@@ -27,7 +27,7 @@ export class ResponseCounter {
   readonly #declines: unknown[] = [];
   #isFinal = false;
   #hasFailed = false;
-  /** Whether the Responses API has begun an item of output, which for reasoning may have no text. */
+  /** Whether an item or block of output has begun, which for reasoning may have no text. */
   #hasItem = false;
   #generatedTokens = 0;
 
@@ -81,8 +81,8 @@ export class ResponseCounter {
     const reported = steps.map((step) => ({ model, ...step }));
     if (isExact) return reported;
     for (const part of [...this.#largeEvents, ...parts]) this.#estimate(part);
-    // A failure before any output, such as a rate limit, takes the place of an HTTP error.
-    if (this.#hasFailed && !this.#hasItem && this.#generatedTokens === 0) return reported;
+    // A failure before any output, such as a rate limit, takes the place of an HTTP error. Usage that preceded it is not billed.
+    if (this.#hasFailed && !this.#hasItem && this.#generatedTokens === 0) return [];
     const [answer, ...others] = reported;
     const inputTokens = answer?.inputTokens || this.#expected.inputTokens;
     const outputTokens = this.#api.hasNoOutput ? 0 : Math.max(answer?.outputTokens ?? 0, this.#generatedTokens);
@@ -91,14 +91,14 @@ export class ResponseCounter {
 
   #add(event: Fields): void {
     const answer = { ...event, ...fieldsOf(event["message"] ?? event["response"]) };
-    const usage = answer["usage"] ?? answer["usageMetadata"];
+    const usage = this.#api.usageIn?.(event) ?? answer["usage"] ?? answer["usageMetadata"];
     if (isRecord(usage))
       this.#usage = { ...this.#usage, ...Object.fromEntries(Object.entries(usage).filter(([, value]) => value !== null)) };
     this.#model = modelName(answer["model"] ?? answer["modelVersion"]) ?? this.#model;
     for (const category of this.#api.declinesIn?.(event) ?? []) this.#declines.push(category);
     this.#isFinal ||= this.#api.isFinal(event) || (isFailure(event) && isRecord(usage));
     this.#hasFailed ||= isFailure(event);
-    this.#hasItem ||= event["type"] === "response.output_item.added";
+    this.#hasItem ||= event["type"] === "response.output_item.added" || event["type"] === "content_block_start";
   }
 
   #estimate(event: Fields): void {
