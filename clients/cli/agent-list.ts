@@ -9,8 +9,9 @@ const PROBLEM_LENGTH = 500;
 
 /** Formats agents, each model in a line, and below them what they lack. Pure. @param width columns of the terminal */
 export function agentList(agents: readonly Agent[], width?: number): string {
-  const rows = agents.flatMap(({ agentType, isDefault, model, models = [], pricing, description, title }) => {
-    const price = (tokens?: TokenPricing) => (pricing === undefined ? "free" : priceOf(pricing, tokens ?? pricing));
+  const rows = agents.flatMap(({ agentType, runtime, isDefault, model, models = [], pricing, description, title }) => {
+    const none = runtime === "demo" ? "free" : "no price";
+    const price = (tokens?: TokenPricing) => (pricing === undefined ? none : priceOf(pricing, tokens ?? pricing));
     return [
       [
         isDefault ? `${agentType} (default)` : agentType,

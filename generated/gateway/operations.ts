@@ -244,6 +244,7 @@ import type {
   TakeoverMovePage,
   TakeoverPage,
   Tenant,
+  TenantBudget,
   TenantId,
   TenantMcpServer,
   TenantMcpServerConfig,
@@ -2706,7 +2707,7 @@ export type BillingGrantResult = { status: 201; body: CreditGrant };
 
 export type BillingReadBudgetInput = Record<string, never>;
 
-export type BillingReadBudgetResult = { status: 200; body: Budget; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+export type BillingReadBudgetResult = { status: 200; body: TenantBudget; headers: { etag: string } } | { status: 304; headers: { etag: string } };
 
 export interface BillingWriteBudgetInput {
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
@@ -2716,7 +2717,7 @@ export interface BillingWriteBudgetInput {
   body: Budget;
 }
 
-export type BillingWriteBudgetResult = { status: 200; body: Budget; headers: { etag: string } };
+export type BillingWriteBudgetResult = { status: 200; body: TenantBudget; headers: { etag: string } };
 
 export interface AutomationsListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -3606,8 +3607,8 @@ export interface AgentsOperations<Call> {
   readonly write: (input: AgentsWriteInput, call: Call) => Promise<AgentsWriteResult>;
 
   /**
-   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
-   * `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+   * Deletes an agent of the tenant with its MCP servers and its price. Its credentials stay. Its sessions stay readable, and their next turns
+   * fail with `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
    */
   readonly delete: (input: AgentsDeleteInput, call: Call) => Promise<AgentsDeleteResult>;
 }
@@ -4286,7 +4287,8 @@ export interface BillingOperations<Call> {
   /**
    * Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
    * or changed limit cannot hold: if no agent has a price, if its period is unknown, or if it is a soft limit above the hard one. Fails
-   * with `MEMBER_NOT_FOUND` if it is for a user who is not a member. Stored limits can always be kept or removed.
+   * with `MEMBER_NOT_FOUND` if it is for a user who is not a member. A new or changed price fails with `INVALID_MESSAGE` if its agent is
+   * unknown or has a price of the operator. Stored limits and prices can always be kept or removed.
    */
   readonly writeBudget: (input: BillingWriteBudgetInput, call: Call) => Promise<BillingWriteBudgetResult>;
 }

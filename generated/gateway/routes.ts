@@ -21,7 +21,6 @@ import {
   serializeAuditPage,
   serializeAutomation,
   serializeAutomationPage,
-  serializeBudget,
   serializeChangedFilePage,
   serializeCheckout,
   serializeCommitReceipt,
@@ -134,6 +133,7 @@ import {
   serializeTakeoverMovePage,
   serializeTakeoverPage,
   serializeTenant,
+  serializeTenantBudget,
   serializeTenantMcpServer,
   serializeTenantMcpServerPage,
   serializeTenantPage,
@@ -5068,7 +5068,7 @@ export const ROUTES: readonly RouteRow[] = [
     takesBytes: false,
     parameters: [],
     validators: {  },
-    serializers: { 200: serializeBudget, 304: null },
+    serializers: { 200: serializeTenantBudget, 304: null },
     handle: (operations, input, call) => operations.billing.readBudget(input as handler.BillingReadBudgetInput, call),
   },
   {
@@ -5088,7 +5088,7 @@ export const ROUTES: readonly RouteRow[] = [
     takesBytes: false,
     parameters: [{ name: "ifMatch", wireName: "if-match", in: "header" }, { name: "ifNoneMatch", wireName: "if-none-match", in: "header" }],
     validators: { header: parameters.BillingWriteBudget_header, body: bodies.BillingWriteBudget_body },
-    serializers: { 200: serializeBudget },
+    serializers: { 200: serializeTenantBudget },
     handle: (operations, input, call) => operations.billing.writeBudget(input as handler.BillingWriteBudgetInput, call),
   },
   {

@@ -48,7 +48,6 @@ import type {
   AutomationRun,
   AutomationStep,
   AutomationTrigger,
-  Budget,
   ChangeTotals,
   ChangedFile,
   ChangedFilePage,
@@ -324,6 +323,7 @@ import type {
   TakeoverPage,
   TakeoverReceiver,
   Tenant,
+  TenantBudget,
   TenantMcpServer,
   TenantMcpServerPage,
   TenantPage,
@@ -1334,11 +1334,14 @@ export function serializeCreditGrant(value: CreditGrant): string {
   return "{\"amount\":" + JSON.stringify(value.amount) + ",\"note\":" + JSON.stringify(value.note) + ",\"createdAt\":\"" + value.createdAt + "\"}";
 }
 
-export function serializeBudget(value: Budget): string {
+export function serializeTenantBudget(value: TenantBudget): string {
   let json = "";
   if (value.tenant !== undefined) json += ",\"tenant\":" + serializeSpendingLimits(value.tenant);
   if (value.eachMember !== undefined) json += ",\"eachMember\":" + serializeSpendingLimits(value.eachMember);
   if (value.members !== undefined) json += ",\"members\":" + jsonRecord(value.members, serializeSpendingLimits);
+  if (value.prices !== undefined) json += ",\"prices\":" + jsonRecord(value.prices, serializeAgentPricing);
+  if (value.rejectUncovered !== undefined) json += ",\"rejectUncovered\":" + value.rejectUncovered;
+  if (value.uncoveredAgents !== undefined) json += ",\"uncoveredAgents\":" + (JSON.stringify(value.uncoveredAgents) ?? "null");
   return `{${json.slice(1)}}`;
 }
 

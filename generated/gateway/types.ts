@@ -52,7 +52,7 @@ export interface AcpAgent {
   skillsFolder?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   settings?: SettingValues;
-  /** Price of the agent's turns. Without it they are free. */
+  /** Price of the agent's turns. Without it they cost no credits, unless a tenant sets a price in its budget. */
   pricing?: AgentPricing;
   /**
    * Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is
@@ -354,7 +354,7 @@ export interface Agent {
   model?: string;
   /** Language models that a session can use, `model` first. Absent if the agent chooses its model by itself. */
   models?: AgentModel[];
-  /** Price of the agent's turns. Absent if they are free. */
+  /** Price of the agent's turns: that of the operator, else that of the tenant's budget. Absent if they cost no credits. */
   pricing?: AgentPricing;
   /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
   sandbox?: AgentSandbox;
@@ -1493,6 +1493,16 @@ export interface Budget {
   eachMember?: SpendingLimits;
   /** Limits for certain members, by user ID. At most `memberLimits`. */
   members?: Record<string, SpendingLimits>;
+  /**
+   * Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
+   * 9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.
+   */
+  prices?: Record<string, AgentPricing>;
+  /**
+   * Whether the turns of uncovered agents fail with `BUDGET_EXCEEDED` for members to whom any limit applies. False if it is absent, also in
+   * a request.
+   */
+  rejectUncovered?: boolean;
 }
 
 /**
@@ -2340,7 +2350,7 @@ export interface DemoAgent {
   skillsFolder?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   settings?: SettingValues;
-  /** Price of the agent's turns. Without it they are free. */
+  /** Price of the agent's turns. Without it they cost no credits, unless a tenant sets a price in its budget. */
   pricing?: AgentPricing;
   /**
    * Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is
@@ -2531,7 +2541,7 @@ export interface EnsembleAgent {
   skillsFolder?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   settings?: SettingValues;
-  /** Price of the agent's turns. Without it they are free. */
+  /** Price of the agent's turns. Without it they cost no credits, unless a tenant sets a price in its budget. */
   pricing?: AgentPricing;
   /**
    * Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is
@@ -5104,7 +5114,7 @@ export interface ModelUsage {
   unchargedCredits?: Decimal;
 }
 
-/** Request body for adding or replacing an agent. Other fields, such as `passEnv`, `pricing` and `sandbox`, fail with `INVALID_MESSAGE`. */
+/** Request body for adding or replacing an agent. Other fields, such as `passEnv` and `sandbox`, fail with `INVALID_MESSAGE`. */
 export interface NewAgent {
   /** Provider or protocol of the model's endpoint. Required with `model`. */
   api?: "ensemble" | "openai" | "openai-responses" | "anthropic" | "gemini" | "azure" | "openrouter" | "ollama" | "llama.cpp";
@@ -5157,6 +5167,8 @@ export interface NewAgent {
   key?: string;
   /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
   keys?: Record<string, AgentValue>;
+  /** Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays. */
+  pricing?: AgentPricing;
 }
 
 /** Request body for answering a question or permission request. */
@@ -5840,7 +5852,7 @@ export interface PodiumAgent {
   skillsFolder?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   settings?: SettingValues;
-  /** Price of the agent's turns. Without it they are free. */
+  /** Price of the agent's turns. Without it they cost no credits, unless a tenant sets a price in its budget. */
   pricing?: AgentPricing;
   /**
    * Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is
@@ -8198,6 +8210,28 @@ export interface Tenant {
   createdAt: Instant;
   /** Time at which the tenant got its state. */
   stateChangedAt: Instant;
+}
+
+/** A budget, with the agents that it does not cover. */
+export interface TenantBudget {
+  /** Limits for the tenant as a whole. */
+  tenant?: SpendingLimits;
+  /** Default limits for members without individual ones. */
+  eachMember?: SpendingLimits;
+  /** Limits for certain members, by user ID. At most `memberLimits`. */
+  members?: Record<string, SpendingLimits>;
+  /**
+   * Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
+   * 9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.
+   */
+  prices?: Record<string, AgentPricing>;
+  /**
+   * Whether the turns of uncovered agents fail with `BUDGET_EXCEEDED` for members to whom any limit applies. False if it is absent, also in
+   * a request.
+   */
+  rejectUncovered?: boolean;
+  /** Agents whose turns count against no limit, because they have no price. Demonstrations are not listed. Absent if there are none. */
+  uncoveredAgents?: AgentType[];
 }
 
 /**

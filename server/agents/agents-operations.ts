@@ -73,7 +73,8 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
     const { agent, isNew } = await this.#options.writer.write(call, agentType, body, preconditions);
     // Another request may have changed it since.
     const catalogue = (await this.#options.catalogue.of(call.membership.tenantId)).with(new Map([[agentType, agent]]));
-    const view = await this.#view(catalogue.describe(agentType, agent.entry), call.membership, catalogue);
+    const entry = catalogue.entries.get(agentType) ?? agent.entry;
+    const view = await this.#view(catalogue.describe(agentType, entry), call.membership, catalogue);
     const version = `${agent.revision}.${hashVersion(view)}`;
     return isNew ? created(`agents/${agentType}`, version, view) : versioned(version, view);
   }

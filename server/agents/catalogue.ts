@@ -26,6 +26,9 @@ const BUILT_IN = {
 
 const DEFAULT_TYPE: keyof typeof BUILT_IN = "coding-agent";
 
+/** Prices that a tenant has set, by agent type. */
+type TenantPrices = Readonly<Record<string, AgentPricing>>;
+
 /** The endpoint of a model. */
 export interface ModelEndpointState {
   readonly agentType: string;
@@ -40,6 +43,8 @@ export class AgentCatalogue {
   #entries: ReadonlyMap<string, AgentConfig> = new Map();
   #tenantAgents: ReadonlyMap<string, TenantAgent> = new Map();
   #source: TenantAgentSource = async () => new Map();
+  #tenantPrices: TenantPrices = {};
+  #priceSource: (tenantId: string) => Promise<TenantPrices> = async () => ({});
   #models = new ModelClient();
   readonly #podium: Podium | null;
   readonly #isProduction: boolean;
@@ -65,23 +70,35 @@ export class AgentCatalogue {
     this.#source = source;
   }
 
-  /**
-   * Returns the catalogue with the agents that a tenant has at present.
-   *
-   * @param agentType the only type that the caller needs. Nothing is read if it is one of the operator
-   */
-  async of(tenantId: string, agentType?: string): Promise<AgentCatalogue> {
-    return agentType !== undefined && this.#entries.has(agentType) ? this : this.with(await this.#source(tenantId));
+  /** Sets where `of` finds the prices of tenants. */
+  readTenantPrices(source: (tenantId: string) => Promise<TenantPrices>): void {
+    this.#priceSource = source;
   }
 
-  /** Returns the catalogue with further agents of its tenant. Entries of the operator take precedence. */
-  with(agents: ReadonlyMap<string, TenantAgent>): AgentCatalogue {
+  /**
+   * Returns the catalogue with the agents and prices that a tenant has at present.
+   *
+   * @param agentType the only type that the caller needs. No agents are read if it is one of the operator
+   */
+  async of(tenantId: string, agentType?: string): Promise<AgentCatalogue> {
+    const agents = agentType !== undefined && this.#entries.has(agentType) ? new Map<string, TenantAgent>() : this.#source(tenantId);
+    return this.with(...(await Promise.all([agents, this.#priceSource(tenantId)])));
+  }
+
+  /** Returns the catalogue with further agents of its tenant. Entries and prices of the operator take precedence. */
+  with(agents: ReadonlyMap<string, TenantAgent>, prices = this.#tenantPrices): AgentCatalogue {
     const added = [...agents].filter(([agentType]) => !this.#entries.has(agentType) || this.#tenantAgents.has(agentType));
-    if (added.length === 0) return this;
+    if (added.length === 0 && Object.keys(prices).length === 0) return this;
     const extended = new AgentCatalogue({}, this.#podium, this.#isProduction);
     extended.#models = this.#models;
     extended.#tenantAgents = new Map([...this.#tenantAgents, ...added]);
     extended.#entries = new Map([...this.#entries, ...added.map(([agentType, { entry }]) => [agentType, entry] as const)]);
+    extended.#tenantPrices = prices;
+    const priced = Object.entries(prices).flatMap(([agentType, pricing]) => {
+      const entry = extended.#entries.get(agentType);
+      return entry === undefined ? [] : [[agentType, { pricing, ...entry }] as const];
+    });
+    extended.#entries = new Map([...extended.#entries, ...priced]);
     return extended;
   }
 
@@ -194,11 +211,6 @@ export class AgentCatalogue {
   /** Returns the default settings of an agent type, or undefined if its entry has none. */
   settings(agentType: string): SettingValues | undefined {
     return this.#entries.get(agentType)?.settings;
-  }
-
-  /** Returns the prices of all agent types that have one. */
-  prices(): AgentPricing[] {
-    return [...this.#entries.keys()].flatMap((agentType) => this.pricing(agentType) ?? []);
   }
 
   /** Returns the names of the credentials that an agent type needs. */

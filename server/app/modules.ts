@@ -79,6 +79,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const repositories = use("repositories", repositoriesModule, parts, integrations, credential);
   const skills = use("skills", skillsModule, parts, settings);
   const credentials = use("credentials", credentialsModule, parts, people, settings);
+  const billing = use("billing", billingModule, parts, people);
   const developerTenant = core.config.devMode ? DEVELOPER.tenantId : null;
   const sessions = use("sessions", sessionsModule, parts, {
     developerTenant,
@@ -86,7 +87,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     settings,
     integrations: repositories,
     credentials: credentials.store,
-    agentWriter: createTenantAgents(contextOf("agents"), parts, credentials.store),
+    agentWriter: createTenantAgents(contextOf("agents"), parts, credentials.store, billing.operations.billing.setPrice),
     personal: credentials.personal,
     signInKeeper: credentials.signIns,
   });
@@ -124,7 +125,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     integrations,
     repositories,
     use("conversations", conversationsModule, sessions, people, settings, integrations.service),
-    use("billing", billingModule, parts.budgets, catalogue, people),
+    billing,
     skills,
     audit,
     jobs,

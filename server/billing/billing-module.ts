@@ -1,14 +1,10 @@
-import type { AgentPricing } from "../../generated/gateway/types.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { OperatorAuthority } from "../core/platform/operator-authority.ts";
-import { BillingOperations } from "./billing-operations.ts";
-import type { BudgetStore } from "./budget-store.ts";
-import { costsCredits } from "./credits.ts";
+import { BillingOperations, type BillingOptions } from "./billing-operations.ts";
 
 export function billingModule(
   { storage, config, gateways, now }: ModuleContext,
-  budgets: BudgetStore,
-  catalogue: { prices(): readonly (AgentPricing | undefined)[] },
+  { budgets, catalogue, outdateAgents }: Pick<BillingOptions, "budgets" | "catalogue" | "outdateAgents">,
   { operators, members }: { operators: OperatorAuthority; members: { list(tenantId: string): Promise<readonly { user_id: string }[]> } },
 ) {
   return {
@@ -18,7 +14,8 @@ export function billingModule(
         budgets,
         changes: gateways.queue("budgets"),
         mayGrant: async (membership) => config.creditGrants === "tenant" || operators.includes(membership),
-        hasPrices: () => catalogue.prices().some(costsCredits),
+        catalogue,
+        outdateAgents,
         memberIds: async (tenantId) => (await members.list(tenantId)).map(({ user_id }) => user_id),
         now,
       }),

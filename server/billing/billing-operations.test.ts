@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { BillingLedgerInput, BillingUsageInput } from "../../generated/gateway/operations.ts";
-import type { AgentPricing } from "../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Call } from "../core/request/call.ts";
 import { memberWithout, outcomeOf, stub } from "../core/request/testing/access-checks.ts";
 import { byUser } from "../core/storage/journal-entry.ts";
@@ -19,11 +19,12 @@ const BOB = callOf();
 async function start() {
   const { storage } = await openTestStorage();
   const { id } = await registerSession(storage);
-  const settings = { creditGrants: "operator", isOperator: false, prices: [] as (AgentPricing | undefined)[] };
+  const settings = { creditGrants: "operator", isOperator: false };
+  const catalogue = new AgentCatalogue();
+  const outdated: string[] = [];
   const { billing } = billingModule(
     stub({ storage, config: settings, gateways: { queue: () => new SerialQueue() }, now: () => Date.parse(NOW) }),
-    new BudgetStore(storage),
-    { prices: () => settings.prices },
+    { budgets: new BudgetStore(storage), catalogue, outdateAgents: async ({ agentTypes }) => void outdated.push(...agentTypes) },
     stub({ operators: { includes: async () => settings.isOperator } }),
   ).operations;
   const insert = (into: string, rows: SqlValue[][]) =>
@@ -31,7 +32,7 @@ async function start() {
       REGISTRY,
       rows.map((params) => ({ sql: `INSERT INTO ${into} VALUES (${params.map(() => "?").join(", ")})`, params })),
     );
-  return { storage, settings, billing, insert, id };
+  return { storage, settings, catalogue, outdated, billing, insert, id };
 }
 
 test("operators grant credits also where tenants do not, if their role allows it, and the audit has the grant", async () => {
@@ -57,13 +58,22 @@ test("operators grant credits also where tenants do not, if their role allows it
 });
 
 test("a limit needs one agent that costs credits, and of two changes of the same version one fails", async () => {
-  const { settings, billing } = await start();
+  const { catalogue, billing } = await start();
   const { etag: ifMatch } = (await billing.readBudget({}, BOB)).headers;
   const write = () => outcomeOf(() => billing.writeBudget({ body: { tenant: { day: { hard: "5" } } }, ifMatch }, BOB));
-  settings.prices = [undefined, { reserve: "0" }];
+  catalogue.add({ free: { runtime: "demo", script: "echo", pricing: { reserve: "0" } } });
   expect(await write()).toMatch(/^INVALID_MESSAGE/);
-  settings.prices.push({ reserve: "1" });
+  catalogue.add({ priced: { runtime: "demo", script: "echo", pricing: { reserve: "1" } } });
   expect(await Promise.all([write(), write()])).toEqual(["passed", expect.stringMatching(/^VERSION_CONFLICT/)]);
+});
+
+test("an agent restarts when its price changes, and invalid prices that version 0.2.0 has stored are ignored", async () => {
+  const { outdated, billing, insert } = await start();
+  await insert("budget (document, version)", [['{"prices":{"echo":{"reserve":"0","turn":"-1"}}}', 1]]);
+  expect((await billing.readBudget({}, BOB)).body).toEqual({});
+  for (const body of [{ prices: { echo: { reserve: "1", turn: "1" } } }, {}, { prices: {} }])
+    await billing.writeBudget(stub({ body }), BOB);
+  expect(outdated).toEqual(["echo", "echo"]);
 });
 
 test("the ledger is filtered, paged from its newest entry, and exported from its oldest", async () => {

@@ -1,17 +1,32 @@
+import { isDeepStrictEqual } from "node:util";
 import type * as rest from "../../generated/gateway/operations.ts";
+import type { AgentConfig, AgentPricing, Budget } from "../../generated/gateway/types.ts";
 import type { Call } from "../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
+import { hashVersion } from "../core/request/etag.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { pageByOffset, paginate } from "../core/request/paging.ts";
 import { checkPreconditions, versioned } from "../core/request/resource.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import type { Queue } from "../core/util/serial-queue.ts";
+import { uncoveredAgents } from "./budget.ts";
 import type { BudgetStore, StoredBudget } from "./budget-store.ts";
 import { checkBudget } from "./check-budget.ts";
 import { grantCredits } from "./grant.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 import { readUsage } from "./usage-report.ts";
+
+/** The part of `AgentCatalogue` that budgets need. */
+interface PricedAgents {
+  /** Returns the operator's price. */
+  pricing(agentType: string): AgentPricing | undefined;
+  /** Returns the agents of a tenant, with its prices. */
+  of(tenantId: string): Promise<{ readonly entries: ReadonlyMap<string, AgentConfig> }>;
+}
+
+/** Sets the price of a tenant's agent, or removes it. The caller checks the price and the permission, and restarts the agent. */
+export type SetPrice = (call: Pick<Call, "membership" | "origin">, agentType: string, price: AgentPricing | undefined) => Promise<void>;
 
 export interface BillingOptions {
   readonly storage: Storage;
@@ -20,8 +35,9 @@ export interface BillingOptions {
   readonly changes: Queue;
   /** Whether a member with the permission `billing:write` may grant credits to the tenant. */
   readonly mayGrant: (membership: Membership) => Promise<boolean>;
-  /** Whether the turns of any agent cost credits. */
-  readonly hasPrices: () => boolean;
+  readonly catalogue: PricedAgents;
+  /** Restarts agents after their turns, because their key proxies reserve credits by the price with which they have started. */
+  readonly outdateAgents: (agents: { tenantId: string; agentTypes: readonly string[] }) => Promise<void>;
   /** Returns the user IDs of a tenant's members. */
   readonly memberIds: (tenantId: string) => Promise<readonly string[]>;
   readonly now: () => number;
@@ -77,22 +93,47 @@ export class BillingOperations implements rest.BillingOperations<Call> {
     return answer;
   }
 
-  async readBudget(_input: rest.BillingReadBudgetInput, { membership }: Call) {
-    return respondWith(await this.#options.budgets.read(membership.tenantId));
+  async readBudget(_input: rest.BillingReadBudgetInput, { membership: { tenantId } }: Call) {
+    return this.#respondWith(tenantId, await this.#options.budgets.read(tenantId));
   }
 
   async writeBudget({ body, ...preconditions }: rest.BillingWriteBudgetInput, { membership: { tenantId }, origin }: Call) {
-    const { budgets, changes, hasPrices, memberIds } = this.#options;
-    return changes.run(tenantId, async () => {
-      const { budget: stored, version } = await budgets.read(tenantId);
+    const { budgets, catalogue, outdateAgents, memberIds } = this.#options;
+    return this.#changeBudget(tenantId, async ({ budget: stored, version }) => {
       checkPreconditions(preconditions, version, "budget");
+      const budget: Budget = { prices: stored.prices ?? {}, ...body };
       const members = new Set(body.members === undefined ? [] : await memberIds(tenantId));
-      checkBudget(body, stored, { hasPrices: hasPrices(), isMember: (userId) => members.has(userId) });
-      return respondWith(await budgets.write(tenantId, body, origin));
+      const { entries } = await catalogue.of(tenantId);
+      const agents = new Map([...entries.keys()].map((agentType) => [agentType, catalogue.pricing(agentType)]));
+      checkBudget(budget, stored, { agents, isMember: (userId) => members.has(userId) });
+      const written = await budgets.write(tenantId, budget, origin);
+      const agentTypes = [...agents.keys()].filter((one) => !isDeepStrictEqual(stored.prices?.[one], budget.prices?.[one]));
+      await outdateAgents({ tenantId, agentTypes });
+      return this.#respondWith(tenantId, written);
     });
   }
-}
 
-function respondWith({ budget, version }: StoredBudget) {
-  return versioned(version, budget);
+  readonly setPrice: SetPrice = ({ membership: { tenantId }, origin }, agentType, price) =>
+    this.#changeBudget(tenantId, async ({ budget }) => {
+      const prices = new Map(Object.entries(budget.prices ?? {}));
+      if (isDeepStrictEqual(prices.get(agentType), price)) return;
+      if (price === undefined) prices.delete(agentType);
+      else prices.set(agentType, price);
+      await this.#options.budgets.write(tenantId, { ...budget, prices: Object.fromEntries(prices) }, origin);
+    });
+
+  #changeBudget<Result>(tenantId: string, change: (stored: StoredBudget) => Promise<Result>): Promise<Result> {
+    const { budgets, changes } = this.#options;
+    return changes.run(tenantId, async () => {
+      // Another gateway may have changed it while this call waited.
+      budgets.forget(tenantId);
+      return change(await budgets.read(tenantId));
+    });
+  }
+
+  async #respondWith(tenantId: string, { budget, version }: StoredBudget) {
+    const uncovered = uncoveredAgents((await this.#options.catalogue.of(tenantId)).entries);
+    if (uncovered.length === 0) return versioned(version, budget);
+    return versioned(`${version}.${hashVersion(uncovered)}`, { ...budget, uncoveredAgents: uncovered });
+  }
 }

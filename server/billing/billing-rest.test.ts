@@ -130,3 +130,51 @@ test("a limit is rejected if it names a removed member, or if no agent has a pri
     body: { detail: expect.stringContaining("no agent has a price") },
   });
 });
+
+test("a budget names agents without a price and can reject their turns, and a price covers them in open sessions", async () => {
+  const catalogue = new AgentCatalogue({ assistant: { runtime: "acp", command: "unused" } });
+  const runtime: DrivenAgent["runtime"] = { start: (context) => new TwoModels().driven("priced").runtime.start(context) };
+  const driven = catalogue.driven.bind(catalogue);
+  Object.assign(catalogue, { driven: (agentType: string) => ({ ...driven(agentType), runtime }), outliving: () => null });
+  const gateway = await useGateway({ withTokens: true, catalogue });
+  const client = await gateway.connect("acme~ada");
+  const sessionId = await client.createSession("assistant", { name: "Work" });
+  await client.join(sessionId);
+  const write = async (budget: object) => (await call(gateway, "PUT", "budget", budget)).body;
+  const tenant = { day: { hard: "3" } };
+  const price = { reserve: "1", inputTokens: "1.5" };
+  const stored = await write({ tenant, prices: { echo: price } });
+  expect(stored["uncoveredAgents"]).toEqual(["assistant"]);
+  expect(await client.runTurn(sessionId, "go")).toMatchObject({ type: "turn_complete" });
+
+  await write({ ...stored, rejectUncovered: true });
+  const ask = () => client.ask({ type: "run_turn", sessionId, text: "go" });
+  expect(await ask()).toMatchObject({ code: "BUDGET_EXCEEDED", message: expect.stringContaining('"assistant", because it has no price') });
+  await write({ rejectUncovered: true });
+  expect(await client.runTurn(sessionId, "no limit applies")).toMatchObject({ type: "turn_complete" });
+
+  expect(await write({ ...stored, rejectUncovered: true, prices: { assistant: price } })).not.toHaveProperty("uncoveredAgents");
+  expect(await client.runTurn(sessionId, "go")).toMatchObject({ usage: { unchargedCredits: "3" } });
+  expect(await ask()).toMatchObject({ code: "BUDGET_EXCEEDED", message: expect.stringContaining("3 credits a day") });
+  expect(await write({})).toEqual({ prices: { assistant: expect.objectContaining(price) } });
+  expect((await call(gateway, "GET", "budget", undefined, {}, "other~kim")).body).toEqual({ uncoveredAgents: ["assistant"] });
+});
+
+test("only those who may set budgets give an agent a price, which stays until the agent is deleted", async () => {
+  const gateway = await useGateway({ withTokens: true });
+  const owner = await gateway.connect("acme~ada");
+  await owner.request({ type: "manage_members", action: "add", userId: "bob", role: "admin" }, "member_list");
+  const model = { api: "openai", url: "https://models.example/v1", model: "m" };
+  const pricing = { reserve: "1", outputTokens: "2" };
+  const write = async (token: string, body: object) => (await gateway.request("PUT", "/api/v1/agents/gpt", { token, body })).json();
+  const budget = async () => (await call(gateway, "GET", "budget")).body;
+  expect(await write("acme~bob", { ...model, pricing })).toMatchObject({ code: "FORBIDDEN" });
+  expect(await write("acme~ada", { ...model, pricing: { ...pricing, turn: "-1" } })).toMatchObject({ code: "INVALID_MESSAGE" });
+  expect(await budget()).toEqual({});
+  expect(await write("acme~ada", { ...model, pricing })).toMatchObject({ pricing, models: [{ pricing: { outputTokens: "2" } }] });
+  expect(await write("acme~bob", model)).toMatchObject({ pricing });
+  expect(await budget()).toMatchObject({ prices: { gpt: pricing } });
+  await gateway.request("DELETE", "/api/v1/agents/gpt", { token: "acme~bob" });
+  await write("acme~bob", model);
+  expect(await budget()).toEqual({ uncoveredAgents: ["gpt"] });
+});

@@ -1,6 +1,7 @@
-import type { Budget } from "../../generated/gateway/types.ts";
+import type { Budget, TenantBudget } from "../../generated/gateway/types.ts";
 import { journalEntry, type Origin } from "../core/storage/journal-entry.ts";
 import type { Storage } from "../core/storage/storage.ts";
+import { priceProblem } from "./check-budget.ts";
 
 /** The budget of a tenant with the version that its ETag is made of. */
 export interface StoredBudget {
@@ -10,7 +11,7 @@ export interface StoredBudget {
 
 const NONE: StoredBudget = { budget: {}, version: 0 };
 
-/** Reads and writes budgets. Keeps those of active tenants in memory, because every turn that is charged needs them. */
+/** Reads and writes budgets. Keeps those of active tenants in memory, because every turn needs them. */
 export class BudgetStore {
   readonly #storage: Pick<Storage, "query" | "transact">;
   readonly #known = new Map<string, Promise<StoredBudget>>();
@@ -35,7 +36,8 @@ export class BudgetStore {
   }
 
   /** Replaces a budget. Calls for the same tenant must not overlap. */
-  async write(tenantId: string, budget: Budget, origin: Origin): Promise<StoredBudget> {
+  async write(tenantId: string, given: Budget, origin: Origin): Promise<StoredBudget> {
+    const budget = normalized(given);
     const before = await this.read(tenantId);
     const after = { budget, version: before.version + 1 };
     await this.#storage.transact({ kind: "registry", tenantId }, [
@@ -56,6 +58,12 @@ export class BudgetStore {
   async #load(tenantId: string): Promise<StoredBudget> {
     const sql = "SELECT document, version FROM budget";
     const [row] = await this.#storage.query<{ document: string; version: number }>({ kind: "registry", tenantId }, sql, []);
-    return row === undefined ? NONE : { budget: JSON.parse(row.document) as Budget, version: row.version };
+    return row === undefined ? NONE : { budget: normalized(JSON.parse(row.document) as Budget), version: row.version };
   }
+}
+
+/** Omits what is derived, which clients send back, and invalid prices, which version 0.2.0 stores as it does any unknown field. */
+function normalized({ uncoveredAgents: _derived, prices, ...budget }: TenantBudget): Budget {
+  const valid = Object.entries(prices ?? {}).filter(([, price]) => priceProblem(price) === null);
+  return valid.length === 0 ? budget : { ...budget, prices: Object.fromEntries(valid) };
 }

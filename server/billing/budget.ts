@@ -1,4 +1,4 @@
-import type { Budget, SpendingLimits } from "../../generated/gateway/types.ts";
+import type { AgentConfig, Budget, SpendingLimits } from "../../generated/gateway/types.ts";
 import { toMicros } from "./credits.ts";
 
 export const PERIODS = ["day", "month"] as const;
@@ -31,6 +31,11 @@ export function limitsFor(budget: Budget, userId: string, now: number): AppliedL
 /** Returns the limits that a budget has for one member; undefined if it does not name them. */
 export function ownLimits({ members }: Budget, userId: string): SpendingLimits | undefined {
   return members !== undefined && Object.hasOwn(members, userId) ? members[userId] : undefined;
+}
+
+/** Returns the agent types that no budget covers, sorted. Demonstrations use no model, and need no price. Pure. */
+export function uncoveredAgents(entries: ReadonlyMap<string, AgentConfig>): string[] {
+  return [...entries].flatMap(([agentType, { runtime, pricing }]) => (runtime === "demo" || pricing ? [] : agentType)).sort();
 }
 
 function applied(limits: SpendingLimits | undefined, userId: string, now: number): AppliedLimit[] {

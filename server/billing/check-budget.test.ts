@@ -9,7 +9,11 @@ const DAY = { day: { hard: "5" } };
 /** Returns the path of the field that is rejected; null if the budget is accepted. Only Ada is a member. */
 function rejected(budget: object, stored: Budget = {}, hasPrices = true): string | null {
   try {
-    checkBudget(budget, stored, { hasPrices, isMember: (userId) => userId === "ada" });
+    const agents = new Map([
+      ["own", undefined],
+      ["operators", { reserve: hasPrices ? "1" : "0" }],
+    ]);
+    checkBudget(budget, stored, { agents, isMember: (userId) => userId === "ada" });
     return null;
   } catch (error) {
     return (error as GatewayError).data.details?.[0]?.path ?? String(error);
@@ -52,6 +56,31 @@ test("without prices, limits can be kept or removed, but not added", () => {
   expect(rejected({ tenant: DAY, eachMember: DAY }, { eachMember: DAY }, false)).toBe("/tenant/day/hard");
   expect(rejected({ tenant: { day: { soft: "5", hard: "5" } } }, stored, false)).toBe("/tenant/day/soft");
   expect(rejected({ tenant: { month: DAY.day } }, stored, false)).toBe("/tenant/month/hard");
+});
+
+const PRICE = { reserve: "1", inputTokens: "0.000001", models: { m: { outputTokens: "999999999" } }, cost: { USD: "100" } };
+
+test.each([
+  { reserve: "-1" },
+  { turn: "0.0000001" },
+  { turn: "1000000000" },
+  { outputToken: "1" },
+  { models: { m: { turn: "1" } } },
+  { models: { m: { inputTokens: "-1" } } },
+  { models: { ["m".repeat(20_000)]: {} } },
+  { cost: { USD: "-1" } },
+  { inputTokens: "0", models: {}, cost: {} },
+])("a wrong price is rejected (%#)", (fields) => {
+  expect(rejected({ prices: { own: { ...PRICE, ...fields } } })).toBe("/prices/own");
+});
+
+test("a tenant sets prices only for agents that have none of the operator, and stored ones may stay", () => {
+  expect(rejected({ tenant: DAY, prices: { own: PRICE } }, {}, false)).toBeNull();
+  expect(rejected({ prices: { own: { reserve: "0" } } })).toBeNull();
+  for (const agentType of ["operators", "unknown"]) {
+    const budget = { prices: { [agentType]: PRICE } };
+    expect([rejected(budget), rejected(budget, budget)]).toEqual([`/prices/${agentType}`, null]);
+  }
 });
 
 test("unknown fields that are stored already may stay", () => {

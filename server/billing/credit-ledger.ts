@@ -18,6 +18,8 @@ import {
 } from "./reservation.ts";
 import type { ReservedCredits, TurnCredits } from "./turn-charges.ts";
 
+type Payer = Pick<Reservation, "tenantId" | "sessionId" | "userId">;
+
 /**
  * Append-only credit ledger of all tenants; the sum of the entries is the balance. A turn reserves credits before the agent is called, and
  * more while it runs. It is charged when its end is applied to the registry, see `accountsOf`. Turns that are accepted before a tenant's
@@ -34,9 +36,23 @@ export class CreditLedger {
     this.#now = now;
   }
 
-  /** Returns the credits that the turns of a session are charged to. */
-  forSession(tenantId: string, sessionId: string, pricing: AgentPricing | undefined): TurnCredits {
-    if (pricing === undefined) return FREE;
+  /**
+   * Returns the credits that the turns of a session are charged to.
+   *
+   * @param uncovered type of the session's agent, if it is one of `uncoveredAgents`
+   */
+  forSession(tenantId: string, sessionId: string, pricing: AgentPricing | undefined, uncovered?: string): TurnCredits {
+    // Also without a price, because a queued turn may have reserved credits before the price was removed.
+    const release = async (turnId: string) => {
+      await this.#storage.transact(registryOf(tenantId), releaseTurn(sessionId, turnId, this.#now()));
+    };
+    if (pricing === undefined) {
+      const reserve: TurnCredits["reserve"] = async ({ userId }) => {
+        if (uncovered !== undefined) await this.checkUncovered({ tenantId, sessionId, userId }, uncovered);
+        return null;
+      };
+      return { step: 0, reserve, cost: () => ({ total: 0 }), release };
+    }
     const step = toMicros(pricing.reserve);
     return {
       step,
@@ -44,8 +60,20 @@ export class CreditLedger {
         this.#reserve({ turnId, userId, tenantId, sessionId, total, least }, total === step),
       cost: (usage: TurnUsage | null) => turnCost(pricing, usage),
       isCharged: async (turnId) => (await this.#state({ turnId, userId: "", tenantId, sessionId, total: 0, least: 0 })).isCharged === 1,
-      release: async (turnId) => void (await this.#storage.transact(registryOf(tenantId), releaseTurn(sessionId, turnId, this.#now()))),
+      release,
     };
+  }
+
+  /**
+   * Checks that the budget lets a member use an agent that it does not cover.
+   *
+   * @throws GatewayError BUDGET_EXCEEDED
+   */
+  async checkUncovered({ tenantId, sessionId, userId }: Payer, agentType: string): Promise<void> {
+    const { budget } = await this.#budgets.read(tenantId);
+    if (budget.rejectUncovered !== true || limitsFor(budget, userId, this.#now()).length === 0) return;
+    const message = `The budget rejects the agent "${agentType}", because it has no price. An owner or billing administrator can set one.`;
+    throw new GatewayError("BUDGET_EXCEEDED", message, { sessionId });
   }
 
   /**
@@ -55,7 +83,7 @@ export class CreditLedger {
    * @param purpose names the turns in the error
    * @throws GatewayError BUDGET_EXCEEDED, INSUFFICIENT_CREDITS
    */
-  async checkCover(payer: Pick<Reservation, "tenantId" | "sessionId" | "userId">, amount: number, purpose: string): Promise<void> {
+  async checkCover(payer: Payer, amount: number, purpose: string): Promise<void> {
     const { tenantId, sessionId, userId } = payer;
     await this.#storage.applyWal({ tenantId });
     const limits = limitsFor((await this.#budgets.read(tenantId)).budget, userId, this.#now());
@@ -192,8 +220,6 @@ function reportExceeded({ period, name, userId, soft }: AppliedLimit): Statement
     journalEntry(BY_GATEWAY, { type: "budget.exceeded", subject, data: { period }, before: null, after: { limit: fromMicros(soft) } }),
   ];
 }
-
-const FREE: TurnCredits = { step: 0, reserve: async () => null, cost: () => ({ total: 0 }), release: async () => undefined };
 
 function registryOf(tenantId: string): { kind: "registry"; tenantId: string } {
   return { kind: "registry", tenantId };

@@ -28,7 +28,7 @@ function chargesWith(credits: string, pricing: AgentPricing = PRICING) {
     release: async (turnId) => void released.push(turnId),
   };
   const charges = new TurnCharges({
-    credits: ledger,
+    credits: async () => ledger,
     onUnfunded: (turnId, { code }) => refused.push(`${turnId} ${code}`),
     log: testLog(({ msg }) => expect.fail(msg)),
   });
@@ -223,7 +223,7 @@ test("a ledger that fails does not end a turn", async () => {
   const { ledger } = chargesWith("100");
   const warnings: string[] = [];
   const onUnfunded = () => warnings.push("unfunded");
-  const charges = new TurnCharges({ credits: ledger, onUnfunded, log: testLog(({ msg }) => warnings.push(msg)) });
+  const charges = new TurnCharges({ credits: async () => ledger, onUnfunded, log: testLog(({ msg }) => warnings.push(msg)) });
   await charges.reserve(TURN);
   const fail = () => Promise.reject(new Error("The disk is full."));
   Object.assign(ledger, { reserve: fail, release: fail });
@@ -245,6 +245,14 @@ test("turns of an agent without a price are not limited, and their events have n
   expect(end()).toHaveProperty("usage", NO_TOKENS);
   expect(charges.has("t")).toBe(false);
   expect(await charges.priced("t", NO_TOKENS)).toEqual(NO_TOKENS);
+});
+
+test("a turn keeps the price at which it was accepted", async () => {
+  const ledgers = [chargesWith("100").ledger, chargesWith("100", { reserve: "0", turn: "9" }).ledger];
+  const charges = new TurnCharges(stub({ credits: async () => ledgers.shift() }));
+  for (const turnId of ["first", "second"]) await charges.reserve({ turnId, userId: "ada" });
+  const used = ["first", "second"].map((turnId) => charges.charged({ type: "usage.updated", turnId, ...NO_TOKENS }));
+  expect(used).toMatchObject([{ creditsSpent: "1" }, { creditsSpent: "9" }]);
 });
 
 test("the usage of a turn that ended with another gateway gets its cost, also by model", async () => {

@@ -60,6 +60,8 @@ export interface CreditNeed {
 }
 
 interface Account extends ChargedTurn {
+  /** Has the price at which the turn was accepted. */
+  readonly credits: TurnCredits;
   readonly isCharged: boolean;
   reserved: number;
   /** Usage that the agent reported last; null if there is none. */
@@ -79,7 +81,8 @@ interface Account extends ChargedTurn {
 }
 
 export interface TurnChargesOptions {
-  readonly credits: TurnCredits;
+  /** Returns the credits with the agent's current price. */
+  readonly credits: () => Promise<TurnCredits>;
   /** Called when no more credits can be reserved for a running turn. */
   readonly onUnfunded: (turnId: string, error: GatewayError) => void;
   readonly log: Logger;
@@ -107,11 +110,14 @@ export class TurnCharges {
    */
   async reserve(turn: ChargedTurn): Promise<void> {
     const { turnId, chargedTo: userId = turn.userId } = turn;
-    const { credits } = this.#options;
+    const credits = await this.#options.credits();
     const reserved = await credits.reserve({ turnId, userId }, credits.step);
-    const none = { usage: null, spent: 0, largest: 0, reserving: null };
+    const initial = { credits, usage: null, spent: 0, largest: 0, reserving: null };
     const flags = { isAnnounced: false, isPrompted: false, isUnfunded: false, startedByAgent: false };
-    this.#accounts.set(turnId, reserved && { turnId, userId, reserved: reserved.amount, isCharged: reserved.isCharged, ...none, ...flags });
+    this.#accounts.set(
+      turnId,
+      reserved && { turnId, userId, reserved: reserved.amount, isCharged: reserved.isCharged, ...initial, ...flags },
+    );
   }
 
   /**
@@ -125,21 +131,24 @@ export class TurnCharges {
     const account = this.#accounts.get(turn.turnId);
     if (!account || usage === null) return;
     // The usage of many requests says nothing about what the next one may cost.
-    account.spent = this.#options.credits.cost(usage).total;
+    account.spent = account.credits.cost(usage).total;
     this.#use(account, usage);
   }
 
   /** Adds the cost to the usage of a turn that ended with a former gateway. Reserves nothing. */
   async priced(turnId: string, usage: TurnUsage): Promise<TurnUsage> {
-    const { credits } = this.#options;
+    const credits = await this.#options.credits();
     return credits.isCharged === undefined ? usage : withCost(usage, credits.cost(usage), await credits.isCharged(turnId));
   }
 
   /** Releases the credits of a turn that will not run. */
   release(turnId: string): void {
+    const account = this.#accounts.get(turnId);
     this.#accounts.delete(turnId);
+    if (account === null) return;
     const { credits, log } = this.#options;
-    credits.release(turnId).catch((error: unknown) => log.warn({ error }, "releasing the credits of a turn failed"));
+    const released = account?.credits.release(turnId) ?? credits().then((current) => current.release(turnId));
+    released.catch((error: unknown) => log.warn({ error }, "releasing the credits of a turn failed"));
   }
 
   /**
@@ -164,7 +173,7 @@ export class TurnCharges {
   async cover(turnId: string, { total, least, isOnly }: CreditNeed): Promise<number> {
     const account = this.#accounts.get(turnId);
     if (!account) return account === null ? Number.MAX_SAFE_INTEGER : 0;
-    const { credits, onUnfunded } = this.#options;
+    const { credits } = account;
     // A further step spares the next requests this call, and lets the turn continue while the gateway is away.
     for (const covered of account.isUnfunded ? [] : new Set([total + credits.step, total, least])) {
       try {
@@ -176,7 +185,7 @@ export class TurnCharges {
         if (!(error instanceof GatewayError)) throw error;
         if (covered !== least || !isOnly || !this.has(turnId)) continue;
         account.isUnfunded = true;
-        onUnfunded(turnId, error);
+        this.#options.onUnfunded(turnId, error);
       }
     }
     return 0;
@@ -216,7 +225,7 @@ export class TurnCharges {
   }
 
   #use(account: Account, usage: TurnUsage): void {
-    const { total } = this.#options.credits.cost(usage);
+    const { total } = account.credits.cost(usage);
     account.largest = Math.max(account.largest, total - account.spent);
     account.spent = total;
     account.usage = usage;
@@ -228,7 +237,7 @@ export class TurnCharges {
 
   /** Reserves more credits if the turn has used most of them, or if another request like the largest so far would exceed them. */
   async #reserveMore(account: Account): Promise<void> {
-    const { credits } = this.#options;
+    const { credits } = account;
     for (;;) {
       const needed = Math.ceil(Math.max(account.spent / USABLE, account.spent + account.largest));
       if (needed <= account.reserved || !this.has(account.turnId)) return;
@@ -242,7 +251,7 @@ export class TurnCharges {
 
   /** Reserves what a request may cost. The balance has to cover its input, and as much as the largest request so far. */
   async #reserveFor(account: Account, { model, inputTokens, outputTokens }: ModelUsage): Promise<void> {
-    const { credits } = this.#options;
+    const { credits } = account;
     const costWith = (output: number) => requestCost(credits.cost, { model, inputTokens, outputTokens: output });
     const spent = credits.cost(account.usage ?? NO_TOKENS).total;
     const least = spent + Math.max(costWith(0), account.largest);
@@ -271,9 +280,9 @@ export class TurnCharges {
   }
 
   /** A turn that never reached the agent is free, and so is one that the agent has started by itself without reporting any usage. */
-  #costOf({ usage, isPrompted, startedByAgent }: Account): TurnCost {
+  #costOf({ credits, usage, isPrompted, startedByAgent }: Account): TurnCost {
     if (usage === null && (startedByAgent || !isPrompted)) return { total: 0 };
-    return this.#options.credits.cost(usage);
+    return credits.cost(usage);
   }
 }
 

@@ -39,7 +39,8 @@ export interface SessionBuilderOptions {
   provisions: Pick<Provisions, "collect">;
   checkpoints: Pick<Checkpoints, "beforeTurn" | "afterTurn" | "stop">;
   hosts: Pick<AgentHosts, "own" | "take" | "has" | "discard" | "podium" | "endProcesses" | "processesOf">;
-  creditsFor: (record: SessionRecord, tenantId: string) => TurnCredits;
+  /** @param agents the catalogue of the tenant */
+  creditsFor: (record: SessionRecord, tenantId: string, agents: AgentCatalogue) => TurnCredits;
   now: () => number;
   /** See `SessionRuntimeOptions.onTurn`. */
   onTurn: (tenantId: string, record: SessionRecord, turnId: string) => (outcome: string) => void;
@@ -82,6 +83,7 @@ export class SessionBuilder {
     // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
     const isHosted = !catalogue.entries.has(agentType) || catalogue.outliving(agentType) !== null;
     const entry = async () => (await catalogue.of(tenantId, agentType)).outliving(agentType);
+    const agent = catalogue.driven(agentType);
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
     const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns, project: record });
     const startInBackground = async (processId: string, command: string) => this.onBackgroundCommand?.(runtime, processId, command);
@@ -94,7 +96,12 @@ export class SessionBuilder {
       isNew,
       findTurn: async (clientTurnId) => readTurnId(await upToDateQuery(this.#options.storage, record.id), clientTurnId),
       endProcesses: () => hosts.endProcesses(record.id),
-      credits: creditsFor(record, tenantId),
+      credits: async () => {
+        const agents = await catalogue.of(tenantId, agentType);
+        // The key proxy reserves credits by the price in this entry. An agent host receives it when the agent starts.
+        if (!isHosted) agent.entry = agents.entries.get(agentType);
+        return creditsFor(record, tenantId, agents);
+      },
       hasLeft: (userId) => hasLeft(this.#options.storage, tenantId, userId),
       onTurn: (turnId) => {
         files.noteTurnStart();
@@ -122,7 +129,7 @@ export class SessionBuilder {
       storeScope: (credentialScope) => storage.transact({ kind: "registry", tenantId }, [setSessionFields(record.id, { credentialScope })]),
       hosting: isHosted ? { hosts, entry, startInBackground, conversation: new EarlierConversation(storage, record.id) } : null,
       driver: {
-        agent: catalogue.driven(record.agentType),
+        agent,
         files,
         pathOf: (hash) => storage.layout.blob(record.id, hash),
         prepareWorkspace: async (signal) => ({

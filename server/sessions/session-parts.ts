@@ -5,6 +5,7 @@ import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
+import { uncoveredAgents } from "../billing/budget.ts";
 import { BudgetStore } from "../billing/budget-store.ts";
 import { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
@@ -88,6 +89,7 @@ export function createSessionParts(
     now,
   });
   const budgets = new BudgetStore(storage);
+  catalogue.readTenantPrices(async (tenantId) => (await budgets.read(tenantId)).budget.prices ?? {});
   const credits = new CreditLedger(storage, budgets, now);
   const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, log, now });
   const provisions = new Provisions(catalogue);
@@ -111,7 +113,10 @@ export function createSessionParts(
     isolationOf: (...session) => sandboxPolicy.isolationOf(...session),
     owners: cluster?.sessions,
     releaseCredits: (...orphans) => credits.releaseOrphans(...orphans),
-    creditsFor: (record, tenantId) => credits.forSession(tenantId, record.id, catalogue.pricing(record.agentType)),
+    creditsFor: ({ id, agentType }, tenantId, agents) => {
+      const uncovered = uncoveredAgents(agents.entries).find((one) => one === agentType);
+      return credits.forSession(tenantId, id, agents.pricing(agentType), uncovered);
+    },
     isWatched: (sessionId) => broadcaster.participants(sessionId).size > 0,
     onTurn: (...turn) => observeTurn(context, catalogue, ...turn),
     onLimitExceeded: ({ resource, killed }) => metrics.exceededLimits.inc({ resource, killed }),

@@ -64,7 +64,7 @@ export interface SessionRuntimeOptions {
   hosting: Pick<RemoteDriverOptions, "hosts" | "entry" | "conversation" | "startInBackground"> | null;
   /** See `AgentHosts.endProcesses`. */
   endProcesses: () => Promise<void>;
-  credits: TurnCredits;
+  credits: () => Promise<TurnCredits>;
   hasLeft: EffectRunnerOptions["hasLeft"];
   onLimitExceeded: SessionLoopOptions["onLimitExceeded"];
   /** Called when the activity of the session has changed. */

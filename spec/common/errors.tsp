@@ -145,7 +145,10 @@ enum ErrorCode {
   /** The tenant's balance does not cover the turn. A running turn ends with it when it cannot reserve the credits that it needs. */
   @httpStatus(402) @rpcCode(-32040) INSUFFICIENT_CREDITS,
 
-  /** The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month. */
+  /**
+   * The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month. It is
+   * absent if the budget rejects the agent for having no price.
+   */
   @httpStatus(402) @rpcCode(-32048) BUDGET_EXCEEDED,
 
   /** The room does not exist in the caller's tenant, or is private and the caller is not invited. */

@@ -87,7 +87,7 @@ model AgentEntry<Runtime extends string> {
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
   settings?: SettingValues;
 
-  /** Price of the agent's turns. Without it they are free. */
+  /** Price of the agent's turns. Without it they cost no credits, unless a tenant sets a price in its budget. */
   pricing?: AgentPricing;
 
   /**
@@ -460,7 +460,7 @@ model Agent {
   /** Language models that a session can use, `model` first. Absent if the agent chooses its model by itself. */
   models?: AgentModel[];
 
-  /** Price of the agent's turns. Absent if they are free. */
+  /** Price of the agent's turns: that of the operator, else that of the tenant's budget. Absent if they cost no credits. */
   pricing?: AgentPricing;
 
   /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */

@@ -29,7 +29,7 @@ model AgentCheck {
   durationMs: Count;
 }
 
-/** Request body for adding or replacing an agent. Other fields, such as `passEnv`, `pricing` and `sandbox`, fail with `INVALID_MESSAGE`. */
+/** Request body for adding or replacing an agent. Other fields, such as `passEnv` and `sandbox`, fail with `INVALID_MESSAGE`. */
 model NewAgent {
   ...AgentDefinition;
 
@@ -42,6 +42,9 @@ model NewAgent {
 
   /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
   keys?: Record<AgentValue>;
+
+  /** Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays. */
+  pricing?: AgentPricing;
 }
 
 /** Data of the journal's entries about the agents of a tenant. Their subject is `agents/{agentType}`. */
@@ -112,8 +115,8 @@ interface Agents {
   write(@path agentType: AgentType, ...VersionedRequest, @body body: NewAgent): Versioned<Agent> | Created<Agent> | Problem;
 
   /**
-   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
-   * `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+   * Deletes an agent of the tenant with its MCP servers and its price. Its credentials stay. Its sessions stay readable, and their next turns
+   * fail with `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
    */
   @summary("Deletes an agent")
   @delete

@@ -195,6 +195,26 @@ model Budget {
 
   /** Limits for certain members, by user ID. At most `memberLimits`. */
   members?: Record<SpendingLimits>;
+
+  /**
+   * Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
+   * 9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.
+   */
+  prices?: Record<AgentPricing>;
+
+  /**
+   * Whether the turns of uncovered agents fail with `BUDGET_EXCEEDED` for members to whom any limit applies. False if it is absent, also in
+   * a request.
+   */
+  rejectUncovered?: boolean;
+}
+
+/** A budget, with the agents that it does not cover. */
+model TenantBudget {
+  ...Budget;
+
+  /** Agents whose turns count against no limit, because they have no price. Demonstrations are not listed. Absent if there are none. */
+  uncoveredAgents?: AgentType[];
 }
 
 /** Data of the journal's entries about credits. */
@@ -276,12 +296,13 @@ interface Billing {
   @get
   @route("/budget")
   @permission(Permission.billingRead)
-  readBudget(): Versioned<Budget> | NotModified | Problem;
+  readBudget(): Versioned<TenantBudget> | NotModified | Problem;
 
   /**
    * Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
    * or changed limit cannot hold: if no agent has a price, if its period is unknown, or if it is a soft limit above the hard one. Fails
-   * with `MEMBER_NOT_FOUND` if it is for a user who is not a member. Stored limits can always be kept or removed.
+   * with `MEMBER_NOT_FOUND` if it is for a user who is not a member. A new or changed price fails with `INVALID_MESSAGE` if its agent is
+   * unknown or has a price of the operator. Stored limits and prices can always be kept or removed.
    */
   @put
   @route("/budget")
@@ -290,5 +311,5 @@ interface Billing {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
     ErrorCode.MEMBER_NOT_FOUND
   )
-  writeBudget(...VersionedRequest, @body body: Budget): Versioned<Budget> | Problem;
+  writeBudget(...VersionedRequest, @body body: Budget): Versioned<TenantBudget> | Problem;
 }

@@ -6,6 +6,7 @@ import { collect } from "../collect.ts";
 import { CommandError, command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
 import { listing, print } from "../output.ts";
+import { PRICE_OPTIONS, priceOfOptions } from "../price-options.ts";
 import { readSecret } from "../secret-input.ts";
 import { settingsTable } from "../settings-table.ts";
 import { COMMON } from "../shared-options.ts";
@@ -26,7 +27,8 @@ export const COMMANDS = [
   command({
     name: "agents add",
     about: "add a language model or a listed program to the tenant, or replace it",
-    details: "With --key, the key is asked for or read from standard input, and stored as that credential.",
+    details:
+      "With --key, the key is asked for or read from standard input, and stored as that credential. Budgets cover only agents with a price; setting one requires billing:write.",
     example: "diminuendo agents add sonnet --api anthropic --model claude-sonnet-5-5 --key ANTHROPIC_API_KEY",
     arguments: [{ name: "AGENT" }],
     options: {
@@ -35,13 +37,16 @@ export const COMMANDS = [
       endpoint: { type: "string", value: "URL", about: "base URL of the model; by default the provider's" },
       program: { type: "string", value: "ID", about: "listed program in place of a model, for example claude-code" },
       key: { type: "string", value: "NAME", about: "name of the credential for the key" },
+      ...PRICE_OPTIONS,
       ...COMMON,
     },
-    async run({ args: [agentType], options: { api, model, endpoint: url, program: programId, key: name }, rest }) {
+    async run({ args: [agentType], options, rest }) {
+      const { api, model, endpoint: url, program: programId, key: name } = options;
+      const pricing = priceOfOptions(options);
       const key = name === undefined ? undefined : await readSecret("Key (not shown): ");
       const secret = name === undefined ? {} : programId === undefined ? { apiKey: name, key } : { keys: { [name]: key } };
       // The gateway checks the values.
-      const { body } = await rest.agents.write({ agentType, body: { api, model, url, programId, ...secret } as NewAgent });
+      const { body } = await rest.agents.write({ agentType, body: { api, model, url, programId, pricing, ...secret } as NewAgent });
       return { json: body, note: `Stored the agent. Test it with: diminuendo agents check ${body.agentType}` };
     },
   }),

@@ -1,20 +1,22 @@
-import type { Budget, SpendingLimits } from "#sdk";
+import type { Budget, RestClient, SpendingLimits, TenantBudget } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { memberNames, type NameOf } from "../member-names.ts";
-import { columns } from "../output.ts";
+import { columns, type Result } from "../output.ts";
+import { PRICE_OPTIONS, priceOfOptions } from "../price-options.ts";
 import { COMMON } from "../shared-options.ts";
 
 export const COMMANDS = [
   command({
     name: "billing budget",
-    about: "show the limits of the tenant and its members",
+    about: "show the limits of the tenant and its members, and the agents that they do not cover",
     example: "diminuendo billing budget",
     options: COMMON,
     async run({ rest }) {
       const { body } = await rest.billing.readBudget();
       const nameOf = await memberNames(rest, Object.keys(body.members ?? {}));
-      return { json: body, text: columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...rowsOf(body, nameOf)], process.stdout.columns) };
+      const table = columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...rowsOf(body, nameOf)], process.stdout.columns);
+      return { json: body, text: [table, ...coverageOf(body)].join("\n\n") };
     },
   }),
   command({
@@ -36,22 +38,56 @@ export const COMMANDS = [
     async run({ args: [period, credits], options, rest }) {
       const { member: named, "each-member": isForEach } = options;
       if (named !== undefined && isForEach) throw new UsageError("Use either --member or --each-member.");
-      const { billing } = rest;
       // The limits that the member has already are stored under their ID.
       const member = named?.includes("@") ? (await rest.users.readName({ userId: named })).body.userId : named;
-      const { body, etag } = await billing.readBudget();
       const change = (limits: SpendingLimits = {}) => changed(limits, period, options.soft ? "soft" : "hard", credits);
-      const after: Budget =
+      return changeBudget(rest, (body) =>
         member !== undefined
           ? { ...body, members: withMember(body.members, member, change(body.members?.[member])) }
           : isForEach
             ? { ...body, eachMember: change(body.eachMember) }
-            : { ...body, tenant: change(body.tenant) };
-      const written = await billing.writeBudget({ body: after, ...(etag === null ? {} : { ifMatch: etag }) });
-      return { json: written.body, note: "Changed the budget." };
+            : { ...body, tenant: change(body.tenant) },
+      );
     },
   }),
+  command({
+    name: "billing price",
+    about: "set the price of an agent in credits, so that budgets cover it",
+    example: "diminuendo billing price assistant --input-price 0.3 --output-price 1.5",
+    details: "Replaces all amounts of the price. Without any, removes it. A price of the operator cannot be changed.",
+    arguments: [{ name: "AGENT" }],
+    options: { ...PRICE_OPTIONS, ...COMMON },
+    run: ({ args: [agentType], options, rest }) =>
+      changeBudget(rest, (budget) => {
+        const { [agentType]: stored, ...others } = budget.prices ?? {};
+        const price = priceOfOptions(options, stored);
+        if (price === undefined && stored === undefined) throw new UsageError("The tenant has set no price for this agent. Give one.");
+        return { ...budget, prices: price === undefined ? others : { ...others, [agentType]: price } };
+      }),
+  }),
+  command({
+    name: "billing uncovered",
+    about: "reject or allow the turns of agents without a price",
+    example: "diminuendo billing uncovered reject",
+    details: "Concerns the members to whom any limit applies.",
+    arguments: [{ name: "ACTION", choices: ["reject", "allow"] }],
+    options: COMMON,
+    run: ({ args: [action], rest }) => changeBudget(rest, (budget) => ({ ...budget, rejectUncovered: action === "reject" })),
+  }),
 ];
+
+async function changeBudget({ billing }: Pick<RestClient, "billing">, change: (budget: Budget) => Budget): Promise<Result> {
+  const { body, etag } = await billing.readBudget();
+  const written = await billing.writeBudget({ body: change(body), ...(etag === null ? {} : { ifMatch: etag }) });
+  return { json: written.body, note: ["Changed the budget.", ...coverageOf(written.body)].join("\n") };
+}
+
+/** Describes what happens to the turns of agents without a price. Empty if there are none, and none would be rejected. */
+function coverageOf({ uncoveredAgents, rejectUncovered }: TenantBudget): string[] {
+  const effect = rejectUncovered ? "are rejected for members with a limit" : "are not limited";
+  if (uncoveredAgents === undefined) return rejectUncovered ? [`Turns of agents without a price ${effect}.`] : [];
+  return [`Not covered: ${uncoveredAgents.join(", ")}. Their turns ${effect}. Set a price with: diminuendo billing price AGENT`];
+}
 
 function rowsOf({ tenant, eachMember, members = {} }: Budget, nameOf: NameOf): string[][] {
   const row = (name: string, { day, month }: SpendingLimits = {}) => [

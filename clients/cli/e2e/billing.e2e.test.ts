@@ -56,6 +56,13 @@ test("limits are set and removed one by one", async () => {
   });
 });
 
+test("a price is set and removed, and agents without one are rejected", async () => {
+  const priced = await run("billing", "price", "echo", "--input-price", "0.3", "--output-price", "1.5", "--json");
+  expect(JSON.parse(priced.output).prices).toMatchObject({ echo: { reserve: "1.5", inputTokens: "0.3", outputTokens: "1.5" } });
+  expect(JSON.parse((await run("billing", "price", "echo", "--json")).output)).not.toHaveProperty("prices");
+  expect((await run("billing", "uncovered", "reject")).errors).toContain("are rejected");
+});
+
 test.each([
   [2, ["billing", "limit", "week", "5"]],
   [2, ["billing", "ledger", "--csv", "--limit", "1"]],

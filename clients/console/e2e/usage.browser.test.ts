@@ -39,7 +39,8 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
   await page.getByRole("button", { name: "Save the budget" }).click();
   await page.getByText("The budget is saved.").waitFor();
   const { body } = await new RestClient({ url }).billing.readBudget();
-  expect(body).toEqual({ tenant: { day: { hard: "100" } }, members: { "dev-user-001": { month: { soft: "20" } } } });
+  const members = { "dev-user-001": { month: { soft: "20" } } };
+  expect(body).toEqual({ tenant: { day: { hard: "100" } }, members, rejectUncovered: true });
 
   expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);

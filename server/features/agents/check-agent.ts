@@ -1,6 +1,7 @@
 import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
 import { unsupportedSettings } from "../../agents/model/providers/model-entry.ts";
 import { addressOf } from "../../agents/model/providers/providers.ts";
+import { checkPrice } from "../../billing/check-budget.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkFields, checkSettingFields } from "../../core/request/known-fields.ts";
 
@@ -36,6 +37,7 @@ const FIELDS: Readonly<Record<keyof NewAgent, readonly Kind[]>> = {
   default: KINDS,
   key: MODEL,
   keys: KINDS,
+  pricing: KINDS,
 };
 
 const VARIABLE_NAME = /^(?!__proto__$)[A-Za-z_]\w{0,99}$/;
@@ -59,7 +61,8 @@ export function checkAgent(agentType: string, body: NewAgent, isPermitted: (url:
   checkKind(body);
   checkSettingFields(body.defaultSettings, "/defaultSettings");
   checkTexts(body);
-  const { key, keys = {}, ...given } = body;
+  const { key, keys = {}, pricing, ...given } = body;
+  if (pricing !== undefined) checkPrice("/pricing", pricing);
   const secrets = new Map(Object.entries(keys));
   const credentials = [...new Set([...(given.credentials ?? []), ...secrets.keys()])];
   if (credentials.length > MAX_CREDENTIALS) throw invalidField("/keys", `must not lead to more than ${MAX_CREDENTIALS} credentials`);

@@ -1,3 +1,4 @@
+import type { SetPrice } from "../../billing/billing-operations.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { CredentialUsers } from "../credentials/credential-users.ts";
@@ -10,11 +11,13 @@ export function createTenantAgents(
   { storage, config, now }: ModuleContext,
   { catalogue, sandboxPolicy, mcpStore, outdateAgents }: SessionParts,
   credentials: Credentials,
+  setPrice: SetPrice,
 ): TenantAgents {
   const agents = new TenantAgents({
     store: new AgentStore(storage),
     catalogue,
     credentials,
+    setPrice,
     credentialUsers: new CredentialUsers({ catalogue, mcpStore, outdateAgents }),
     limits: { networks: config.integrationNetworks, mountsPaths: config.devMode },
     mayRun: (agentType) => config.devMode || sandboxPolicy.isolationOf(agentType) !== undefined,

@@ -113,7 +113,7 @@ test("a request that is rejected stores neither an agent nor a key", async () =>
     ["mine", { ...model, tools: ["run"] }, "FORBIDDEN"],
     ...[
       { passEnv: ["OPERATORS_KEY"] },
-      { pricing: { reserve: "1" } },
+      { pricing: { reserve: "-1" } },
       { sandbox: false },
       { command: "some-agent" },
       { runtime: "acp" },

@@ -5,6 +5,7 @@ import type { AgentWriter } from "../../agents/agents-operations.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { configOfProgram } from "../../agents/programs/agent-programs.ts";
 import type { TenantAgent, TenantAgentSource, TenantLimits } from "../../agents/tenant-agent.ts";
+import type { SetPrice } from "../../billing/billing-operations.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
@@ -22,6 +23,7 @@ export interface TenantAgentsOptions {
   readonly catalogue: Pick<AgentCatalogue, "entries">;
   readonly credentials: Pick<Credentials, "write">;
   readonly credentialUsers: Pick<CredentialUsers, "changed">;
+  readonly setPrice: SetPrice;
   readonly limits: TenantLimits;
   /** Whether a tenant's agent of this type may run programs. */
   readonly mayRun: (agentType: string) => boolean;
@@ -49,8 +51,11 @@ export class TenantAgents implements AgentWriter {
   };
 
   async write({ membership, origin }: Caller, agentType: string, body: NewAgent, preconditions: Preconditions) {
-    const { store, credentials, credentialUsers, limits, mayRun, outdateAgents, now } = this.#options;
+    const { store, credentials, credentialUsers, setPrice, limits, mayRun, outdateAgents, now } = this.#options;
     const { tenantId, userId } = membership;
+    if (body.pricing !== undefined && !membership.may("billing:write")) {
+      throw new GatewayError("FORBIDDEN", "Setting a price requires the permission billing:write. Omit `pricing`.");
+    }
     this.#checkEditable(agentType);
     const { definition, secrets } = checkAgent(agentType, body, permittedHost(limits.networks));
     await this.#checkPrograms(agentType, definition);
@@ -63,11 +68,12 @@ export class TenantAgents implements AgentWriter {
       if (before === null && all.length >= LIMITS.tenantAgents) {
         throw new GatewayError("CONFLICT", `The maximum of ${LIMITS.tenantAgents} agents is reached. Delete one first.`);
       }
-      // The keys come first, so that a failure leaves no agent without them.
+      // The keys and the price come first, so that a failure leaves no agent without them.
       for (const [name, value] of unstored) {
         await credentials.write(tenantId, name, value, { userId, actor: actorOf(membership), check: () => undefined });
         unstored.delete(name);
       }
+      if (body.pricing !== undefined) await setPrice({ membership, origin }, agentType, body.pricing);
       const updatedAt = Math.max(now(), (all[0]?.updatedAt ?? 0) + 1);
       await store.put(tenantId, origin, before, { agentType, definition, revision, updatedAt });
       return before === null;
@@ -77,8 +83,9 @@ export class TenantAgents implements AgentWriter {
     return { agent: { definition, revision, limits, ...(await resolveAgent(definition, mayRun(agentType))) }, isNew };
   }
 
-  async delete({ membership: { tenantId }, origin }: Caller, agentType: string, preconditions: Preconditions): Promise<void> {
-    const { store, outdateAgents } = this.#options;
+  async delete({ membership, origin }: Caller, agentType: string, preconditions: Preconditions): Promise<void> {
+    const { store, setPrice, outdateAgents } = this.#options;
+    const { tenantId } = membership;
     this.#checkEditable(agentType);
     await retryOnConflict(async () => {
       const before = find(await store.list(tenantId), agentType);
@@ -86,6 +93,7 @@ export class TenantAgents implements AgentWriter {
       checkPreconditions(preconditions, before.revision, "agent");
       await store.delete(tenantId, origin, before);
     });
+    await setPrice({ membership, origin }, agentType, undefined);
     await outdateAgents({ tenantId, agentTypes: [agentType] });
   }
 

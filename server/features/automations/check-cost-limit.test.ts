@@ -1,17 +1,12 @@
 import { expect, test } from "vitest";
-import type { AgentPricing } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Definition } from "./automation.ts";
 import { checkCostLimit } from "./check-cost-limit.ts";
 
-const PRICES: Readonly<Record<string, AgentPricing>> = { priced: { reserve: "0", cost: { USD: "1" } }, free: { reserve: "0" } };
-const CHECKS = {
-  catalogue: {
-    of: async () => new AgentCatalogue({ default: { runtime: "demo", script: "echo", default: true } }),
-    pricing: (agentType: string) => PRICES[agentType],
-  },
-  defaultAgent: async () => "priced",
-};
+const ECHO = { runtime: "demo", script: "echo" } as const;
+const catalogue = new AgentCatalogue({ default: { ...ECHO, default: true }, priced: ECHO, free: { ...ECHO, pricing: { reserve: "0" } } });
+catalogue.readTenantPrices(async () => ({ priced: { reserve: "0", cost: { USD: "1" } } }));
+const CHECKS = { catalogue, defaultAgent: async () => "priced" };
 
 const stepsOf = (...agents: (string | undefined)[]) => agents.map((agentType, at) => ({ type: "agent", name: `s${at}`, agentType }));
 

@@ -6,7 +6,7 @@ import { agentOf } from "./step-agent.ts";
 
 /** Knowledge of the gateway that the check of `maxCost` needs. */
 export interface CostLimitChecks {
-  readonly catalogue: Pick<AgentCatalogue, "of" | "pricing">;
+  readonly catalogue: Pick<AgentCatalogue, "of">;
   /** Returns the agent of a project's new sessions; undefined if it has none. */
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
 }
@@ -32,7 +32,7 @@ export async function checkCostLimit(
   const known = stored !== null && changed === undefined ? await unlimitedAgents(stored, tenantId, checks) : [];
   const agentType = unlimited.find((one) => !known.includes(one));
   if (agentType === undefined) return;
-  const summary = `The cost limit cannot hold, because the agent "${agentType}" has no price in credits. Set its \`pricing\` in the agent catalogue, or remove the limit.`;
+  const summary = `The cost limit cannot hold, because the agent "${agentType}" has no price in credits. Set its price, or remove the limit.`;
   throw invalidField(`/${changed ?? COST_LIMITS.find((name) => name in definition)}`, "requires agents with a price", summary);
 }
 
@@ -42,7 +42,7 @@ export async function checkCostLimit(
  */
 export async function unlimitedAgents(definition: Definition, tenantId: string, checks: CostLimitChecks): Promise<string[]> {
   if (COST_LIMITS.every((name) => definition[name] === undefined)) return [];
-  const { catalogue } = checks;
+  const catalogue = await checks.catalogue.of(tenantId);
   const agents = await agentsOf(definition, tenantId, checks);
   const hasCost = agents.some((one) => costsCredits(catalogue.pricing(one)));
   return hasCost ? agents.filter((one) => catalogue.pricing(one) === undefined) : agents;

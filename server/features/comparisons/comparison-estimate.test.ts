@@ -13,12 +13,14 @@ const attemptsOf = (...agents: string[]) => agents.map((agentType) => ({ agentTy
 function prepared() {
   const priced = (reserve: string) => ({ runtime: "demo", script: "echo", pricing: { reserve } }) as const;
   const catalogue = new AgentCatalogue({ dear: priced("5"), cheap: priced("0.000001"), free: { runtime: "demo", script: "echo" } });
+  catalogue.add({ uncovered: { runtime: "acp", command: "unused" } });
   const checked: unknown[][] = [];
+  const check = async (...terms: unknown[]) => checked.push(terms);
   const terms = new ComparisonTerms(
     stub({
       sessions: {
         catalogue,
-        credits: { checkCover: async (...cover: unknown[]) => checked.push(cover) },
+        credits: { checkCover: check, checkUncovered: check },
         records: { findFor: async (_: unknown, id: string) => ({ record: id === "s" ? { source: { repositoryId: "of-session" } } : {} }) },
       },
       repositories: { read: async (_: string, id: string) => (id === "missing" ? null : { id, testCommand: `test ${id}` }) },
@@ -77,6 +79,12 @@ test("credits have to cover what the attempts reserve, and free attempts need no
     [{ ...ADA, sessionId: "s" }, 1, "the turn"],
     [{ ...ADA, sessionId: "s" }, 10_000_000, "the 10 credits that 3 attempts reserve"],
   ]);
+});
+
+test("the budget is asked about an attempt whose agent it does not cover", async () => {
+  const { terms, checked } = prepared();
+  await terms.checkCredits(ADA, "s", attemptsOf("free", "uncovered"));
+  expect(checked).toEqual([[{ ...ADA, sessionId: "s" }, "uncovered"]]);
 });
 
 test("feedback needs the credits for one turn of its attempt", async () => {

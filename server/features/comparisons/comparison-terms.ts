@@ -1,4 +1,6 @@
 import type { ComparisonEstimate, ComparisonEstimateRequest, NewAttempt } from "../../../generated/gateway/types.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { uncoveredAgents } from "../../billing/budget.ts";
 import { fromMicros, toMicros } from "../../billing/credits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { checkSettingFields } from "../../core/request/known-fields.ts";
@@ -31,20 +33,26 @@ export class ComparisonTerms {
 
   /** @throws GatewayError BUDGET_EXCEEDED, INSUFFICIENT_CREDITS unless a turn of each attempt can start */
   async checkCredits({ tenantId, userId }: Person, sessionId: string, attempts: readonly NewAttempt[]): Promise<void> {
-    const amount = this.#reserved(attempts);
+    const { catalogue, credits } = this.#options.sessions;
+    const agents = await catalogue.of(tenantId);
+    const uncovered = uncoveredAgents(agents.entries).find((one) => attempts.some(({ agentType }) => agentType === one));
+    if (uncovered !== undefined) await credits.checkUncovered({ tenantId, userId, sessionId }, uncovered);
+    const amount = reservedBy(attempts, agents);
     const purpose = attempts.length === 1 ? "the turn" : `the ${fromMicros(amount)} credits that ${attempts.length} attempts reserve`;
-    if (amount > 0) await this.#options.sessions.credits.checkCover({ tenantId, userId, sessionId }, amount, purpose);
+    if (amount > 0) await credits.checkCover({ tenantId, userId, sessionId }, amount, purpose);
   }
 
   async estimate(person: Person, request: ComparisonEstimateRequest): Promise<ComparisonEstimate> {
     const { attempts } = request;
     const repositoryId = await this.#repositoryOf(person, request);
+    const agents = await this.#options.sessions.catalogue.of(person.tenantId);
     for (const { agentType, settings } of attempts) {
       checkSettingFields(settings);
-      (await this.#options.sessions.catalogue.of(person.tenantId, agentType)).check(agentType);
+      agents.check(agentType);
     }
     const { command } = await this.testSettings(person.tenantId, repositoryId);
-    const reservation = (some: readonly NewAttempt[]) => this.#reserved(some) > 0 && { reservedCredits: fromMicros(this.#reserved(some)) };
+    const reservation = (some: readonly NewAttempt[]) =>
+      reservedBy(some, agents) > 0 && { reservedCredits: fromMicros(reservedBy(some, agents)) };
     return {
       ...reservation(attempts),
       attempts: attempts.map((attempt) => ({
@@ -67,10 +75,9 @@ export class ComparisonTerms {
     if (repositoryId !== undefined) return found(await repositories.read(person.tenantId, repositoryId), "repository").id;
     return projectId === undefined ? undefined : (await defaultsOf(person.tenantId, projectId)).source?.repositoryId;
   }
+}
 
-  /** In millionths of a credit. */
-  #reserved(attempts: readonly NewAttempt[]): number {
-    const { catalogue } = this.#options.sessions;
-    return attempts.reduce((sum, { agentType }) => sum + toMicros(catalogue.pricing(agentType)?.reserve ?? "0"), 0);
-  }
+/** Returns what a turn of each attempt reserves, in millionths of a credit. */
+function reservedBy(attempts: readonly NewAttempt[], agents: AgentCatalogue): number {
+  return attempts.reduce((sum, { agentType }) => sum + toMicros(agents.pricing(agentType)?.reserve ?? "0"), 0);
 }

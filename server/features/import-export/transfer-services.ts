@@ -30,7 +30,7 @@ export interface TransferServices {
   /** Loads its code on first use. */
   readonly sessionStore: () => Promise<SessionStore>;
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage" | "quota">;
-  readonly catalogue: Pick<AgentCatalogue, "of" | "pricing" | "driven">;
+  readonly catalogue: Pick<AgentCatalogue, "of" | "driven">;
   readonly directory: Pick<SessionDirectory, "find" | "findFor" | "openTenant" | "recovery">;
   readonly git: SessionGit;
   /** Takes a checkpoint on the gateway that owns a session. */

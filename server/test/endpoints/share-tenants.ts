@@ -16,7 +16,7 @@ export const OWNER = "ada";
 export function sharedOptions() {
   const agents = new ScriptedAgents();
   // Budgets need an agent with a price.
-  agents.catalogue.prices = () => [{ reserve: "1" }];
+  agents.catalogue.add({ priced: { runtime: "demo", script: "echo", pricing: { reserve: "1" } } });
   const config: Partial<Config> = Object.assign({ operators: [OWNER] }, ...FIXTURES.map((fixture) => fixture.config));
   return { agents, options: { withTokens: true, catalogue: agents.catalogue, config } };
 }

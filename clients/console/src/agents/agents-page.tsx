@@ -109,9 +109,14 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: Ag
         {agent.editable !== true &&
           models.slice(1).map((other) => (
             <p key={other.model} class="soft">
-              {text.otherModel(other.title)} · {priceOf(pricing, other.pricing)}
+              {text.otherModel(other.title)} · {priceOf(agent, other.pricing)}
             </p>
           ))}
+        {pricing === undefined && agent.kind !== "demo" && may("billing:write") && (
+          <p>
+            <Link to={{ page: "usage" }}>{text.setPrice}</Link>
+          </p>
+        )}
         <SandboxNotes agent={agent} />
         {test === null && problem !== undefined && <p class="bad">{problem}</p>}
         <div role="status">
@@ -172,15 +177,15 @@ function factsOf({ kind, editable, models: [first, ...others] = [], pricing, san
     text.kinds[kind] ?? kind,
     ...(first === undefined ? [] : [first.title]),
     ...(editable && others.length > 0 ? [text.moreModels(others.length)] : []),
-    editable ? text.billedByProvider : priceOf(pricing, first?.pricing),
+    editable && pricing === undefined ? text.billedByProvider : priceOf({ kind, pricing }, first?.pricing),
     ...isolation,
     ...metering,
   ];
 }
 
 /** @param tokens price of one of the agent's models */
-function priceOf(pricing: AgentPricing | undefined, tokens: TokenPricing | undefined): string {
-  if (pricing === undefined) return text.free;
+function priceOf({ kind, pricing }: { kind: Agent["kind"]; pricing?: AgentPricing | undefined }, tokens: TokenPricing | undefined): string {
+  if (pricing === undefined) return kind === "demo" ? text.free : text.noPrice;
   const { turn = "0" } = pricing;
   const { inputTokens = "0", outputTokens = "0", cachedInputTokens, cacheWriteTokens } = tokens ?? pricing;
   const parts = [

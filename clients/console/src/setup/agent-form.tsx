@@ -3,6 +3,7 @@ import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { loadAgents } from "../gateway/agents.ts";
+import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { prefer } from "../page/preferences.ts";
 import { open, route } from "../page/router.ts";
@@ -11,6 +12,7 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot } from "../ui/status.tsx";
+import { PriceFields, readPrice } from "../usage/price-fields.tsx";
 
 export const PLAIN_INPUT = { autoComplete: "off", autoCapitalize: "none", spellcheck: false } as const;
 
@@ -47,7 +49,8 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
   const saveAndTest = async (data: FormData) => {
     const page = route.value;
     setFailure(null);
-    const body = definitionOf(data);
+    const pricing = readPrice(data, agentType);
+    const body = { ...definitionOf(data), ...(pricing === undefined ? {} : { pricing }) };
     // A new agent must not replace one that somebody else has added meanwhile.
     await requested(() => rest.agents.write({ agentType, body, ...(exists.current ? {} : { ifNoneMatch: "*" }) }), text.fields);
     exists.current = true;
@@ -74,6 +77,15 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
       </header>
       <form ref={form} class="setup-form" onSubmit={submit}>
         {children}
+        {stored === undefined && before === undefined && may("billing:write") && (
+          <details>
+            <summary>{text.price}</summary>
+            <p class="soft">{text.priceWhy}</p>
+            <div class="field-row">
+              <PriceFields agentType={agentType} />
+            </div>
+          </details>
+        )}
         <Problem message={problem} />
         {failure !== null && (
           <div class="test-failure" role="alert">

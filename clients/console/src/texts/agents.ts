@@ -39,6 +39,8 @@ export const agentsText = {
   metered: "metered by the key proxy",
   notMetered: "not metered by the key proxy",
   free: "free",
+  noPrice: "no price",
+  setPrice: "Set a price, so that budgets cover it",
   priced: "charged by use",
   perTurn: (credits: string) => `${credits} credits a turn`,
   perTokens: (input: string, output: string) => `${input} credits for 1,000 input tokens, ${output} for output`,

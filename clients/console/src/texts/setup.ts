@@ -65,6 +65,8 @@ export const setupText = {
   argsHint: "One per line.",
   keys: "Keys",
   keysHint: "One per line, as NAME=value. Each is stored as the tenant's credential of that name, and not shown again.",
+  price: "Price in credits (optional)",
+  priceWhy: "Budgets cover only agents with a price. You can change it later under Settings, Usage.",
   testAndStart: "Test and start",
   saveAndTest: "Save and test",
   testing: "Testing… This can take half a minute.",
@@ -74,5 +76,13 @@ export const setupText = {
   afterFailure: "The agent is saved. Correct the fields and test again, or",
   toAgents: "go to the list of agents",
   notEditable: "This agent does not exist, or only the operator of the gateway can change it.",
-  fields: { apiKey: "The key", key: "The key", url: "The URL", model: "The model", title: "The name", command: "The program" },
+  fields: {
+    apiKey: "The key",
+    key: "The key",
+    url: "The URL",
+    model: "The model",
+    title: "The name",
+    command: "The program",
+    pricing: "The price",
+  },
 } as const;

@@ -1,4 +1,5 @@
 import type { UsageGroup } from "#sdk";
+import type { PriceAmount } from "../../../shared/price-amounts.ts";
 import { number } from "./format.ts";
 
 type BudgetScope = "tenant" | "eachMember";
@@ -52,6 +53,18 @@ export const usageText = {
     day: { soft: "Warn at, a day", hard: "Limit a day" },
     month: { soft: "Warn at, a month", hard: "Limit a month" },
   },
+  uncovered: (agents: readonly string[], isRejected: boolean) =>
+    `The budget does not cover agents without a price: ${agents.join(", ")}. Their turns are ${isRejected ? "rejected" : "not limited"}.`,
+  rejectUncovered: "Reject the turns of agents without a price, for members with a limit",
+  priceOf: (agentType: string) => `Price of ${agentType}, in credits`,
+  amounts: {
+    inputTokens: "1,000 input tokens",
+    outputTokens: "1,000 output tokens",
+    cachedInputTokens: "1,000 cache reads (optional)",
+    cacheWriteTokens: "1,000 cache writes (optional)",
+    turn: "Each turn (optional)",
+    reserve: "Reserved before a turn (optional)",
+  } satisfies Record<PriceAmount, string>,
   addMember: "Limits for one member",
   userId: "User ID",
   add: "Add",

@@ -10,6 +10,7 @@ import { Form } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { PriceFields, readPrice } from "./price-fields.tsx";
 
 const PERIODS = ["day", "month"] as const;
 const KINDS = ["soft", "hard"] as const;
@@ -26,17 +27,27 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
   if (value === null) return <Skeleton lines={4} />;
   const { body: budget, etag } = value;
   const members = [...new Set([...Object.keys(budget.members ?? {}), ...added])];
-  const save = async (values: Readonly<Record<string, string>>) => {
+  const { uncoveredAgents = [] } = budget;
+  const prices = new Map(Object.entries(budget.prices ?? {}));
+  const agentTypes = [...uncoveredAgents, ...prices.keys()].sort();
+  const hasLimits = [budget.tenant, budget.eachMember, ...Object.values(budget.members ?? {})].some(hasAmount);
+  const save = async (values: Readonly<Record<string, string>>, data: FormData) => {
     setSaved(false);
     const own = members.flatMap((userId) => {
       const limits = read(values, MEMBER + userId);
       return limits === undefined ? [] : [[userId, limits] as const];
+    });
+    const entered = agentTypes.flatMap((agentType) => {
+      const price = readPrice(data, agentType, prices.get(agentType));
+      return price === undefined ? [] : [[agentType, price] as const];
     });
     const [tenant, eachMember] = [read(values, "tenant"), read(values, "eachMember")];
     const body: Budget = {
       ...(tenant === undefined ? {} : { tenant }),
       ...(eachMember === undefined ? {} : { eachMember }),
       ...(own.length === 0 ? {} : { members: Object.fromEntries(own) }),
+      prices: Object.fromEntries(entered),
+      rejectUncovered: data.has("rejectUncovered"),
     };
     await rest.billing.writeBudget({ body, ...(etag === null ? {} : { ifMatch: etag }) });
     setSaved(true);
@@ -50,6 +61,21 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
       {members.map((userId) => (
         <Limits key={userId} name={MEMBER + userId} who={displayName(userId)} limits={budget.members?.[userId]} isReadOnly={isReadOnly} />
       ))}
+      {agentTypes.map((agentType) => (
+        <fieldset key={agentType}>
+          <legend>{text.priceOf(agentType)}</legend>
+          <PriceFields agentType={agentType} price={prices.get(agentType)} isReadOnly={isReadOnly} />
+        </fieldset>
+      ))}
+      <label class="check">
+        <input
+          type="checkbox"
+          name="rejectUncovered"
+          disabled={isReadOnly}
+          defaultChecked={budget.rejectUncovered ?? !(hasLimits || isReadOnly)}
+        />{" "}
+        {text.rejectUncovered}
+      </label>
     </>
   );
   return (
@@ -57,11 +83,12 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
       <h2>{text.budget}</h2>
       <p class="soft">{text.budgetWhy}</p>
       {!isCharged && <p class="soft">{text.budgetUncharged}</p>}
+      {hasLimits && uncoveredAgents.length > 0 && <p class="bad">{text.uncovered(uncoveredAgents, budget.rejectUncovered === true)}</p>}
       <div class="card">
         {isReadOnly ? (
           rows
         ) : (
-          <Form key={version} action={text.save} onSubmit={save}>
+          <Form key={etag} action={text.save} onSubmit={save}>
             {rows}
           </Form>
         )}
@@ -131,6 +158,10 @@ function Limits({ name, who, limits, isReadOnly }: LimitsProps): JSX.Element {
       )}
     </fieldset>
   );
+}
+
+function hasAmount(limits: SpendingLimits | undefined): boolean {
+  return PERIODS.some((period) => KINDS.some((kind) => limits?.[period]?.[kind] !== undefined));
 }
 
 /** Returns the limits in the fields of one row; undefined if all are empty. */

@@ -109,7 +109,10 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   GATEWAY_RESTARTED: { status: 503, retryable: true },
   /** The tenant's balance does not cover the turn. A running turn ends with it when it cannot reserve the credits that it needs. */
   INSUFFICIENT_CREDITS: { status: 402, retryable: false },
-  /** The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month. */
+  /**
+   * The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month. It is
+   * absent if the budget rejects the agent for having no price.
+   */
   BUDGET_EXCEEDED: { status: 402, retryable: false },
   /** The room does not exist in the caller's tenant, or is private and the caller is not invited. */
   ROOM_NOT_FOUND: { status: 404, retryable: false },

@@ -268,6 +268,7 @@ import type {
   TakeoverMovePage,
   TakeoverPage,
   Tenant,
+  TenantBudget,
   TenantId,
   TenantMcpServer,
   TenantMcpServerConfig,
@@ -3682,8 +3683,8 @@ export class AgentsRest {
   }
 
   /**
-   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
-   * `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+   * Deletes an agent of the tenant with its MCP servers and its price. Its credentials stay. Its sessions stay readable, and their next turns
+   * fail with `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
    *
    * Requires `credential:manage`. `DELETE /api/v1/agents/{agentType}`.
    */
@@ -5365,19 +5366,20 @@ export class BillingRest {
    *
    * Requires `billing:read`. `GET /api/v1/billing/budget`.
    */
-  readBudget(input: BillingReadBudgetParams = {}, options?: RequestOptions): Promise<Answer<Budget>> {
-    return this.#rest.request<Budget>({"method":"GET","path":"/api/v1/billing/budget","body":"json"}, input, options);
+  readBudget(input: BillingReadBudgetParams = {}, options?: RequestOptions): Promise<Answer<TenantBudget>> {
+    return this.#rest.request<TenantBudget>({"method":"GET","path":"/api/v1/billing/budget","body":"json"}, input, options);
   }
 
   /**
    * Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
    * or changed limit cannot hold: if no agent has a price, if its period is unknown, or if it is a soft limit above the hard one. Fails
-   * with `MEMBER_NOT_FOUND` if it is for a user who is not a member. Stored limits can always be kept or removed.
+   * with `MEMBER_NOT_FOUND` if it is for a user who is not a member. A new or changed price fails with `INVALID_MESSAGE` if its agent is
+   * unknown or has a price of the operator. Stored limits and prices can always be kept or removed.
    *
    * Requires `billing:write`. `PUT /api/v1/billing/budget`.
    */
-  writeBudget(input: BillingWriteBudgetParams, options?: RequestOptions): Promise<Answer<Budget>> {
-    return this.#rest.request<Budget>({"method":"PUT","path":"/api/v1/billing/budget","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+  writeBudget(input: BillingWriteBudgetParams, options?: RequestOptions): Promise<Answer<TenantBudget>> {
+    return this.#rest.request<TenantBudget>({"method":"PUT","path":"/api/v1/billing/budget","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 }
 

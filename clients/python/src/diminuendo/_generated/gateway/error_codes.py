@@ -49,7 +49,8 @@
 - `UPSTREAM_TIMEOUT`: The agent or the token issuer did not respond in time.
 - `GATEWAY_RESTARTED`: The gateway restarted while the turn was running.
 - `INSUFFICIENT_CREDITS`: The tenant's balance does not cover the turn. A running turn ends with it when it cannot reserve the credits that it needs.
-- `BUDGET_EXCEEDED`: The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month.
+- `BUDGET_EXCEEDED`: The turn would exceed the budget of the tenant or of the member. `retryAfterMs` is the time until the budget's next day or month. It is
+  absent if the budget rejects the agent for having no price.
 - `ROOM_NOT_FOUND`: The room does not exist in the caller's tenant, or is private and the caller is not invited.
 - `ROOM_EXISTS`: The tenant has a room with this ID already.
 - `ROOM_FULL`: The room holds `maxSize` other people.

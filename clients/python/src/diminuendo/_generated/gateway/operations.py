@@ -43,6 +43,7 @@ from .types import (
     AgentCheck,
     AgentModelName,
     AgentPage,
+    AgentPricing,
     AgentProgram,
     AgentProgramPage,
     AgentSettings,
@@ -69,7 +70,6 @@ from .types import (
     AutomationSession,
     AutomationSteps,
     AutomationTriggers,
-    Budget,
     CatchUpPolicy,
     ChangedFile,
     ChangedFilePage,
@@ -306,6 +306,7 @@ from .types import (
     TakeoverPage,
     TcpPort,
     Tenant,
+    TenantBudget,
     TenantId,
     TenantMcpServer,
     TenantMcpServerPage,
@@ -4595,6 +4596,7 @@ class AgentsOperations:
         default: Optional[bool] = None,
         key: Optional[str] = None,
         keys: Optional[Mapping[str, AgentValue]] = None,
+        pricing: Optional[AgentPricing] = None,
     ) -> Versioned[Agent]:
         """Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
         agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
@@ -4630,6 +4632,7 @@ class AgentsOperations:
         - default: Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
         - key: Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned.
         - keys: Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned.
+        - pricing: Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays.
         """
         request = Request(
             "PUT",
@@ -4672,6 +4675,7 @@ class AgentsOperations:
                     "default": default,
                     "key": key,
                     "keys": keys,
+                    "pricing": pricing,
                 },
             ),
         )
@@ -4685,8 +4689,8 @@ class AgentsOperations:
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
     ) -> None:
-        """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
-        `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+        """Deletes an agent of the tenant with its MCP servers and its price. Its credentials stay. Its sessions stay readable, and their next turns
+        fail with `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
 
         `DELETE /api/v1/agents/{agentType}`. Requires `credential:manage`.
 
@@ -10452,7 +10456,7 @@ class BillingOperations:
         body: CreditGrant = answer.body
         return body
 
-    async def read_budget(self) -> Versioned[Budget]:
+    async def read_budget(self) -> Versioned[TenantBudget]:
         """Returns the budget.
 
         `GET /api/v1/billing/budget`. Requires `billing:read`.
@@ -10472,10 +10476,13 @@ class BillingOperations:
         tenant: Optional[SpendingLimits] = None,
         each_member: Optional[SpendingLimits] = None,
         members: Optional[Mapping[str, SpendingLimits]] = None,
-    ) -> Versioned[Budget]:
+        prices: Optional[Mapping[str, AgentPricing]] = None,
+        reject_uncovered: Optional[bool] = None,
+    ) -> Versioned[TenantBudget]:
         """Replaces the budget. It applies at once, also to running turns when they reserve more credits. Fails with `INVALID_MESSAGE` if a new
         or changed limit cannot hold: if no agent has a price, if its period is unknown, or if it is a soft limit above the hard one. Fails
-        with `MEMBER_NOT_FOUND` if it is for a user who is not a member. Stored limits can always be kept or removed.
+        with `MEMBER_NOT_FOUND` if it is for a user who is not a member. A new or changed price fails with `INVALID_MESSAGE` if its agent is
+        unknown or has a price of the operator. Stored limits and prices can always be kept or removed.
 
         `PUT /api/v1/billing/budget`. Requires `billing:write`.
 
@@ -10486,6 +10493,10 @@ class BillingOperations:
         - tenant: Limits for the tenant as a whole.
         - each_member: Default limits for members without individual ones.
         - members: Limits for certain members, by user ID. At most `memberLimits`.
+        - prices: Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
+          9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.
+        - reject_uncovered: Whether the turns of uncovered agents fail with `BUDGET_EXCEEDED` for members to whom any limit applies. False if it is absent, also in
+          a request.
         """
         request = Request(
             "PUT",
@@ -10503,6 +10514,8 @@ class BillingOperations:
                     "tenant": tenant,
                     "eachMember": each_member,
                     "members": members,
+                    "prices": prices,
+                    "rejectUncovered": reject_uncovered,
                 },
             ),
         )

@@ -1131,7 +1131,7 @@ class Agent(TypedDict):
     models: NotRequired[list[AgentModel]]
     """Language models that a session can use, `model` first. Absent if the agent chooses its model by itself."""
     pricing: NotRequired[AgentPricing]
-    """Price of the agent's turns. Absent if they are free."""
+    """Price of the agent's turns: that of the operator, else that of the tenant's budget. Absent if they cost no credits."""
     sandbox: NotRequired[AgentSandbox]
     """Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine."""
     meteredByProxy: NotRequired[bool]
@@ -2435,6 +2435,14 @@ class Budget(TypedDict):
     """Default limits for members without individual ones."""
     members: NotRequired[dict[str, SpendingLimits]]
     """Limits for certain members, by user ID. At most `memberLimits`."""
+    prices: NotRequired[dict[str, AgentPricing]]
+    """Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
+    9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.
+    """
+    rejectUncovered: NotRequired[bool]
+    """Whether the turns of uncovered agents fail with `BUDGET_EXCEEDED` for members to whom any limit applies. False if it is absent, also in
+    a request.
+    """
 
 
 Prompt: TypeAlias = str
@@ -5820,7 +5828,7 @@ class ModelListRequest(TypedDict):
 
 
 class NewAgent(TypedDict):
-    """Request body for adding or replacing an agent. Other fields, such as `passEnv`, `pricing` and `sandbox`, fail with `INVALID_MESSAGE`."""
+    """Request body for adding or replacing an agent. Other fields, such as `passEnv` and `sandbox`, fail with `INVALID_MESSAGE`."""
 
     api: NotRequired[Literal["ensemble", "openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"]]
     """Provider or protocol of the model's endpoint. Required with `model`."""
@@ -5872,6 +5880,8 @@ class NewAgent(TypedDict):
     """Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned."""
     keys: NotRequired[dict[str, AgentValue]]
     """Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned."""
+    pricing: NotRequired[AgentPricing]
+    """Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays."""
 
 
 class NewAnswer(TypedDict):
@@ -8056,6 +8066,27 @@ class Tenant(TypedDict):
     """Time at which the tenant was created, or first used."""
     stateChangedAt: Instant
     """Time at which the tenant got its state."""
+
+
+class TenantBudget(TypedDict):
+    """A budget, with the agents that it does not cover."""
+
+    tenant: NotRequired[SpendingLimits]
+    """Limits for the tenant as a whole."""
+    eachMember: NotRequired[SpendingLimits]
+    """Default limits for members without individual ones."""
+    members: NotRequired[dict[str, SpendingLimits]]
+    """Limits for certain members, by user ID. At most `memberLimits`."""
+    prices: NotRequired[dict[str, AgentPricing]]
+    """Prices that the tenant sets, by agent type, for agents to which the operator has given none. Amounts are not negative, and have at most
+    9 digits before the point and 6 after it. A request without this field keeps the stored prices; `{}` removes them.
+    """
+    rejectUncovered: NotRequired[bool]
+    """Whether the turns of uncovered agents fail with `BUDGET_EXCEEDED` for members to whom any limit applies. False if it is absent, also in
+    a request.
+    """
+    uncoveredAgents: NotRequired[list[AgentType]]
+    """Agents whose turns count against no limit, because they have no price. Demonstrations are not listed. Absent if there are none."""
 
 
 class TenantMcpServer(TypedDict):
