@@ -17,6 +17,7 @@ export interface Language {
 
 const OPENAPI_GENERATOR = "7.27.0";
 const JAR = `org/openapitools/openapi-generator-cli/${OPENAPI_GENERATOR}/openapi-generator-cli-${OPENAPI_GENERATOR}.jar`;
+const JAVA_OPTIONS = "disallowAdditionalPropertiesIfNotPresent=false,containerDefaultToNull=true";
 const OAPI_CODEGEN = "github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen@v2.9.0";
 const PROGENITOR = "progenitor@0.16.1";
 const RUST_FEATURES = ["reqwest/json", "reqwest/query", "reqwest/stream", "serde/derive", "chrono/serde", "uuid/serde", "tokio/full"];
@@ -39,7 +40,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     document: "gateway.json",
     build: [
       ["go", "mod", "init", "example"],
-      ["go", "run", OAPI_CODEGEN, "-package", "main", "-generate", "types,client", "-o", "gateway.go", "openapi.json"],
+      ["go", "run", OAPI_CODEGEN, "-config", join(import.meta.dirname, "programs/oapi-codegen.yaml"), "openapi.json"],
       ["go", "mod", "tidy"],
       ["go", "build", "-o", "client", "."],
     ],
@@ -56,7 +57,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
       ],
       [
         ...["java", "-jar", join(homedir(), ".m2/repository", JAR), "generate", "-i", "openapi.json", "-o", "."],
-        ...["-g", "java", "--library", "native", "--additional-properties", "disallowAdditionalPropertiesIfNotPresent=false"],
+        ...["-g", "java", "--library", "native", "--additional-properties", JAVA_OPTIONS],
       ],
       ["mvn", "--quiet", "--batch-mode", "compile", "dependency:copy-dependencies", "-DoutputDirectory=target/libraries"],
     ],

@@ -1,9 +1,11 @@
+import java.util.Map;
 import org.openapitools.client.ApiClient;
 import org.openapitools.client.api.SessionsApi;
 import org.openapitools.client.model.DurableEvent;
 import org.openapitools.client.model.EventPage;
 import org.openapitools.client.model.NewSession;
 import org.openapitools.client.model.NewTurn;
+import org.openapitools.client.model.SessionPatch;
 import org.openapitools.client.model.TextDelta;
 import org.openapitools.client.model.TurnComplete;
 
@@ -13,7 +15,9 @@ public class Main {
     ApiClient client = new ApiClient();
     client.updateBaseUri(args[0]);
     SessionsApi sessions = new SessionsApi(client);
-    var session = sessions.sessionsCreate(new NewSession().agentType("echo"), null);
+    var session = sessions.sessionsCreate(new NewSession().agentType("echo").metadata(Map.<String, Object>of("ticket", 7)), null);
+    var renamed = sessions.sessionsUpdate(session.getId(), new SessionPatch().name("Greeting"), null, null);
+    if (renamed.getMetadata().isEmpty()) throw new IllegalStateException("Renaming removed the metadata.");
     sessions.sessionsRunTurn(session.getId(), new NewTurn().text("Hello"), null);
 
     long lastSeq = 0;

@@ -14,12 +14,23 @@ func main() {
 	client, err := NewClientWithResponses(os.Args[1])
 	check(err)
 	agent := AgentType("echo")
-	session, err := client.SessionsCreateWithResponse(ctx, nil, NewSession{AgentType: &agent})
+	project, err := client.ProjectsCreateWithResponse(ctx, nil, NewProject{Name: "Example"})
+	check(err)
+	if project.JSON201 == nil {
+		log.Fatalf("no project: %s", project.Body)
+	}
+	session, err := client.SessionsCreateWithResponse(ctx, nil, NewSession{AgentType: &agent, ProjectId: &project.JSON201.Id})
 	check(err)
 	if session.JSON201 == nil {
 		log.Fatalf("no session: %s", session.Body)
 	}
 	id := session.JSON201.Id
+	name := SessionName("Greeting")
+	renamed, err := client.SessionsUpdateWithResponse(ctx, id, nil, SessionPatch{Name: &name})
+	check(err)
+	if renamed.JSON200 == nil || renamed.JSON200.ProjectId.IsNull() {
+		log.Fatalf("renaming failed, or removed the project: %s", renamed.Body)
+	}
 	turn, err := client.SessionsRunTurnWithResponse(ctx, id, nil, NewTurn{Text: "Hello"})
 	check(err)
 	if turn.JSON202 == nil {
