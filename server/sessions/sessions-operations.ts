@@ -1,7 +1,7 @@
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { Session } from "../../generated/gateway/types.ts";
 import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
-import { created, versioned } from "../core/request/resource.ts";
+import { created, rejectFixedFields, versioned } from "../core/request/resource.ts";
 import type { Layout } from "../core/storage/layout.ts";
 import { omitUndefined } from "../core/util/omit-undefined.ts";
 import { type EventStreams, SSE_TYPE } from "./event-streams.ts";
@@ -14,6 +14,25 @@ import { type SessionRecord, toSession } from "./session-record.ts";
 import type { SessionsService } from "./sessions-service.ts";
 import type { AcceptedReply } from "./turn-intake.ts";
 import type { TurnsService } from "./turns-service.ts";
+
+const NEW_SESSION = "Create a new session.";
+const MCP_SERVERS = "Use the session's endpoint /mcp-servers.";
+/** Fields of a session, or of its creation, that `update` cannot change. Of a clone only the origin counts: its state changes by itself. */
+const FIXED_FIELDS = {
+  agentType: NEW_SESSION,
+  instructions: NEW_SESSION,
+  branchHint: NEW_SESSION,
+  "source/repositoryId": NEW_SESSION,
+  "source/ref": NEW_SESSION,
+  "repository/owner": NEW_SESSION,
+  "repository/name": NEW_SESSION,
+  "repository/ref": NEW_SESSION,
+  archived: "Use the session's endpoint /archive or /unarchive.",
+  members: "Use the session's endpoint /members.",
+  settings: "Use the session's endpoint /settings.",
+  mcpServers: MCP_SERVERS,
+  mcpServerNames: MCP_SERVERS,
+};
 
 export interface SessionsOperationsOptions {
   sessions: SessionsService;
@@ -51,6 +70,7 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
   }
 
   async update({ sessionId: _, body, ...preconditions }: rest.SessionsUpdateInput, call: SessionCall) {
+    rejectFixedFields(body, { members: [], ...toSession(call.session.record) }, FIXED_FIELDS);
     const { name, projectId, metadata, visibility } = body;
     const change = omitUndefined({ name, projectId, metadata, visibility });
     const { session, version } = await this.#options.sessions.update(call, change, preconditions);

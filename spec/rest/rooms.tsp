@@ -56,7 +56,8 @@ model RoomEventDefinition {
 
   /**
    * JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,
-   * `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.
+   * `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long. So does a new schema with a
+   * misspelt constraint, or with unknown keywords and no constraint but `type`.
    */
   @maxJsonBytes(16384)
   schema?: Record<unknown>;

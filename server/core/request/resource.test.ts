@@ -3,7 +3,7 @@ import { Backoff } from "../../../packages/async/backoff.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "./gateway-error.ts";
 import { checkFields, checkServerFields, checkSettingFields } from "./known-fields.ts";
-import { checkPreconditions, found, hasPreconditions, type Preconditions, retryOnConflict } from "./resource.ts";
+import { checkPreconditions, found, hasPreconditions, type Preconditions, rejectFixedFields, retryOnConflict } from "./resource.ts";
 import { outcomeOf } from "./testing/access-checks.ts";
 
 test.each<[Preconditions, number | null, RegExp]>([
@@ -45,4 +45,13 @@ test("settings have no unknown fields, not even those that every object inherits
   expect(() => checkFields({ a: 1, toString: 1 }, { a: true }, "/x")).toThrow('The field "toString" is unknown. Use: a.');
   expect(() => checkFields({ ["x".repeat(61)]: 1 }, { a: true }, "/x")).toThrow(/"x{50,60}[^x]/);
   expect(() => checkServerFields({ command: "a", args: [], env: {}, url: "b", headers: {} }, "/x")).not.toThrow();
+});
+
+test("a patch may repeat a fixed field, but not change it", () => {
+  const current = { members: ["ada"], source: { ref: "main", state: "ready" } };
+  const send = (patch: object) => () => rejectFixedFields(patch, current, { members: "", "source/ref": "", instructions: "" });
+  expect(send({ members: ["ada"], source: { ref: "main", state: "cloning" }, instructions: null, other: 1 })).not.toThrow();
+  for (const patch of [{ members: null }, { source: { ref: "next" } }, { instructions: "Be brief." }]) {
+    expect(send(patch)).toThrow("cannot change");
+  }
 });

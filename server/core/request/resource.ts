@@ -1,7 +1,9 @@
+import { isDeepStrictEqual } from "node:util";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import { isRecord } from "../util/is-record.ts";
 import { etagOf, includesEtag, type Version, withoutStates } from "./etag.ts";
-import { GatewayError } from "./gateway-error.ts";
+import { GatewayError, invalidField } from "./gateway-error.ts";
 
 /** The headers `If-Match` and `If-None-Match` of a write. */
 export interface Preconditions {
@@ -57,6 +59,22 @@ export function checkPreconditions({ ifMatch, ifNoneMatch }: Preconditions, vers
   }
   if (ifNoneMatch !== undefined && isListed(ifNoneMatch)) {
     throw new PreconditionError("PRECONDITION_FAILED", `If-None-Match excludes the current version of the ${noun}. Nothing was changed.`);
+  }
+}
+
+/**
+ * Rejects a patch that tries to change a field which its endpoint cannot change. The current value passes, because clients send back what
+ * they have read.
+ *
+ * @param remedies advice by the path of each such field, such as `source/ref`
+ * @throws GatewayError INVALID_MESSAGE
+ */
+export function rejectFixedFields(patch: object, current: object, remedies: Readonly<Record<string, string>>): void {
+  for (const [path, remedy] of Object.entries(remedies)) {
+    const valueIn = (whole: unknown) => path.split("/").reduce((part, name) => (isRecord(part) ? part[name] : undefined), whole);
+    const given = valueIn(patch);
+    if (given === undefined || isDeepStrictEqual(given, valueIn(current) ?? null)) continue;
+    throw invalidField(`/${path}`, "cannot be changed by this request", `This request cannot change ${path}. ${remedy}`);
   }
 }
 

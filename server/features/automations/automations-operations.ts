@@ -8,7 +8,7 @@ import type { Call } from "../../core/request/call.ts";
 import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { listed, pageNewestFirst } from "../../core/request/paging.ts";
-import { checkPreconditions, created, retryOnConflict, versioned } from "../../core/request/resource.ts";
+import { checkPreconditions, created, rejectFixedFields, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { newToken } from "../../core/security/random-token.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -106,6 +106,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       requireOwn(automation, call.membership);
       requireActing(call.membership);
       checkPreconditions(preconditions, automation.version, "automation");
+      rejectFixedFields(body, automation, { state: "Use the automation's endpoint /pause or /resume." });
       const { name = automation.name, webhookSecret, ...given } = body;
       const definition = merged(automation.definition, { policy: statedPolicy(automation.definition), ...without(given), ...given });
       await checkDefinition(definition, given, tenantId, this.#options);

@@ -72,8 +72,7 @@ test("a tenant moves to another gateway with everything, where its export has th
   await write(file("node_modules/cache.js"), "cached");
   await mkdir(file(".git/refs"), { recursive: true });
   await symlink(join(gateway.dataDir, "encryption-keys"), file("link"));
-  const empty = await socket.createSession("echo");
-  await ada.call("PATCH", `sessions/${empty}`, { archived: true });
+  await socket.createSession("echo");
 
   const first = await ada.export();
   const all = { sessions: "2 done", projects: "1 done", files: "2 done", skills: "1 done", settings: "4 done", roles: "1 done" };

@@ -1,6 +1,8 @@
-import type { ErrorDetail } from "../../../generated/gateway/types.ts";
+import type { ErrorDetail, RoomPatch } from "../../../generated/gateway/types.ts";
 import { ANY_EVENT } from "../../../packages/rooms/src/core/definitions.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { ignoredKeywordProblem } from "../../core/util/ignored-keywords.ts";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { eventsOf, type RoomSettings } from "./room-resource.ts";
 import { EventSchema } from "./schemas/event-schema.ts";
 
@@ -21,6 +23,20 @@ export async function checkSettings(tenantId: string, settings: RoomSettings, be
   }
   const details = settingsProblems(settings, (schema) => problems.get(schema) ?? null);
   if (details.length > 0) throw new GatewayError("INVALID_MESSAGE", "The definition of the room is invalid.", { details });
+}
+
+/**
+ * Rejects new schemas with constraints that would be ignored. Those that are stored, imported or predefined stay usable.
+ *
+ * @throws GatewayError INVALID_MESSAGE
+ */
+export async function checkKeywords({ events }: Pick<RoomPatch, "events">, before?: RoomSettings): Promise<void> {
+  const stored = new Set(before?.events?.map(({ schema }) => JSON.stringify(schema)));
+  for (const [index, { schema }] of (events ?? []).entries()) {
+    await yieldIfBusy();
+    const problem = stored.has(JSON.stringify(schema)) ? null : ignoredKeywordProblem(schema);
+    if (problem !== null) throw invalidField(`/events/${index}/schema`, problem, `The schema ${problem}.`);
+  }
 }
 
 /** Returns the violations of rules that the schema of a room's settings does not express. Pure. */

@@ -6,9 +6,9 @@ import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
+import { checkPreconditions, type Preconditions, rejectFixedFields } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
-import { checkSettings } from "./check-settings.ts";
+import { checkKeywords, checkSettings } from "./check-settings.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
 import { userOf } from "./room-user.ts";
@@ -37,6 +37,7 @@ export class RoomChanges {
   async create({ id, ...settings }: NewRoom, incarnation: string): Promise<RecordedDefinition> {
     const { rooms, tenantId } = this.#tenant;
     if (!isRoomId(id)) throw invalidField("/id", 'must not be "." or ".."');
+    await checkKeywords(settings);
     const record = await this.#checked({ name: settings.name, incarnation }, settings);
     try {
       return definitionOf(await rooms.create(toDefinition(tenantId, id, record, 0), userOf(this.#caller)));
@@ -49,8 +50,10 @@ export class RoomChanges {
   }
 
   async update(id: string, patch: RoomPatch, preconditions: Preconditions): Promise<RecordedDefinition> {
-    const room = await this.#change(id, (current) => {
+    const room = await this.#change(id, async (current) => {
       this.#authorize(current, preconditions);
+      rejectFixedFields(patch, { id }, { id: "Create a new room." });
+      await checkKeywords(patch, current.record);
       const fields = Object.entries({ ...current.record, ...omitUndefined(patch) }).filter(([, value]) => value !== null);
       return this.#checked(current.record, Object.fromEntries(fields) as unknown as RoomSettings);
     });

@@ -194,3 +194,16 @@ test("a stream is in its room until its client leaves, and ends when the room is
   const types = staying.heard.map(({ type }) => type).filter((type) => type !== "room_presence");
   expect(types).toEqual(["room_joined", "room_synced", "room_event", "room_deleted"]);
 });
+
+test("a change of a room that would have no effect is rejected", async () => {
+  const gateway = await start();
+  const send = async (method: string, path: string, body: object) =>
+    (await gateway.request(method, `/api/v1/rooms${path}`, { body, token: OWNER })).json();
+  const [room, events] = [{ id: "plans", name: "Plans" }, [{ name: "message", schema: { text: "string" } }]];
+  const unchecked = { code: "INVALID_MESSAGE", details: [{ path: "/body/events/0/schema" }] };
+  expect(await send("POST", "", { ...room, events })).toMatchObject(unchecked);
+  await send("POST", "", room);
+  expect(await send("PATCH", "/plans", { events })).toMatchObject(unchecked);
+  expect(await send("PATCH", "/plans", { id: "other" })).toMatchObject({ details: [{ path: "/body/id" }] });
+  expect(await send("PATCH", "/plans", room)).toMatchObject(room);
+});

@@ -7,7 +7,7 @@ import { platformEntry, platformEvent } from "../../core/platform/platform-entry
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { listed, pageByKey } from "../../core/request/paging.ts";
-import { checkPreconditions, created, found, versioned } from "../../core/request/resource.ts";
+import { checkPreconditions, created, found, rejectFixedFields, versioned } from "../../core/request/resource.ts";
 import { BY_OPERATOR, type Invitations } from "../../identity/people/invitations/invitations.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import { enabledFlags } from "./flag-rules.ts";
@@ -76,6 +76,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
     const { platform, now } = this.#options;
     return this.#changing(tenantId, async (tenant) => {
       checkPreconditions(preconditions, tenant.version, "tenant");
+      rejectFixedFields(body, tenant, { id: "Create a new tenant.", state: "Use the tenant's endpoint /suspend, /resume or /archive." });
       const { name = tenant.name, note = tenant.note } = body;
       const changed = { ...tenant, name, note, version: tenant.version + 1 };
       const fields = (["name", "note"] as const).filter((field) => changed[field] !== tenant[field]);

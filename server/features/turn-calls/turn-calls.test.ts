@@ -123,6 +123,7 @@ test("instructions are part of the session, and of its fork", async () => {
   const { agents, gateway } = await scripted();
   const instructions = "Be brief.";
   const { id } = await send(gateway, "POST", "sessions", { agentType: "scripted", instructions });
+  expect(await send(gateway, "PATCH", `sessions/${id}`, { instructions: "Other." })).toMatchObject({ code: "INVALID_MESSAGE" });
   const fork = await send(gateway, "POST", `sessions/${id}/fork`, {});
   expect(fork).toMatchObject({ instructions });
   await run(gateway, { sessionId: String(fork["id"]), text: "Go" }, AT_ONCE);
@@ -132,6 +133,7 @@ test("instructions are part of the session, and of its fork", async () => {
 
 test.each<[Partial<TurnRequest>, string, string]>([
   [{ outputSchema: { type: "text" } }, "INVALID_MESSAGE", "The output schema is invalid"],
+  [{ outputSchema: { type: "object", def: { shape: {} } } }, "INVALID_MESSAGE", "convert it to JSON Schema"],
   [{ outputSchema: { $ref: "other.json" } }, "INVALID_MESSAGE", "other.json"],
   [{ outputSchema: { $ref: "#" } }, "INVALID_MESSAGE", "refers to itself"],
   [{ sessionId: UNKNOWN }, "INVALID_MESSAGE", ""],

@@ -33,6 +33,7 @@ export function httpRequest(base: string, route: Route, input: object): HttpRequ
   // The platform sets the content type of a form, which contains the boundary of its parts.
   if (takesFiles) return { url, method, headers: sent, body: formOf(body as RestFiles) };
   if (takesBytes) return { url, method, headers: { ...sent, "content-type": takesBytes }, body: body as Blob };
+  rejectFunctions((body as { readonly outputSchema?: unknown } | null)?.outputSchema);
   return { url, method, headers: { ...sent, "content-type": "application/json" }, body: JSON.stringify(body) };
 }
 
@@ -43,6 +44,14 @@ export function sizeOf({ body }: Pick<HttpRequest, "body">): number {
   let size = 0;
   for (const value of body.values()) size += typeof value === "string" ? value.length : value.size;
   return size;
+}
+
+/** JSON omits functions, so the gateway cannot reject the schemas of libraries that are functions or classes. @throws TypeError */
+function rejectFunctions(outputSchema: unknown): void {
+  JSON.stringify(outputSchema, function (this: Readonly<Record<string, unknown>>, name, value: unknown) {
+    if (typeof this[name] !== "function") return value;
+    throw new TypeError("outputSchema contains a function. Convert it to JSON Schema, for example with z.toJSONSchema.");
+  });
 }
 
 function isGiven(value: unknown): boolean {

@@ -274,6 +274,11 @@ test.each([".", "..", ""])("%j cannot be a segment of a path", async (deviceId) 
   expect(await rejection(rest.me.readDevice({ deviceId }))).toBeInstanceOf(TypeError);
 });
 
+test.each([class {}, { properties: { city: () => "string" } }])("an output schema that JSON would omit is not sent: %#", async (schema) => {
+  const rest = new RestClient({ url: "http://gateway.example", fetch: () => expect.fail("It was sent.") });
+  expect(await rejection(rest.turns.run({ body: { text: "Go", outputSchema: schema as never } }))).toBeInstanceOf(TypeError);
+});
+
 test("what is no URL of a gateway is rejected at once", () => {
   for (const url of ["ws://gateway.example", "ftp://x", "gateway"]) expect(() => new RestClient({ url })).toThrow(TypeError);
 });

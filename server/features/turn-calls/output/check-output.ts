@@ -54,8 +54,6 @@ export function compileSchema(json: string): ValidateFunction {
   const found = $schema === undefined ? DEFAULT_DRAFT : DRAFTS.get(String($schema).replace(/^https?:\/\/|#$/g, ""));
   if (found === undefined) throw new Error("$schema must name draft 2020-12 or draft-07");
   if (schema["$async"]) throw new Error("$async is not supported");
-  // The APIs of model providers take `{ name, schema }`. As a schema, that would accept every answer.
-  if ("schema" in schema && !("type" in schema)) throw new Error('pass the value of its field "schema" instead');
   found.meta.validateSchema(schema, true);
   // A compiler keeps everything that it has compiled, and shares the names in `$id`. Therefore each schema gets its own.
   const compiler = new found.Compiler({ ...OPTIONS, meta: false, validateSchema: false });

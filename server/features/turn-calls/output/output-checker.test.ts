@@ -46,10 +46,6 @@ test.each([
   expect(check({ multipleOf }, message)).toEqual(expected);
 });
 
-test("a schema in the wrapper of a model provider is rejected, because it would accept everything", () => {
-  expect(() => compileSchema(JSON.stringify({ name: "count", strict: true, schema: COUNT }))).toThrow('field "schema"');
-});
-
 test("schemas as Pydantic and Zod write them are enforced", () => {
   const node = {
     type: "object",

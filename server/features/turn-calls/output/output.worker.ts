@@ -1,4 +1,5 @@
 import { serveTasks } from "../../../core/threads/serve-tasks.ts";
+import { ignoredKeywordProblem } from "../../../core/util/ignored-keywords.ts";
 import { checkOutput, compileSchema } from "./check-output.ts";
 import type { OutputCalls, SchemaFailure } from "./output-checker.ts";
 
@@ -13,6 +14,8 @@ function orFailure<Result>(run: () => Result): Result | SchemaFailure {
 serveTasks<OutputCalls>({
   compile: ({ schema }) =>
     orFailure(() => {
+      const failure = ignoredKeywordProblem(JSON.parse(schema));
+      if (failure !== null) return { failure };
       // A first use finds the simplest loops of references.
       compileSchema(schema)({});
       return null;
