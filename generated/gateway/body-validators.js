@@ -14610,16 +14610,43 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.credential !== undefined){
-let data1 = data.credential;
+if(data.location !== undefined){
+let data1 = data.location;
 const _errs4 = errors;
-const _errs5 = errors;
-let valid2 = false;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 4096 && func_0044e423799d(data1) > 4096){
+validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/location",schemaPath:"#/properties/location/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/location",schemaPath:"#/properties/location/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/location",schemaPath:"#/properties/location/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.credential !== undefined){
+let data2 = data.credential;
 const _errs6 = errors;
 const _errs7 = errors;
-if(errors === _errs7){
-if(typeof data1 === "string"){
-if(!pattern_de4d23c11cb6.test(data1)){
+let valid2 = false;
+const _errs8 = errors;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data2 === "string"){
+if(!pattern_de4d23c11cb6.test(data2)){
 const err0 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""};
 if(vErrors === null){
 vErrors = [err0];
@@ -14630,7 +14657,7 @@ vErrors.push(err0);
 errors++;
 }
 else {
-if(data1.length > 100 && func_0044e423799d(data1) > 100){
+if(data2.length > 100 && func_0044e423799d(data2) > 100){
 const err1 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
 if(vErrors === null){
 vErrors = [err1];
@@ -14641,7 +14668,7 @@ vErrors.push(err1);
 errors++;
 }
 else {
-if(data1.length < 1){
+if(data2.length < 1){
 const err2 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err2];
@@ -14665,11 +14692,11 @@ vErrors.push(err3);
 errors++;
 }
 }
-var _valid0 = _errs6 === errors;
+var _valid0 = _errs8 === errors;
 valid2 = valid2 || _valid0;
 if(!valid2){
-const _errs9 = errors;
-if(data1 !== null){
+const _errs11 = errors;
+if(data2 !== null){
 const err4 = {instancePath:instancePath+"/credential",schemaPath:"#/properties/credential/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err4];
@@ -14679,7 +14706,7 @@ vErrors.push(err4);
 }
 errors++;
 }
-var _valid0 = _errs9 === errors;
+var _valid0 = _errs11 === errors;
 valid2 = valid2 || _valid0;
 }
 if(!valid2){
@@ -14695,32 +14722,32 @@ validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs5;
+errors = _errs7;
 if(vErrors !== null){
-if(_errs5){
-vErrors.length = _errs5;
+if(_errs7){
+vErrors.length = _errs7;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.setupCommand !== undefined){
-let data2 = data.setupCommand;
-const _errs11 = errors;
-const _errs12 = errors;
-let valid4 = false;
+let data3 = data.setupCommand;
 const _errs13 = errors;
 const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data2 === "string"){
-if(data2.length > 4000 && func_0044e423799d(data2) > 4000){
+let valid4 = false;
+const _errs15 = errors;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data3 === "string"){
+if(data3.length > 4000 && func_0044e423799d(data3) > 4000){
 const err6 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err6];
@@ -14731,7 +14758,7 @@ vErrors.push(err6);
 errors++;
 }
 else {
-if(data2.length < 1){
+if(data3.length < 1){
 const err7 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err7];
@@ -14754,11 +14781,11 @@ vErrors.push(err8);
 errors++;
 }
 }
-var _valid1 = _errs13 === errors;
+var _valid1 = _errs15 === errors;
 valid4 = valid4 || _valid1;
 if(!valid4){
-const _errs16 = errors;
-if(data2 !== null){
+const _errs18 = errors;
+if(data3 !== null){
 const err9 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err9];
@@ -14768,7 +14795,7 @@ vErrors.push(err9);
 }
 errors++;
 }
-var _valid1 = _errs16 === errors;
+var _valid1 = _errs18 === errors;
 valid4 = valid4 || _valid1;
 }
 if(!valid4){
@@ -14784,44 +14811,44 @@ validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs12;
+errors = _errs14;
 if(vErrors !== null){
-if(_errs12){
-vErrors.length = _errs12;
+if(_errs14){
+vErrors.length = _errs14;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.copyFiles !== undefined){
-const _errs18 = errors;
+const _errs20 = errors;
 if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
 vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs20 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testCommand !== undefined){
-let data4 = data.testCommand;
-const _errs19 = errors;
-const _errs20 = errors;
-let valid6 = false;
+let data5 = data.testCommand;
 const _errs21 = errors;
 const _errs22 = errors;
-if(errors === _errs22){
-if(typeof data4 === "string"){
-if(data4.length > 4000 && func_0044e423799d(data4) > 4000){
+let valid6 = false;
+const _errs23 = errors;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data5 === "string"){
+if(data5.length > 4000 && func_0044e423799d(data5) > 4000){
 const err11 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err11];
@@ -14832,7 +14859,7 @@ vErrors.push(err11);
 errors++;
 }
 else {
-if(data4.length < 1){
+if(data5.length < 1){
 const err12 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err12];
@@ -14855,11 +14882,11 @@ vErrors.push(err13);
 errors++;
 }
 }
-var _valid2 = _errs21 === errors;
+var _valid2 = _errs23 === errors;
 valid6 = valid6 || _valid2;
 if(!valid6){
-const _errs24 = errors;
-if(data4 !== null){
+const _errs26 = errors;
+if(data5 !== null){
 const err14 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err14];
@@ -14869,7 +14896,7 @@ vErrors.push(err14);
 }
 errors++;
 }
-var _valid2 = _errs24 === errors;
+var _valid2 = _errs26 === errors;
 valid6 = valid6 || _valid2;
 }
 if(!valid6){
@@ -14885,42 +14912,42 @@ validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs20;
+errors = _errs22;
 if(vErrors !== null){
-if(_errs20){
-vErrors.length = _errs20;
+if(_errs22){
+vErrors.length = _errs22;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs19 === errors;
+var valid0 = _errs21 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testPaths !== undefined){
-const _errs26 = errors;
+const _errs28 = errors;
 if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
 vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testTimeLimitMs !== undefined){
-let data6 = data.testTimeLimitMs;
-const _errs27 = errors;
-const _errs28 = errors;
-let valid8 = false;
+let data7 = data.testTimeLimitMs;
 const _errs29 = errors;
 const _errs30 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
+let valid8 = false;
+const _errs31 = errors;
+const _errs32 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
 const err16 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err16];
@@ -14930,9 +14957,9 @@ vErrors.push(err16);
 }
 errors++;
 }
-if(errors === _errs30){
-if((typeof data6 == "number") && (isFinite(data6))){
-if(data6 > 3600000 || isNaN(data6)){
+if(errors === _errs32){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 > 3600000 || isNaN(data7)){
 const err17 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
 if(vErrors === null){
 vErrors = [err17];
@@ -14943,7 +14970,7 @@ vErrors.push(err17);
 errors++;
 }
 else {
-if(data6 < 1000 || isNaN(data6)){
+if(data7 < 1000 || isNaN(data7)){
 const err18 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
 if(vErrors === null){
 vErrors = [err18];
@@ -14956,11 +14983,11 @@ errors++;
 }
 }
 }
-var _valid3 = _errs29 === errors;
+var _valid3 = _errs31 === errors;
 valid8 = valid8 || _valid3;
 if(!valid8){
-const _errs32 = errors;
-if(data6 !== null){
+const _errs34 = errors;
+if(data7 !== null){
 const err19 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err19];
@@ -14970,7 +14997,7 @@ vErrors.push(err19);
 }
 errors++;
 }
-var _valid3 = _errs32 === errors;
+var _valid3 = _errs34 === errors;
 valid8 = valid8 || _valid3;
 }
 if(!valid8){
@@ -14986,20 +15013,21 @@ validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs28;
+errors = _errs30;
 if(vErrors !== null){
-if(_errs28){
-vErrors.length = _errs28;
+if(_errs30){
+vErrors.length = _errs30;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

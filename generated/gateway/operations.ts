@@ -3397,7 +3397,10 @@ export interface RepositoriesOperations<Call> {
   /** Returns a repository. */
   readonly read: (input: RepositoriesReadInput, call: Call) => Promise<RepositoriesReadResult>;
 
-  /** Updates a repository. Omitted fields stay unchanged. */
+  /**
+   * Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
+   * `INVALID_MESSAGE` for another `kind`.
+   */
   readonly update: (input: RepositoriesUpdateInput, call: Call) => Promise<RepositoriesUpdateResult>;
 
   /**

@@ -125,6 +125,14 @@ model RepositoryPatch {
   /** New display name. */
   name?: RepositoryTitle;
 
+  /**
+   * New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
+   * deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
+   */
+  @minLength(1)
+  @maxLength(4096)
+  location?: string;
+
   /** New credential. The caller also needs `credential:manage`. */
   credential?: CredentialName | null;
 
@@ -207,13 +215,16 @@ interface Repositories {
   @raises(ErrorCode.NOT_FOUND)
   read(@path repositoryId: RepositoryId): Versioned<Repository> | NotModified | Problem;
 
-  /** Updates a repository. Omitted fields stay unchanged. */
+  /**
+   * Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
+   * `INVALID_MESSAGE` for another `kind`.
+   */
   @patch(#{ implicitOptionality: false })
   @route("/{repositoryId}")
   @permission(Permission.integrationManage)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
   )
   update(@path repositoryId: RepositoryId, ...VersionedRequest, @body body: RepositoryPatch): Versioned<Repository> | Problem;
 

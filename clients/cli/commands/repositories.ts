@@ -29,6 +29,10 @@ const SETTINGS = {
   "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
   "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
 } as const;
+const CHANGES = {
+  ...SETTINGS,
+  location: { type: "string", value: "LOCATION", about: "new folder or URL, which existing sessions use too" },
+} as const;
 
 export const COMMANDS = [
   command({
@@ -99,11 +103,16 @@ export const COMMANDS = [
     details: "An empty value removes a credential, a command, patterns or the time limit.",
     example: 'diminuendo repositories update . --setup "npm ci"',
     arguments: [REPOSITORY],
-    options: { ...SETTINGS, ...COMMON },
-    async run({ args: [given], options: { name, credential, setup, copy, test, "test-path": testPaths, "test-time-limit": limit }, rest }) {
+    options: { ...CHANGES, ...COMMON },
+    async run({
+      args: [given],
+      options: { location, name, credential, setup, copy, test, "test-path": testPaths, "test-time-limit": limit },
+      rest,
+    }) {
       const repositoryId = await findRepository(rest, given);
       const patterns = copy.filter((pattern) => pattern !== "");
       const body = {
+        ...(location !== undefined && { location: location === "" || REMOTE.test(location) ? location : resolve(location) }),
         ...(name !== undefined && { name }),
         ...(credential !== undefined && { credential: credential || null }),
         ...(setup !== undefined && { setupCommand: setup || null }),
@@ -112,7 +121,7 @@ export const COMMANDS = [
         ...(testPaths.length > 0 && { testPaths: testPaths.filter((pattern) => pattern !== "") }),
         ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
       };
-      if (Object.keys(body).length === 0) throw new UsageError(`Give at least one of --${Object.keys(SETTINGS).join(", --")}.`);
+      if (Object.keys(body).length === 0) throw new UsageError(`Give at least one of --${Object.keys(CHANGES).join(", --")}.`);
       return details((await rest.repositories.update({ repositoryId, body })).body);
     },
   }),

@@ -2,7 +2,7 @@ import type { NewRepository } from "../../../generated/gateway/types.ts";
 import type { RepositorySettings } from "./origins/repository-store.ts";
 
 /** Settings for preparing and testing the clones of a repository. */
-type CloneSettings = Omit<RepositorySettings, "name" | "credential">;
+type CloneSettings = Omit<RepositorySettings, "name" | "location" | "credential">;
 
 /** Returns the settings of a request or an archive as they are stored. Pure. */
 export function storedCloneSettings(given: Partial<CloneSettings>): CloneSettings {

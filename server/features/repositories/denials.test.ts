@@ -18,6 +18,24 @@ test.each(["create", "update"] as const)("choosing the server that receives a cr
   expect(await outcomeOf(() => send(memberWithout("credential:manage"), {}))).toBe("passed");
 });
 
+test("moving a repository needs credential:manage if it keeps its credential", async () => {
+  const stored = { kind: "git", location: "https://old.example/shop", credential: "TOKEN", version: 1 };
+  const operations = new RepositoriesOperations(
+    stub({
+      registration: { locationOf: async (_tenantId: string, { location }: typeof stored) => location },
+      store: { read: async () => stored, all: async () => [], update: pass },
+      hasCredential: async () => true,
+    }),
+  );
+  const send = (membership: Member, body: object) => operations.update(stub({ body }), stub({ membership }));
+  for (const location of ["https://new.example/shop", "https://old.example/secrets"]) {
+    await expectNeeds(["credential:manage"], (member) => send(member, { location }));
+  }
+  for (const body of [{ location: stored.location }, { location: "https://new.example/shop", credential: null }]) {
+    expect(await outcomeOf(() => send(memberWithout("credential:manage"), body))).toBe("passed");
+  }
+});
+
 test("an automation proposes work only for a member, and none of a private session", async () => {
   const run = (name: "commit" | "propose", visibility: string, memberOf: () => Promise<Member | null>) => {
     const define = (_name: string, operation: (...call: unknown[]) => unknown) => (work: unknown) =>

@@ -8,7 +8,7 @@ import type { Call } from "../../core/request/call.ts";
 import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { listed, pageByKey, pageNewestFirst } from "../../core/request/paging.ts";
-import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../core/request/resource.ts";
+import { checkPreconditions, created, found, rejectFixedFields, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { isoTime } from "../../core/util/iso-time.ts";
 import { PathSearch } from "../../files/workspace/path-search.ts";
 import { reportingGitErrors } from "../../sessions/changes/comparisons.ts";
@@ -68,8 +68,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     const answer = created(`repositories/${repository.id}`, versionOf(repository, status), toView(repository, status));
     await retryOnConflict(async () => {
       const others = await store.all(tenantId);
-      const same = others.find((other) => (kind === "folder" ? other.location === location : isSameRepository(other, location)));
-      if (same !== undefined) throw new GatewayError("CONFLICT", `This location is registered already, as the repository ${same.id}.`);
+      expectUnregistered(repository, others);
       if (others.length >= LIMITS.repositories) {
         throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.repositories} repositories already. Delete one first.`);
       }
@@ -84,17 +83,27 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   update({ repositoryId, body, ...preconditions }: rest.RepositoriesUpdateInput, call: Call) {
-    const { store, origins } = this.#options;
+    const { store, registration, origins, mirrors } = this.#options;
     const { tenantId } = call.membership;
     return retryOnConflict(async () => {
       const old = await this.#find(repositoryId, call);
       checkPreconditions(preconditions, old.version, "repository");
-      await this.#check(old.kind, body, call);
-      const { name = old.name, credential = old.credential } = body;
-      const settings = { name, credential, ...storedCloneSettings({ ...old, ...body }) };
-      await store.update(tenantId, old, settings, call.origin);
+      rejectFixedFields(body, old, { kind: "Remove the repository, and register it again." });
+      const { name = old.name, location: given = old.location, credential = old.credential } = body;
+      const location = given === old.location ? given : await registration.locationOf(tenantId, { kind: old.kind, location: given });
+      const isMoved = location !== old.location;
+      // A credential that the repository keeps counts as named, because the new location receives it.
+      await this.#check(old.kind, isMoved ? { ...body, credential } : body, call);
+      const settings = { name, location, credential, ...storedCloneSettings({ ...old, ...body }) };
       const repository = { ...old, ...settings, version: old.version + 1 };
-      if (body.credential !== undefined && old.kind !== "folder") this.#mirrorInBackground(origins.of(tenantId, repository));
+      if (isMoved) expectUnregistered(repository, await store.all(tenantId));
+      await store.update(tenantId, old, settings, call.origin);
+      const origin = origins.of(tenantId, repository);
+      if (isMoved) {
+        // The mirror stays, because sessions borrow its objects. Waiting lets the answer have the state of the new location.
+        const stopped = mirrors.stop((other) => other.id === old.id && other.location !== location);
+        await waitAtMost(Promise.allSettled([stopped, mirrors.refresh(origin)]), WAIT_MS);
+      } else if (body.credential !== undefined && old.kind !== "folder") this.#mirrorInBackground(origin);
       return this.#respondWith(repository, call);
     });
   }
@@ -130,7 +139,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       throw invalidField("/includeUncommitted", "requires a folder, and no ref");
     }
     if (origin.kind !== "folder") await this.#expectMirror(origin);
-    const key = JSON.stringify([origin.mirror, ref, includeUncommitted]);
+    const key = JSON.stringify([origin.mirror, origin.location, ref, includeUncommitted]);
     const list = () => reportingGitErrors(() => (includeUncommitted ? workingPaths(origin) : committedPaths(origin, ref)));
     return { status: 200, body: await this.#paths.find(key, query, list) } as const;
   }
@@ -201,6 +210,13 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
 }
 
 function ignore(): void {}
+
+/** @throws GatewayError CONFLICT if another repository has the same location */
+function expectUnregistered({ id, kind, location }: RepositoryFields, registered: readonly RepositoryFields[]): void {
+  const isSame = (other: RepositoryFields) => (kind === "folder" ? other.location === location : isSameRepository(other, location));
+  const same = registered.find((other) => other.id !== id && isSame(other));
+  if (same !== undefined) throw new GatewayError("CONFLICT", `This location is registered already, as the repository ${same.id}.`);
+}
 
 /** The ETag includes the state, which changes by itself. */
 function versionOf({ version }: RepositoryFields, status: MirrorStatus): string {

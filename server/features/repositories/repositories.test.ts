@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdir, readdir, realpath, rename, rm, symlink, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { commitFiles, createRepository, GitServer, git, registerRepository } from "../../test/fixtures/git-repository.ts";
+import { commitFiles, createRepository, GitServer, git, registerRepository, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -35,9 +35,14 @@ test("a folder is mirrored and read without a change to it, and none of its prog
 
   await rename(folder, `${folder}-moved`);
   expect(await call("GET", `repositories/${id}`)).toMatchObject({ state: "failed", message: expect.stringContaining("does not exist") });
+  expect(await call("PATCH", `repositories/${id}`, { kind: "folder", location: folder, name: "Shop" })).toMatchObject({ name: "Shop" });
   await rename(`${folder}-moved`, folder);
   await git(folder, "branch", "-m", "größe");
   expect(await call("GET", `repositories/${id}`)).toMatchObject({ state: "ready", defaultBranch: "größe" });
+
+  await rename(folder, `${folder}-moved`);
+  const moved = await call("PATCH", `repositories/${id}`, { location: `${folder}-moved/` });
+  expect(moved).toMatchObject({ name: "Shop", location: `${folder}-moved`, state: "ready" });
 });
 
 test("unusual folders work, or are rejected with the cause", async () => {
@@ -86,6 +91,7 @@ test("a tenant uses only folders below its roots, wherever links lead, and never
 
   const { id } = await acme("POST", "repositories", { kind: "folder", location: own });
   await acme("GET", `repositories/${id}/branches`);
+  expect(await acme("PATCH", `repositories/${id}`, { location: foreign })).toMatchObject({ code: "FORBIDDEN" });
   await rm(own, { recursive: true });
   await symlink(foreign, own);
   expect(await acme("GET", `repositories/${id}/branches`)).toMatchObject({ code: "FORBIDDEN" });
@@ -113,6 +119,33 @@ test("a private repository fails with the cause until it has a credential", asyn
   await call("PUT", "credentials/TOKEN", { value: "s3cr3t-of-the-server" });
   await call("PATCH", `repositories/${id}`, { credential: "TOKEN" });
   expect(await call("GET", `repositories/${id}/branches`)).toMatchObject({ items: [{ name: "main" }] });
+});
+
+test("a repository moves with the checks of registering, and takes its mirror and its sessions along", async () => {
+  const gateway = await useGateway({ catalogue: shellAgents() });
+  const call = callerOf(gateway);
+  const [before, after] = [await GitServer.start(), await GitServer.start({ password: "token" })];
+  const [former, location, taken] = [await before.add("acme/shop"), await after.add("web/store"), `${before.url}/acme/other`];
+  await git(after.pathOf("web/store"), "branch", "-m", "trunk");
+  await call("PUT", "credentials/TOKEN", { value: "token" });
+  const { id } = await registerRepository(gateway, { kind: "git", location: former, credential: "TOKEN" });
+  await registerRepository(gateway, { kind: "git", location: taken });
+  const session = await call("POST", "sessions", { agentType: "shell", source: { repositoryId: id } });
+  const run = async (text: string) => (await call("POST", "turns", { sessionId: session["id"], text }))["text"];
+  await run("true");
+
+  const change = (body: object) => call("PATCH", `repositories/${id}`, body);
+  expect(await change({ location: `${taken}.git` })).toMatchObject({ code: "CONFLICT" });
+  for (const body of [{ location: location.replace("//", "//ada:secret@") }, { location: "/srv/shop" }, { kind: "gitea", location }]) {
+    expect(await change(body)).toMatchObject({ code: "INVALID_MESSAGE" });
+  }
+  expect(after.arrived).toEqual([]);
+  expect(await change({ location })).toMatchObject({ location, credential: "TOKEN", defaultBranch: "trunk" });
+  before.arrived.length = 0;
+  expect(await run("git ls-remote origin")).toContain("refs/heads/trunk");
+  for (const action of ["archive", "unarchive"]) await call("POST", `sessions/${session["id"]}/${action}`);
+  expect(await run("git ls-remote origin && git log --format=%s")).toMatch(/refs\/heads\/trunk\nFirst commit/);
+  expect(before.arrived.filter(({ path }) => path.includes("shop"))).toEqual([]);
 });
 
 test("files are found in the branch, or among the working files, that a new session would get", async () => {

@@ -24,7 +24,7 @@ interface RegistrationDialogProps {
 
 const VERBATIM = { autoComplete: "off", autoCapitalize: "none", spellcheck: false } as const;
 
-/** Registers a folder or a URL as a repository, or changes what its new clones get. */
+/** Registers a folder or a URL as a repository, or changes its location and what its new clones get. */
 export function RegistrationDialog({ repository, onDone, onClose }: RegistrationDialogProps): JSX.Element {
   const [kind, setKind] = useState<string>(repository?.kind ?? "folder");
   const [credential, setCredential] = useState(repository?.credential ?? "");
@@ -52,7 +52,9 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
         // Naming a credential takes a further permission, even if it is the same one.
         const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
         const provisions = { setupCommand: setupCommand || null, copyFiles, testCommand, testPaths, testTimeLimitMs };
-        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...access, ...provisions } });
+        // Sending an unchanged location would undo a move by somebody else.
+        const place = location === repository.location ? {} : { location: location.trim() };
+        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...place, ...access, ...provisions } });
       },
       { ...text.fields, location: isFolder ? text.fields.folder : text.fields.url },
     );
@@ -67,10 +69,13 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
     >
       <Form action={repository === undefined ? text.add : text.save} onSubmit={submit}>
         {repository !== undefined ? (
-          <div class="repository">
-            <p>{repository.location}</p>
-            <p class="soft">{text.locationIsFixed}</p>
-          </div>
+          <Field
+            label={isFolder ? text.folder : text.url}
+            hint={text.moveHint}
+            name="location"
+            defaultValue={repository.location}
+            {...VERBATIM}
+          />
         ) : (
           <>
             <Choice label={text.kind} value={kind} choices={Object.entries(text.kinds)} onChange={setKind} />

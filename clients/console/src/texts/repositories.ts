@@ -36,7 +36,7 @@ export const repositoriesText = {
 
   // Dialog
   kind: "Location",
-  locationIsFixed: "To use another location, add it as a new repository.",
+  moveHint: "Change it if the repository has moved. Existing sessions use the new location too.",
   fields: {
     folder: "The folder",
     url: "The URL",

@@ -3198,7 +3198,8 @@ export class RepositoriesRest {
   }
 
   /**
-   * Updates a repository. Omitted fields stay unchanged.
+   * Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
+   * `INVALID_MESSAGE` for another `kind`.
    *
    * Requires `integration:manage`. `PATCH /api/v1/repositories/{repositoryId}`.
    */

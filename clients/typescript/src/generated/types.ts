@@ -5600,6 +5600,11 @@ export interface RepositoryPage {
 export interface RepositoryPatch {
   /** New display name. */
   name?: RepositoryTitle;
+  /**
+   * New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
+   * deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
+   */
+  location?: string;
   /** New credential. The caller also needs `credential:manage`. */
   credential?: CredentialName | null;
   /** New command for new clones. */
@@ -5883,7 +5888,8 @@ export interface RoomEventDefinition {
   description?: RoomDescription;
   /**
    * JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,
-   * `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.
+   * `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long. So does a new schema with a
+   * misspelt constraint, or with unknown keywords and no constraint but `type`.
    */
   schema?: Record<string, unknown>;
   /** Storage of these events. */
@@ -7924,7 +7930,8 @@ export interface TurnRequest {
   /**
    * JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.
    * `$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with
-   * `INVALID_MESSAGE`.
+   * `INVALID_MESSAGE`. So does one with a misspelt constraint, or with unknown keywords and no constraint but `type`, such as an object of
+   * Zod. Keywords that begin with `x-` are annotations.
    */
   outputSchema?: Record<string, unknown>;
   /** Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`. */

@@ -79,10 +79,14 @@ export function basicAuthorization(kind: Origin["kind"], token: string): string 
  *
  * @param proxyUrl URL of the proxy with a key
  * @param location URL of a repository, or of a server for all of its repositories
+ * @param formerLocations further URLs that lead to the repository
  */
-export function gitEnvironment(proxyUrl: string, location: string): Record<string, string> {
-  const { origin, hostname, pathname } = new URL(withoutEnding(location));
-  const aliases = [`${origin}/`, `git@${hostname}:`, `ssh://git@${hostname}/`].map((start) => start + pathname.slice(1));
+export function gitEnvironment(proxyUrl: string, location: string, formerLocations: readonly string[] = []): Record<string, string> {
+  const { pathname } = new URL(withoutEnding(location));
+  const aliases = [location, ...formerLocations].flatMap((each) => {
+    const url = new URL(withoutEnding(each));
+    return [`${url.origin}/`, `git@${url.hostname}:`, `ssh://git@${url.hostname}/`].map((start) => start + url.pathname.slice(1));
+  });
   const settings = [
     ...aliases.map((alias) => [`url.${proxyUrl}${pathname}.insteadOf`, alias]),
     // Git matches prefixes, and takes the longest one: `acme/site-docs` is not `acme/site`.

@@ -28,6 +28,12 @@ export async function headOf(mirror: string): Promise<string | null> {
   return /^ref: refs\/heads\/(.+)/.exec((await readIfExists(join(mirror, "HEAD"))) ?? "")?.[1] ?? null;
 }
 
+/** Returns the URLs from which a mirror was fetched, oldest first. The clones of sessions have one of them as their remote. */
+export async function urlsOf(mirror: string): Promise<string[]> {
+  const config = (await readIfExists(join(mirror, "config"))) ?? "";
+  return [...config.matchAll(/^\turl = "?(https?:[^"\n]+)/gm)].map(([, url = ""]) => url);
+}
+
 /** Returns the branches of a mirror. */
 export async function branchesOf(mirror: string): Promise<{ name: string; commit: string }[]> {
   const refs = refsIn(await Git.outside(mirror).text(["for-each-ref", "--format=%(objectname) %(refname)", BRANCHES]));
@@ -71,6 +77,10 @@ export async function updateMirror(work: MirrorWork): Promise<void> {
   const { origin, remote } = work;
   const { mirror } = origin;
   const git = Git.outside(mirror, remote.environment);
+  if (origin.kind !== "folder" && !(await urlsOf(mirror)).includes(remote.url)) {
+    await removeLeftovers(mirror);
+    await git.text(["config", "--add", "remote.origin.url", remote.url]);
+  }
   const [listing, known] = await Promise.all([
     limitedDownload(work, null, (signal) => git.run(["ls-remote", "--symref", "--", remote.url], { signal })),
     git.text(["for-each-ref", "--format=%(objectname) %(refname)"]),

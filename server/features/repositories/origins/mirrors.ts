@@ -52,7 +52,7 @@ const CREATIONS_AT_ONCE = 4;
 /** Creates and updates the mirrors of origins. A mirror never loses an object, because sessions borrow them. */
 export class Mirrors {
   readonly #options: MirrorsOptions;
-  /** By path. */
+  /** By `entryKey`. */
   readonly #entries = new Map<string, Entry>();
   /** By tenant, so that a slow server delays nobody else. */
   readonly #creations = new Map<string, BulkheadPolicy>();
@@ -89,7 +89,7 @@ export class Mirrors {
   /** Returns the state of a mirror. `message` of one that is ready says why it could not be refreshed. */
   async status(origin: Origin): Promise<MirrorStatus> {
     const defaultBranch = await headOf(origin.mirror);
-    const { failure = null, pending = null, progress = 0 } = this.#entries.get(origin.mirror) ?? {};
+    const { failure = null, pending = null, progress = 0 } = this.#entries.get(entryKey(origin)) ?? {};
     if (defaultBranch !== null) return { state: "ready", defaultBranch, ...(failure !== null && { message: failure }) };
     return failure === null || pending !== null ? { state: "mirroring", progress } : { state: "failed", message: failure };
   }
@@ -99,7 +99,7 @@ export class Mirrors {
     const entries = [...this.#entries.values()].filter(({ origin }) => isSelected(origin));
     for (const { origin, stop } of entries) {
       stop.abort();
-      this.#entries.delete(origin.mirror);
+      this.#entries.delete(entryKey(origin));
     }
     await Promise.allSettled(entries.map(({ task }) => task.settled()));
   }
@@ -111,7 +111,7 @@ export class Mirrors {
   }
 
   #entryOf(origin: Origin): Entry {
-    const entry: Entry = this.#entries.get(origin.mirror) ?? {
+    const entry: Entry = this.#entries.get(entryKey(origin)) ?? {
       origin,
       task: new CoalescedTask(() => this.#update(entry)),
       stop: new AbortController(),
@@ -123,7 +123,7 @@ export class Mirrors {
     };
     if (this.#isClosed) entry.stop.abort();
     entry.origin = origin;
-    this.#entries.set(origin.mirror, entry);
+    this.#entries.set(entryKey(origin), entry);
     return entry;
   }
 
@@ -185,6 +185,11 @@ export class Mirrors {
     this.#creations.set(tenantId, creations);
     return creations;
   }
+}
+
+/** The key includes the location, so that no gateway takes the state of a former location for that of a repository that has moved. */
+function entryKey({ mirror, location }: Origin): string {
+  return `${mirror}\0${location}`;
 }
 
 /** Returns the key of a mirror in `MirrorsOptions.queue`. Gateways may mount the shared folder at different paths. */

@@ -10,6 +10,8 @@ export interface Origin {
   readonly kind: NewRepository["kind"];
   /** Real path of the folder, or URL of the repository without credentials. */
   readonly location: string;
+  /** URLs that a registered repository had before it moved. Only the origin of a session has them. */
+  readonly formerLocations?: readonly string[];
   /** Absolute path of its mirror, which may not exist yet. The mirror has the origin's `refs/heads` and `refs/tags`, and its HEAD. */
   readonly mirror: string;
   /** Name of the tenant's credential for the server; null if there is none. */

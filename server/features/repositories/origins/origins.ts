@@ -11,6 +11,7 @@ import type { RejectedGitRequest } from "../../integrations/github/github-login.
 import type { FolderAccess } from "../folders/folder-access.ts";
 import { checkRepositoryFolder } from "./folder-check.ts";
 import { cloneUrl, gitHostOf, repositoryAt } from "./git-address.ts";
+import { urlsOf } from "./mirror-git.ts";
 import type { Origin } from "./origin.ts";
 import type { RepositoryFields, RepositoryStore } from "./repository-store.ts";
 
@@ -22,6 +23,9 @@ export interface OriginsOptions {
   /** Returns the value of a tenant's credential; null if it does not exist. */
   readonly credential: (tenantId: string, name: string) => Promise<string | null>;
 }
+
+/** Maximum number of former URLs of a repository that its sessions can use. Each adds to the environment of their programs. */
+const MAX_FORMER_LOCATIONS = 20;
 
 /** Finds the origins of repositories and sessions. Checks each time that a folder may still be used, so do not keep the results. */
 export class Origins {
@@ -44,7 +48,7 @@ export class Origins {
   async ofSession(tenantId: string, record: Pick<SessionRecord, "source" | "repository">): Promise<Origin | null> {
     const { layout, github } = this.#options;
     const { source, repository } = record;
-    if (source !== null) return this.#stillRegistered(tenantId, source.repositoryId);
+    if (source !== null) return withFormerLocations(await this.#stillRegistered(tenantId, source.repositoryId));
     const base = baseOf(layout, tenantId, record);
     if (repository === null || base === null) return null;
     const location = cloneUrl(gitHostOf(await github.apiUrl(tenantId)), repository);
@@ -122,4 +126,9 @@ export class Origins {
     if (repository === null) throw new GatewayError("INVALID_STATE", "The repository of the session has been removed from the gateway.");
     return this.checked(this.of(tenantId, repository));
   }
+}
+
+async function withFormerLocations(origin: Origin): Promise<Origin> {
+  const former = (await urlsOf(origin.mirror)).filter((url) => url !== origin.location);
+  return former.length === 0 ? origin : { ...origin, formerLocations: former.slice(-MAX_FORMER_LOCATIONS) };
 }

@@ -61,8 +61,10 @@ export class Remotes {
     const rights =
       restrictions?.git === "read" ? { readOnlyReason: READ_ONLY } : { push: pushGuard(this.#options, origin.tenantId, session) };
     const url = origin.kind === "folder" ? `${FOLDER_SERVER}/${origin.id}.git` : origin.location;
+    const { kind, formerLocations = [] } = origin;
     const serve = async (git: GitRequest) => {
-      if (!isSameRepository({ kind: origin.kind, location: url }, new URL(url).origin + git.repository)) {
+      // Programs that started before the repository moved ask for its former path.
+      if (![url, ...formerLocations].some((location) => isSameRepository({ kind, location }, new URL(location).origin + git.repository))) {
         throw new Rejection(403, `This session has access to ${origin.name} only.`);
       }
       const current = await origins.current(origin);
@@ -78,7 +80,7 @@ export class Remotes {
         throw error;
       });
     const access = await proxy.open(sessionId, { isValid: () => this.serves(origin.tenantId, sessionId), answer });
-    return { url, environment: gitEnvironment(access.url, url), secrets: [access.key], gitProxy: access.listener };
+    return { url, environment: gitEnvironment(access.url, url, formerLocations), secrets: [access.key], gitProxy: access.listener };
   }
 
   /**

@@ -8,6 +8,7 @@ import type { Origin } from "./origin.ts";
 /** Fields of a repository that people can change. */
 export interface RepositorySettings {
   readonly name: string;
+  readonly location: Origin["location"];
   readonly credential: string | null;
   readonly setupCommand: string | null;
   readonly copyFiles: readonly string[] | null;
@@ -17,7 +18,7 @@ export interface RepositorySettings {
   readonly testTimeLimitMs: number | null;
 }
 
-export interface RepositoryFields extends RepositorySettings, Pick<Origin, "kind" | "location"> {
+export interface RepositoryFields extends RepositorySettings, Pick<Origin, "kind"> {
   readonly id: string;
   readonly createdBy: string;
   /** Unix milliseconds. */
@@ -32,6 +33,7 @@ export interface StoredRepository extends RepositoryFields {
 
 const SETTINGS: Columns<RepositorySettings> = {
   name: "name",
+  location: "location",
   credential: "credential",
   setupCommand: "setup_command",
   copyFiles: json("copy_files"),
@@ -44,7 +46,6 @@ const FIELDS: Columns<RepositoryFields> = {
   ...SETTINGS,
   id: "id",
   kind: "kind",
-  location: "location",
   createdBy: "created_by",
   createdAt: "created_at",
   version: "version",
@@ -84,12 +85,13 @@ export class RepositoryStore {
     await this.#change(tenantId, statement, requester, entryOf("repository.created", null, repository), then);
   }
 
-  /** @throws StorageError `condition` if the repository has changed since it was read */
+  /** @throws StorageError `condition` if the repository has changed since it was read, or if another one has the location */
   async update(tenantId: string, repository: RepositoryFields, settings: RepositorySettings, requester: Requester): Promise<void> {
     const { assignments, values } = toSql(SETTINGS, settings);
     const statement = {
-      sql: `UPDATE repositories SET ${assignments}, version = version + 1 WHERE id = ? AND version = ?`,
-      params: [...values, repository.id, repository.version],
+      sql: `UPDATE repositories SET ${assignments}, version = version + 1 WHERE id = ? AND version = ?
+        AND NOT EXISTS (SELECT 1 FROM repositories AS other WHERE other.location = ? AND other.id <> ?)`,
+      params: [...values, repository.id, repository.version, settings.location, repository.id],
     };
     await this.#change(tenantId, statement, requester, entryOf("repository.changed", repository, { ...repository, ...settings }));
   }

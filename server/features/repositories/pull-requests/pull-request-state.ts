@@ -25,9 +25,13 @@ export async function withChecks(
  * Reads the current state of a pull request.
  *
  * @param outdated a commit that has just been replaced. Hosts report it for some seconds after a push
+ * @throws GatewayError NOT_FOUND if the repository has moved, and the number is that of another pull request there
  */
 export async function readAgain(host: CodeHost, known: SessionPullRequest, outdated?: string): Promise<SessionPullRequest> {
   const found = await host.read(known.number);
+  if (found.url !== known.url && found.head !== known.head) {
+    throw new GatewayError("NOT_FOUND", "The pull request is at a former location of the repository. Open a new one.");
+  }
   const isCurrent = found.commit !== null && OBJECT_ID.test(found.commit) && (found.commit !== outdated || found.state !== "open");
   return withChecks(host, found, isCurrent ? found.commit : known.commit, known);
 }

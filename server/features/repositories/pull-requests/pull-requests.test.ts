@@ -238,6 +238,13 @@ test.each([
   expect((await readAgain(stub(host), KNOWN, outdated)).commit).toBe(commit);
 });
 
+test("after a repository has moved, the same number counts only for the same branch", async () => {
+  const url = "https://new.example/pull/1";
+  const read = (head: string) => readAgain(stub({ read: async () => hosted({ url, head }), checks: async () => [] }), KNOWN);
+  expect(await read(KNOWN.head)).toMatchObject({ url });
+  await expect(read("of-a-stranger")).rejects.toMatchObject({ code: "NOT_FOUND" });
+});
+
 test("a watch refreshes a session only for a change, ends with the pull request, and backs off after a failure", async () => {
   const now = 1e10;
   /** Returns the time until the next read, and the number of refreshes. */

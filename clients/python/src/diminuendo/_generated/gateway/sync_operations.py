@@ -1582,7 +1582,8 @@ class SyncTurnsOperations:
         - attachments: Files sent with the text.
         - output_schema: JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.
           `$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with
-          `INVALID_MESSAGE`.
+          `INVALID_MESSAGE`. So does one with a misspelt constraint, or with unknown keywords and no constraint but `type`, such as an object of
+          Zod. Keywords that begin with `x-` are annotations.
         - max_corrections: Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`.
         - permissions: Policy for the agent's permission requests.
           - `reject`: rejects each request.
@@ -2850,6 +2851,7 @@ class SyncRepositoriesOperations:
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         name: Optional[RepositoryTitle] = None,
+        location: Optional[str] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
         copy_files: Optional[CopyFiles] = None,
@@ -2857,7 +2859,8 @@ class SyncRepositoriesOperations:
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
     ) -> Versioned[Repository]:
-        """Updates a repository. Omitted fields stay unchanged.
+        """Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
+        `INVALID_MESSAGE` for another `kind`.
 
         `PATCH /api/v1/repositories/{repositoryId}`. Requires `integration:manage`.
 
@@ -2866,6 +2869,8 @@ class SyncRepositoriesOperations:
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - name: New display name.
+        - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
+          deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
         - credential: New credential. The caller also needs `credential:manage`.
         - setup_command: New command for new clones.
         - copy_files: New list of ignored files for new clones. It may be empty.
@@ -2890,6 +2895,7 @@ class SyncRepositoriesOperations:
                 {},
                 {
                     "name": name,
+                    "location": location,
                     "copyFiles": copy_files,
                     "testPaths": test_paths,
                 },

@@ -6256,7 +6256,8 @@ class RoomEventDefinition(TypedDict):
     description: NotRequired[RoomDescription]
     schema: NotRequired[dict[str, Any]]
     """JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,
-    `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.
+    `patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long. So does a new schema with a
+    misspelt constraint, or with unknown keywords and no constraint but `type`.
     """
     history: NotRequired[RoomHistory]
     """Storage of these events."""
@@ -7034,6 +7035,10 @@ class RepositoryPatch(TypedDict):
 
     name: NotRequired[RepositoryTitle]
     """New display name."""
+    location: NotRequired[str]
+    """New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
+    deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
+    """
     credential: NotRequired[Optional[CredentialName]]
     """New credential. The caller also needs `credential:manage`."""
     setupCommand: NotRequired[Optional[SetupCommand]]
@@ -8314,7 +8319,8 @@ class TurnRequest(TypedDict):
     outputSchema: NotRequired[dict[str, Any]]
     """JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.
     `$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with
-    `INVALID_MESSAGE`.
+    `INVALID_MESSAGE`. So does one with a misspelt constraint, or with unknown keywords and no constraint but `type`, such as an object of
+    Zod. Keywords that begin with `x-` are annotations.
     """
     maxCorrections: NotRequired[int]
     """Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`."""
