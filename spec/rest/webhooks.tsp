@@ -98,7 +98,7 @@ enum WebhookDeliveryState {
   /** All attempts have failed. */
   failed,
 
-  /** The webhook was disabled, or somebody cancelled the job, before the delivery succeeded. */
+  /** The webhook was disabled, somebody cancelled the job, or the entry's session became private, before the delivery succeeded. */
   cancelled,
 }
 
@@ -271,7 +271,7 @@ interface Webhooks {
 
   /**
    * Sends a delivery again at once, whatever its state is, and returns the result. If a pending delivery fails, the gateway tries again as
-   * planned.
+   * planned. Fails with `NOT_FOUND` while the entry's session is private.
    */
   @summary("Sends a delivery again")
   @post

@@ -2,6 +2,7 @@ import { addJob, cancelJob, runJobsNow } from "../../core/jobs/add-job.ts";
 import { MAX_ATTEMPTS, retryDelay } from "../../core/jobs/backoff.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
@@ -21,7 +22,7 @@ import { signatureHeaders } from "./signature.ts";
 import { disableWebhook, markWorking, type StoredWebhook, storeHealth, type WebhookStore } from "./webhook-store.ts";
 
 export interface DeliveriesOptions {
-  readonly storage: Pick<Storage, "transact">;
+  readonly storage: Pick<Storage, "query" | "transact">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   readonly webhooks: WebhookStore;
@@ -96,13 +97,14 @@ export class Deliveries {
   }
 
   async #run(input: DeliveryInput, context: JobContext, isProbe = false): Promise<readonly Statement[]> {
-    const { webhooks, deliveries, now } = this.#options;
+    const { storage, webhooks, deliveries, now } = this.#options;
     const { webhookId, deliveryId } = input;
     const { tenantId, signal } = context;
     signal.throwIfAborted();
     const [webhook, delivery] = await Promise.all([webhooks.read(tenantId, webhookId), deliveries.read(tenantId, webhookId, deliveryId)]);
     if (webhook === null || delivery === null || delivery.state === "succeeded") return [];
-    if (!webhook.isEnabled) return [storeOutcome(deliveryId, { state: "cancelled" })];
+    const isWanted = webhook.isEnabled && (await deliverable(storage, tenantId, [delivery.entry])).length > 0;
+    if (!isWanted) return [storeOutcome(deliveryId, { state: "cancelled" })];
     if (webhook.cooldownUntil !== null && webhook.cooldownUntil > now())
       throw new LaterError(webhook.cooldownUntil, "The endpoint is in a cooldown after failures.");
     // After a rest, one request shows whether the endpoint works again.
@@ -135,6 +137,16 @@ export class Deliveries {
     ]);
     return health.disabled === null ? nextAttemptAt : null;
   }
+}
+
+/** Returns the entries that webhooks may receive now. Of private sessions, they only learn that an administrator has opened one. */
+export async function deliverable<Entry extends DeliveredEntry>(
+  storage: Pick<Storage, "query">,
+  tenantId: string,
+  entries: readonly Entry[],
+): Promise<Entry[]> {
+  const open = new Set(await withoutPrivate(storage, tenantId, entries));
+  return entries.filter((entry) => open.has(entry) || entry.type === "session.opened");
 }
 
 /** Returns the statements that add the job of a delivery. */

@@ -13,7 +13,7 @@ import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { isoTime } from "../../core/util/iso-time.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
-import { afterSuccess, cancelAll, type Deliveries, sendNow, withoutJob } from "./deliveries.ts";
+import { afterSuccess, cancelAll, type Deliveries, deliverable, sendNow, withoutJob } from "./deliveries.ts";
 import { addDeliveryOfNewest, type DeliveryStore, type StoredDelivery, storeAttempt } from "./delivery-store.ts";
 import { newSecret } from "./signature.ts";
 import type { NewWebhookRow, StoredWebhook, WebhookSettings, WebhookStore } from "./webhook-store.ts";
@@ -123,6 +123,9 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
   async #send(webhook: StoredWebhook, delivery: StoredDelivery, call: Call) {
     const { storage, sender } = this.#options;
     const { tenantId } = call.membership;
+    if ((await deliverable(storage, tenantId, [delivery.entry])).length === 0) {
+      throw new GatewayError("NOT_FOUND", "The entry is about a session that has become private.");
+    }
     // The result is stored even if the client does not wait for it.
     const answer = await sender.send(tenantId, webhook, delivery.entry, new AbortController().signal);
     if (answer === null) throw new GatewayError("NOT_FOUND", "The journal does not have the entry anymore.");

@@ -2,13 +2,12 @@ import { randomUUID } from "node:crypto";
 import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
 import { subscriberLookup } from "../../core/jobs/routine-entries.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
-import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { deliverLater } from "./deliveries.ts";
+import { deliverable, deliverLater } from "./deliveries.ts";
 import { addDelivery } from "./delivery-store.ts";
 import type { StoredWebhook, WebhookStore } from "./webhook-store.ts";
 
-/** Adds a delivery for each new entry and each webhook that receives it. Of private sessions, webhooks only learn that an administrator has opened one. */
+/** Adds a delivery for each new entry and each webhook that receives it. */
 export function webhooksReader(storage: Pick<Storage, "query">, webhooks: WebhookStore, now: () => number): ReaderDefinition {
   const enabledOf = subscriberLookup((tenantId) => webhooks.enabled(tenantId));
   return {
@@ -16,17 +15,14 @@ export function webhooksReader(storage: Pick<Storage, "query">, webhooks: Webhoo
     async read(tenantId, entries) {
       const enabled = await enabledOf(tenantId, entries);
       if (enabled.length === 0) return [];
-      const open = new Set(await withoutPrivate(storage, tenantId, entries));
-      return entries
-        .filter((entry) => open.has(entry) || entry.type === "session.opened")
-        .flatMap((entry) =>
-          enabled
-            .filter((webhook) => receives(webhook, entry))
-            .flatMap((webhook) => {
-              const id = randomUUID();
-              return [...addDelivery(webhook.id, id, entry, now()), ...deliverLater(webhook, id, entry.subject)];
-            }),
-        );
+      return (await deliverable(storage, tenantId, entries)).flatMap((entry) =>
+        enabled
+          .filter((webhook) => receives(webhook, entry))
+          .flatMap((webhook) => {
+            const id = randomUUID();
+            return [...addDelivery(webhook.id, id, entry, now()), ...deliverLater(webhook, id, entry.subject)];
+          }),
+      );
     },
   };
 }

@@ -178,3 +178,21 @@ test("a webhook that could never work is rejected, and its secret is shown once"
   expect(audit).not.toContain("/agents");
   expect(audit).not.toContain(secret);
 });
+
+test("entries about a session that has become private are not sent any longer", async () => {
+  const gateway = await start();
+  const endpoint = await Endpoint.start();
+  const held = Promise.withResolvers<void>();
+  endpoint.answer = (response, request) => void held.promise.then(() => accept(response, request));
+  const { id } = await create(gateway, endpoint.url);
+  const path = `/api/v1/sessions/${await createSession(gateway)}`;
+  await call(gateway, "PATCH", path, { name: "renamed" });
+  await expect.poll(async () => [endpoint.received.length, (await deliveriesOf(gateway, id)).length]).toEqual([1, 2]);
+  await call(gateway, "PATCH", path, { visibility: "private" });
+  held.resolve();
+  await expect.poll(() => deliveriesOf(gateway, id)).toMatchObject([{ state: "cancelled" }, { state: "succeeded" }]);
+  const again = `${WEBHOOKS}/${id}/deliveries/${(await deliveriesOf(gateway, id))[0]?.id}/redeliver`;
+  expect([(await call(gateway, "POST", again)).status, endpoint.received.length]).toEqual([404, 1]);
+  await call(gateway, "PATCH", path, { visibility: "tenant" });
+  expect((await call(gateway, "POST", again)).body).toMatchObject({ state: "succeeded" });
+});
