@@ -77,7 +77,10 @@ model RecordedRun {
   /** Steps of a workflow. Absent for other automations, in lists, and in the responses to `run` and `cancel`. */
   steps?: RecordedStep[];
 
-  /** Last message of the agent; for a workflow, in the last step. It ends with `…` if it was shortened. Absent if there is no answer. */
+  /**
+   * Last message of the agent; for a workflow, in the last step. It ends with `…` if it was shortened. Absent if there is no answer, or if
+   * the caller cannot see a session of the run.
+   */
   @maxLength(500)
   answer?: string;
 

@@ -105,7 +105,7 @@ model RecordedStep {
   /** Turn of the agent. Absent before it was accepted. */
   turnId?: TurnId;
 
-  /** Question to the person who decides. Absent before the step has started. */
+  /** Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run. */
   question?: string;
 
   /** Comment of the person who has decided. Absent if there is none. */

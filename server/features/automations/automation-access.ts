@@ -1,7 +1,11 @@
+import type { RecordedRun } from "../../../generated/gateway/types.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Membership } from "../../core/request/membership.ts";
+import type { Membership, Person } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
+import { withoutPrivate } from "../../core/storage/session-visibility.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { sessionMadePrivate } from "../../sessions/session-not-found.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import type { RunStore } from "./run-store.ts";
@@ -32,4 +36,31 @@ export function requireOwn({ createdBy }: StoredAutomation, { userId }: Membersh
 /** Checks that a caller may stop an automation. @throws GatewayError FORBIDDEN */
 export function requireControl({ createdBy }: StoredAutomation, membership: Membership): void {
   if (createdBy !== membership.userId) requirePermission(membership, "automation:manage", "The automation belongs to another user. ");
+}
+
+const SESSIONS_OF_RUNS = `
+  SELECT id AS "runId", 'sessions/' || session_id AS subject FROM automation_runs
+    WHERE id IN (SELECT value FROM json_each(?)) AND session_id IS NOT NULL
+  UNION ALL SELECT run_id, 'sessions/' || session_id FROM automation_steps
+    WHERE run_id IN (SELECT value FROM json_each(?)) AND session_id IS NOT NULL`;
+
+/** Returns a function that gives each of some runs as a person sees it: without texts from its sessions if one is hidden from them. */
+export async function runsSeenBy(
+  storage: Pick<Storage, "query">,
+  { tenantId, userId }: Person,
+  runs: readonly Pick<StoredRun, "id">[],
+): Promise<(run: RecordedRun) => RecordedRun> {
+  const ids = JSON.stringify(runs.map(({ id }) => id));
+  const all = await storage.query<{ runId: string; subject: string }>({ kind: "registry", tenantId }, SESSIONS_OF_RUNS, [ids, ids]);
+  const seen = new Set(await withoutPrivate(storage, tenantId, all, userId));
+  const hidden = new Set(all.filter((session) => !seen.has(session)).map(({ runId }) => runId));
+  return (run) => (hidden.has(run.id) ? withoutTexts(run) : run);
+}
+
+/** Questions can quote the answers of earlier steps, and errors the output of an agent. */
+function withoutTexts({ answer: _answer, steps, ...run }: RecordedRun): RecordedRun {
+  const { message } = sessionMadePrivate();
+  const errorOf = ({ error }: Pick<RecordedRun, "error">) => error && { error: { ...error, message } };
+  const shown = steps?.map(({ question: _question, ...step }) => ({ ...step, ...errorOf(step) }));
+  return { ...run, ...errorOf(run), ...(shown && { steps: shown }) };
 }

@@ -6,7 +6,7 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { retryOnConflict } from "../../core/request/resource.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { findAutomation, findRun, requireActing, requireControl, requireOwn } from "./automation-access.ts";
+import { findAutomation, findRun, requireActing, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import { toRun } from "./present-automation.ts";
 import { obstacleToRepeat, queueIsFull, repeatRun, repetitionOf } from "./repeats/repeat-run.ts";
@@ -15,7 +15,7 @@ import { asAdded, endRun, OPEN_RUNS, RUN_JOB, type RunStore, runsAhead } from ".
 import type { StepStore } from "./steps/step-store.ts";
 
 export interface AutomationRunsOperationsOptions {
-  readonly storage: Pick<Storage, "transact">;
+  readonly storage: Pick<Storage, "query" | "transact">;
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read" | "open">;
   readonly steps: Pick<StepStore, "list">;
@@ -32,10 +32,11 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
   }
 
   async read({ runId }: rest.AutomationRunsReadInput, call: Call) {
-    const { runs, steps } = this.#options;
+    const { storage, runs, steps } = this.#options;
     const { tenantId } = call.membership;
     const run = await findRun(runs, tenantId, runId);
-    return { status: 200, body: toRun(run, await steps.list(tenantId, run.id)) } as const;
+    const view = toRun(run, await steps.list(tenantId, run.id));
+    return { status: 200, body: (await runsSeenBy(storage, call.membership, [run]))(view) } as const;
   }
 
   async cancel({ runId }: rest.AutomationRunsCancelInput, call: Call) {

@@ -2,7 +2,14 @@ import { isDeepStrictEqual } from "node:util";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { Automation, AutomationPatch, AutomationTrigger, OverlapPolicy, PlannedRuns } from "../../../generated/gateway/types.ts";
+import type {
+  Automation,
+  AutomationPatch,
+  AutomationTrigger,
+  OverlapPolicy,
+  PlannedRuns,
+  RecordedRun,
+} from "../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import type { Call } from "../../core/request/call.ts";
 import { hashVersion } from "../../core/request/etag.ts";
@@ -13,8 +20,8 @@ import { newToken } from "../../core/security/random-token.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
-import type { Definition, StoredAutomation, StoredRun } from "./automation.ts";
-import { findAutomation, requireActing, requireControl, requireOwn } from "./automation-access.ts";
+import type { Definition, StoredAutomation } from "./automation.ts";
+import { findAutomation, requireActing, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import {
   type AutomationChange,
   type AutomationStore,
@@ -35,7 +42,7 @@ import { checkTriggers } from "./trigger-check.ts";
 import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
 
 export interface AutomationsOperationsOptions extends DefinitionChecks, HostChecks {
-  readonly storage: Pick<Storage, "transact">;
+  readonly storage: Pick<Storage, "query" | "transact">;
   readonly automations: AutomationStore;
   readonly runs: RunStore;
   readonly webhooks: SealedWebhooks;
@@ -50,13 +57,10 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
   }
 
   async list(request: rest.AutomationsListInput, call: Call) {
-    const { automations, runs } = this.#options;
+    const { automations } = this.#options;
     const { tenantId } = call.membership;
     const page = await pageNewestFirst(request, (before, limit) => automations.list(tenantId, before, limit));
-    const latest = await runs.latest(
-      tenantId,
-      page.items.map(({ id }) => id),
-    );
+    const latest = await this.#lastRuns(page.items, call);
     return listed(page, (automation) => this.#view(automation, latest.get(automation.id) ?? null, call));
   }
 
@@ -199,8 +203,10 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
 
   async runs({ automationId, ...page }: rest.AutomationsRunsInput, call: Call) {
     await this.#find(automationId, call);
-    const { tenantId } = call.membership;
-    return listed(await pageNewestFirst(page, (before, limit) => this.#options.runs.list(tenantId, automationId, before, limit)), toRun);
+    const { storage, runs } = this.#options;
+    const found = await pageNewestFirst(page, (before, limit) => runs.list(call.membership.tenantId, automationId, before, limit));
+    const seen = await runsSeenBy(storage, call.membership, found.items);
+    return listed(found, (run) => seen(toRun(run)));
   }
 
   async #setState(automation: StoredAutomation, state: "active" | "paused", call: Call) {
@@ -219,10 +225,19 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
   }
 
   async #versioned(automation: StoredAutomation, call: Call) {
-    const latest = await this.#options.runs.latest(call.membership.tenantId, [automation.id]);
+    const latest = await this.#lastRuns([automation], call);
     const body = await this.#view(automation, latest.get(automation.id) ?? null, call);
     // Runs change the body, but not the version.
     return versioned(`${automation.version}.${hashVersion(body)}`, body);
+  }
+
+  /** Returns the last runs as the caller sees them, by the IDs of their automations. */
+  async #lastRuns(automations: readonly StoredAutomation[], { membership }: Call): Promise<Map<string, RecordedRun>> {
+    const { storage, runs } = this.#options;
+    const ids = automations.map(({ id }) => id);
+    const latest = await runs.latest(membership.tenantId, ids);
+    const seen = await runsSeenBy(storage, membership, [...latest.values()]);
+    return new Map([...latest].map(([id, run]) => [id, seen(toRun(run))]));
   }
 
   /** Returns the answer with a new automation, as it is once it waits for its first planned time. */
@@ -232,7 +247,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     return created(`automations/${automation.id}`, `1.${hashVersion(body)}`, body);
   }
 
-  async #view(automation: StoredAutomation, lastRun: StoredRun | null, call: Call): Promise<Automation> {
+  async #view(automation: StoredAutomation, lastRun: RecordedRun | null, call: Call): Promise<Automation> {
     return toAutomation(automation, lastRun, await this.#webhookUrl(automation, call));
   }
 

@@ -12,7 +12,7 @@ import type { StoredStep } from "./steps/stored-step.ts";
  *
  * @param webhookUrl null if there is none, or if the client must not know it
  */
-export function toAutomation(automation: StoredAutomation, lastRun: StoredRun | null, webhookUrl: string | null): Automation {
+export function toAutomation(automation: StoredAutomation, lastRun: RecordedRun | null, webhookUrl: string | null): Automation {
   const { id, name, definition, state, problem, nextAt, createdBy, createdAt, updatedAt } = automation;
   const { steps, ...rest } = definition;
   return {
@@ -27,7 +27,7 @@ export function toAutomation(automation: StoredAutomation, lastRun: StoredRun | 
     ...(problem === null ? {} : { problem }),
     ...(webhookUrl === null ? {} : { webhookUrl }),
     ...(nextAt === null ? {} : { nextRunAt: isoTime(nextAt) }),
-    ...(lastRun === null ? {} : { lastRun: toRun(lastRun) }),
+    ...(lastRun === null ? {} : { lastRun }),
     createdBy,
     createdAt: isoTime(createdAt),
     updatedAt: isoTime(updatedAt),

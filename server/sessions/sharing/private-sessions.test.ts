@@ -276,6 +276,21 @@ test("an auditor learns no setting, key or MCP server of a private session befor
   for (const word of ["payroll", "payslip", "payday"]) expect(await read("audit")).toContain(word);
 });
 
+test("the answer of an ended run has the readers of its session", async () => {
+  const { as } = await setUp("private");
+  const triggers = [{ type: "event", types: ["job.dead"] }];
+  const { id } = (await as("ada", "POST", "automations", { name: "Review", agentType: "echo", prompt: SECRET, triggers })).body;
+  const run = `automation-runs/${(await as("ada", "POST", `automations/${id}/run`)).body.id}`;
+  const paths = [run, "automations", `automations/${id}`, `automations/${id}/runs`];
+  const shown = () => Promise.all(paths.map(async (one) => (await as("ben", "GET", one)).text.includes('"answer"')));
+  await expect.poll(shown).not.toContain(false);
+  const path = `sessions/${(await as("ada", "GET", run)).body.sessionId}`;
+  await as("ada", "PATCH", path, { visibility: "private" });
+  expect(await shown()).not.toContain(true);
+  await as("ada", "PUT", `${path}/members/ben`);
+  expect(await shown()).not.toContain(false);
+});
+
 test("a run does not show the answer from a session that has become private meanwhile", async () => {
   const { agents, as } = await setUp("private");
   const triggers = [{ type: "event", types: ["job.dead"] }];

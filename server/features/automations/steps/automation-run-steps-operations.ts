@@ -5,7 +5,7 @@ import type { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { findAutomation, findRun } from "../automation-access.ts";
+import { findAutomation, findRun, runsSeenBy } from "../automation-access.ts";
 import type { AutomationStore } from "../automation-store.ts";
 import { toRun } from "../present-automation.ts";
 import { withdrawQuestions } from "../run-notices.ts";
@@ -14,7 +14,7 @@ import type { Decisions } from "./decisions.ts";
 import { decideStep, type StepStore } from "./step-store.ts";
 
 export interface AutomationRunStepsOperationsOptions {
-  readonly storage: Pick<Storage, "transact">;
+  readonly storage: Pick<Storage, "query" | "transact">;
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read">;
   readonly steps: Pick<StepStore, "list">;
@@ -44,7 +44,8 @@ export class AutomationRunStepsOperations implements rest.AutomationRunStepsOper
     const change = { status: approved ? "succeeded" : "rejected", comment, decidedBy: userId, endedAt: time } as const;
     const after = stored.map((step) => (step === decided ? { ...step, ...change } : step));
     const status = after.some((step) => step.status === "waiting") ? "waiting" : "running";
-    const answer = { status: 200, body: toRun({ ...run, status }, after) } as const;
+    const seen = await runsSeenBy(storage, call.membership, [run]);
+    const answer = { status: 200, body: seen(toRun({ ...run, status }, after)) } as const;
     const entry = {
       type: "automation_run.decided",
       subject: `automations/${run.automationId}`,
