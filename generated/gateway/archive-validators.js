@@ -3316,10 +3316,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.archived !== undefined){
+if(data.excludesCreator !== undefined){
 const _errs24 = errors;
-if(typeof data.archived !== "boolean"){
-validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/archived",schemaPath:"#/properties/archived/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(typeof data.excludesCreator !== "boolean"){
+validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/excludesCreator",schemaPath:"#/properties/excludesCreator/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -3328,12 +3328,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.cwd !== undefined){
-let data10 = data.cwd;
+if(data.archived !== undefined){
 const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data10 === "string"){
-if(data10.length > 4096 && func_0044e423799d(data10) > 4096){
+if(typeof data.archived !== "boolean"){
+validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/archived",schemaPath:"#/properties/archived/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.cwd !== undefined){
+let data11 = data.cwd;
+const _errs28 = errors;
+if(errors === _errs28){
+if(typeof data11 === "string"){
+if(data11.length > 4096 && func_0044e423799d(data11) > 4096){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -3343,40 +3355,16 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/cwd",schema
 return false;
 }
 }
-var valid0 = _errs26 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.repository !== undefined){
-const _errs28 = errors;
-if(!(validate_type_SessionRepository(data.repository, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
-vErrors = vErrors === null ? validate_type_SessionRepository.errors : vErrors.concat(validate_type_SessionRepository.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.source !== undefined){
-const _errs29 = errors;
-if(!(validate_type_SessionSource(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
-vErrors = vErrors === null ? validate_type_SessionSource.errors : vErrors.concat(validate_type_SessionSource.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs29 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.checkpoints !== undefined){
+if(data.repository !== undefined){
 const _errs30 = errors;
-if(!(validate_type_ArchivedCheckpoints(data.checkpoints, {instancePath:instancePath+"/checkpoints",parentData:data,parentDataProperty:"checkpoints",rootData}))){
-vErrors = vErrors === null ? validate_type_ArchivedCheckpoints.errors : vErrors.concat(validate_type_ArchivedCheckpoints.errors);
+if(!(validate_type_SessionRepository(data.repository, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
+vErrors = vErrors === null ? validate_type_SessionRepository.errors : vErrors.concat(validate_type_SessionRepository.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs30 === errors;
@@ -3385,48 +3373,72 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.links !== undefined){
-let data14 = data.links;
+if(data.source !== undefined){
 const _errs31 = errors;
-if(errors === _errs31){
-if(Array.isArray(data14)){
-var valid7 = true;
-const len0 = data14.length;
-for(let i0=0; i0<len0; i0++){
-let data15 = data14[i0];
+if(!(validate_type_SessionSource(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
+vErrors = vErrors === null ? validate_type_SessionSource.errors : vErrors.concat(validate_type_SessionSource.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.checkpoints !== undefined){
+const _errs32 = errors;
+if(!(validate_type_ArchivedCheckpoints(data.checkpoints, {instancePath:instancePath+"/checkpoints",parentData:data,parentDataProperty:"checkpoints",rootData}))){
+vErrors = vErrors === null ? validate_type_ArchivedCheckpoints.errors : vErrors.concat(validate_type_ArchivedCheckpoints.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.links !== undefined){
+let data15 = data.links;
 const _errs33 = errors;
-const _errs34 = errors;
-if(errors === _errs34){
-if(data15 && typeof data15 == "object" && !Array.isArray(data15)){
+if(errors === _errs33){
+if(Array.isArray(data15)){
+var valid7 = true;
+const len0 = data15.length;
+for(let i0=0; i0<len0; i0++){
+let data16 = data15[i0];
+const _errs35 = errors;
+const _errs36 = errors;
+if(errors === _errs36){
+if(data16 && typeof data16 == "object" && !Array.isArray(data16)){
 let missing1;
-if(((data15.path === undefined) && (missing1 = "path")) || ((data15.target === undefined) && (missing1 = "target"))){
+if(((data16.path === undefined) && (missing1 = "path")) || ((data16.target === undefined) && (missing1 = "target"))){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i0,schemaPath:"spec://protocol/#/$defs/ArchivedLink/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
-if(data15.path !== undefined){
-const _errs36 = errors;
-if(typeof data15.path !== "string"){
+if(data16.path !== undefined){
+const _errs38 = errors;
+if(typeof data16.path !== "string"){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i0+"/path",schemaPath:"spec://protocol/#/$defs/ArchivedLink/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid9 = _errs36 === errors;
+var valid9 = _errs38 === errors;
 }
 else {
 var valid9 = true;
 }
 if(valid9){
-if(data15.target !== undefined){
-let data17 = data15.target;
-const _errs38 = errors;
-if(errors === _errs38){
-if(typeof data17 === "string"){
-if(data17.length > 4095 && func_0044e423799d(data17) > 4095){
+if(data16.target !== undefined){
+let data18 = data16.target;
+const _errs40 = errors;
+if(errors === _errs40){
+if(typeof data18 === "string"){
+if(data18.length > 4095 && func_0044e423799d(data18) > 4095){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i0+"/target",schemaPath:"spec://protocol/#/$defs/ArchivedLink/properties/target/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4095 characters"}];
 return false;
 }
 else {
-if(data17.length < 1){
+if(data18.length < 1){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i0+"/target",schemaPath:"spec://protocol/#/$defs/ArchivedLink/properties/target/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -3437,7 +3449,7 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i
 return false;
 }
 }
-var valid9 = _errs38 === errors;
+var valid9 = _errs40 === errors;
 }
 else {
 var valid9 = true;
@@ -3450,7 +3462,7 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i
 return false;
 }
 }
-var valid7 = _errs33 === errors;
+var valid7 = _errs35 === errors;
 if(!valid7){
 break;
 }
@@ -3461,24 +3473,24 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/links",sche
 return false;
 }
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs33 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdBy !== undefined){
-let data18 = data.createdBy;
-const _errs40 = errors;
-const _errs41 = errors;
-if(errors === _errs41){
-if(typeof data18 === "string"){
-if(data18.length > 255 && func_0044e423799d(data18) > 255){
+let data19 = data.createdBy;
+const _errs42 = errors;
+const _errs43 = errors;
+if(errors === _errs43){
+if(typeof data19 === "string"){
+if(data19.length > 255 && func_0044e423799d(data19) > 255){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data18.length < 1){
+if(data19.length < 1){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -3489,19 +3501,19 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/createdBy",
 return false;
 }
 }
-var valid0 = _errs40 === errors;
+var valid0 = _errs42 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data19 = data.createdAt;
-const _errs43 = errors;
-const _errs44 = errors;
-if(errors === _errs44){
-if(typeof data19 === "string"){
-if(!pattern_f1b6aacfe57f.test(data19)){
+let data20 = data.createdAt;
+const _errs45 = errors;
+const _errs46 = errors;
+if(errors === _errs46){
+if(typeof data20 === "string"){
+if(!pattern_f1b6aacfe57f.test(data20)){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -3511,19 +3523,19 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/createdAt",
 return false;
 }
 }
-var valid0 = _errs43 === errors;
+var valid0 = _errs45 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.updatedAt !== undefined){
-let data20 = data.updatedAt;
-const _errs46 = errors;
-const _errs47 = errors;
-if(errors === _errs47){
-if(typeof data20 === "string"){
-if(!pattern_f1b6aacfe57f.test(data20)){
+let data21 = data.updatedAt;
+const _errs48 = errors;
+const _errs49 = errors;
+if(errors === _errs49){
+if(typeof data21 === "string"){
+if(!pattern_f1b6aacfe57f.test(data21)){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -3533,26 +3545,26 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/updatedAt",
 return false;
 }
 }
-var valid0 = _errs46 === errors;
+var valid0 = _errs48 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.emptyFolders !== undefined){
-let data21 = data.emptyFolders;
-const _errs49 = errors;
-if(errors === _errs49){
-if(Array.isArray(data21)){
-var valid13 = true;
-const len1 = data21.length;
-for(let i1=0; i1<len1; i1++){
+let data22 = data.emptyFolders;
 const _errs51 = errors;
-if(typeof data21[i1] !== "string"){
+if(errors === _errs51){
+if(Array.isArray(data22)){
+var valid13 = true;
+const len1 = data22.length;
+for(let i1=0; i1<len1; i1++){
+const _errs53 = errors;
+if(typeof data22[i1] !== "string"){
 validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/emptyFolders/" + i1,schemaPath:"#/properties/emptyFolders/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid13 = _errs51 === errors;
+var valid13 = _errs53 === errors;
 if(!valid13){
 break;
 }
@@ -3563,26 +3575,26 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/emptyFolder
 return false;
 }
 }
-var valid0 = _errs49 === errors;
+var valid0 = _errs51 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.baseline !== undefined){
-let data23 = data.baseline;
-const _errs53 = errors;
-if(errors === _errs53){
-if(Array.isArray(data23)){
-var valid14 = true;
-const len2 = data23.length;
-for(let i2=0; i2<len2; i2++){
+let data24 = data.baseline;
 const _errs55 = errors;
-if(!(validate_type_ArchivedBaselineFile(data23[i2], {instancePath:instancePath+"/baseline/" + i2,parentData:data23,parentDataProperty:i2,rootData}))){
+if(errors === _errs55){
+if(Array.isArray(data24)){
+var valid14 = true;
+const len2 = data24.length;
+for(let i2=0; i2<len2; i2++){
+const _errs57 = errors;
+if(!(validate_type_ArchivedBaselineFile(data24[i2], {instancePath:instancePath+"/baseline/" + i2,parentData:data24,parentDataProperty:i2,rootData}))){
 vErrors = vErrors === null ? validate_type_ArchivedBaselineFile.errors : vErrors.concat(validate_type_ArchivedBaselineFile.errors);
 errors = vErrors.length;
 }
-var valid14 = _errs55 === errors;
+var valid14 = _errs57 === errors;
 if(!valid14){
 break;
 }
@@ -3593,10 +3605,11 @@ validate_type_ArchivedSession.errors = [{instancePath:instancePath+"/baseline",s
 return false;
 }
 }
-var valid0 = _errs53 === errors;
+var valid0 = _errs55 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -22075,10 +22088,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.archived !== undefined){
+if(data.excludesCreator !== undefined){
 const _errs24 = errors;
-if(typeof data.archived !== "boolean"){
-validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/archived",schemaPath:"#/properties/archived/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(typeof data.excludesCreator !== "boolean"){
+validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/excludesCreator",schemaPath:"#/properties/excludesCreator/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -22087,12 +22100,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.cwd !== undefined){
-let data10 = data.cwd;
+if(data.archived !== undefined){
 const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data10 === "string"){
-if(data10.length > 4096 && func_0044e423799d(data10) > 4096){
+if(typeof data.archived !== "boolean"){
+validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/archived",schemaPath:"#/properties/archived/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.cwd !== undefined){
+let data11 = data.cwd;
+const _errs28 = errors;
+if(errors === _errs28){
+if(typeof data11 === "string"){
+if(data11.length > 4096 && func_0044e423799d(data11) > 4096){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
@@ -22102,40 +22127,16 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/cwd",schem
 return false;
 }
 }
-var valid0 = _errs26 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.repository !== undefined){
-const _errs28 = errors;
-if(!(validate_type_SessionRepository(data.repository, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
-vErrors = vErrors === null ? validate_type_SessionRepository.errors : vErrors.concat(validate_type_SessionRepository.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.source !== undefined){
-const _errs29 = errors;
-if(!(validate_type_SessionSource(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
-vErrors = vErrors === null ? validate_type_SessionSource.errors : vErrors.concat(validate_type_SessionSource.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs29 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.checkpoints !== undefined){
+if(data.repository !== undefined){
 const _errs30 = errors;
-if(!(validate_type_ArchivedCheckpoints(data.checkpoints, {instancePath:instancePath+"/checkpoints",parentData:data,parentDataProperty:"checkpoints",rootData}))){
-vErrors = vErrors === null ? validate_type_ArchivedCheckpoints.errors : vErrors.concat(validate_type_ArchivedCheckpoints.errors);
+if(!(validate_type_SessionRepository(data.repository, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
+vErrors = vErrors === null ? validate_type_SessionRepository.errors : vErrors.concat(validate_type_SessionRepository.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs30 === errors;
@@ -22144,48 +22145,72 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.links !== undefined){
-let data14 = data.links;
+if(data.source !== undefined){
 const _errs31 = errors;
-if(errors === _errs31){
-if(Array.isArray(data14)){
-var valid7 = true;
-const len0 = data14.length;
-for(let i0=0; i0<len0; i0++){
-let data15 = data14[i0];
+if(!(validate_type_SessionSource(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
+vErrors = vErrors === null ? validate_type_SessionSource.errors : vErrors.concat(validate_type_SessionSource.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.checkpoints !== undefined){
+const _errs32 = errors;
+if(!(validate_type_ArchivedCheckpoints(data.checkpoints, {instancePath:instancePath+"/checkpoints",parentData:data,parentDataProperty:"checkpoints",rootData}))){
+vErrors = vErrors === null ? validate_type_ArchivedCheckpoints.errors : vErrors.concat(validate_type_ArchivedCheckpoints.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.links !== undefined){
+let data15 = data.links;
 const _errs33 = errors;
-const _errs34 = errors;
-if(errors === _errs34){
-if(data15 && typeof data15 == "object" && !Array.isArray(data15)){
+if(errors === _errs33){
+if(Array.isArray(data15)){
+var valid7 = true;
+const len0 = data15.length;
+for(let i0=0; i0<len0; i0++){
+let data16 = data15[i0];
+const _errs35 = errors;
+const _errs36 = errors;
+if(errors === _errs36){
+if(data16 && typeof data16 == "object" && !Array.isArray(data16)){
 let missing1;
-if(((data15.path === undefined) && (missing1 = "path")) || ((data15.target === undefined) && (missing1 = "target"))){
+if(((data16.path === undefined) && (missing1 = "path")) || ((data16.target === undefined) && (missing1 = "target"))){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i0,schemaPath:"spec://protocol/#/$defs/ArchivedLink/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
-if(data15.path !== undefined){
-const _errs36 = errors;
-if(typeof data15.path !== "string"){
+if(data16.path !== undefined){
+const _errs38 = errors;
+if(typeof data16.path !== "string"){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i0+"/path",schemaPath:"spec://protocol/#/$defs/ArchivedLink/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid9 = _errs36 === errors;
+var valid9 = _errs38 === errors;
 }
 else {
 var valid9 = true;
 }
 if(valid9){
-if(data15.target !== undefined){
-let data17 = data15.target;
-const _errs38 = errors;
-if(errors === _errs38){
-if(typeof data17 === "string"){
-if(data17.length > 4095 && func_0044e423799d(data17) > 4095){
+if(data16.target !== undefined){
+let data18 = data16.target;
+const _errs40 = errors;
+if(errors === _errs40){
+if(typeof data18 === "string"){
+if(data18.length > 4095 && func_0044e423799d(data18) > 4095){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i0+"/target",schemaPath:"spec://protocol/#/$defs/ArchivedLink/properties/target/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4095 characters"}];
 return false;
 }
 else {
-if(data17.length < 1){
+if(data18.length < 1){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + i0+"/target",schemaPath:"spec://protocol/#/$defs/ArchivedLink/properties/target/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -22196,7 +22221,7 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + 
 return false;
 }
 }
-var valid9 = _errs38 === errors;
+var valid9 = _errs40 === errors;
 }
 else {
 var valid9 = true;
@@ -22209,7 +22234,7 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/links/" + 
 return false;
 }
 }
-var valid7 = _errs33 === errors;
+var valid7 = _errs35 === errors;
 if(!valid7){
 break;
 }
@@ -22220,24 +22245,24 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/links",sch
 return false;
 }
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs33 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdBy !== undefined){
-let data18 = data.createdBy;
-const _errs40 = errors;
-const _errs41 = errors;
-if(errors === _errs41){
-if(typeof data18 === "string"){
-if(data18.length > 255 && func_0044e423799d(data18) > 255){
+let data19 = data.createdBy;
+const _errs42 = errors;
+const _errs43 = errors;
+if(errors === _errs43){
+if(typeof data19 === "string"){
+if(data19.length > 255 && func_0044e423799d(data19) > 255){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data18.length < 1){
+if(data19.length < 1){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -22248,19 +22273,19 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/createdBy"
 return false;
 }
 }
-var valid0 = _errs40 === errors;
+var valid0 = _errs42 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data19 = data.createdAt;
-const _errs43 = errors;
-const _errs44 = errors;
-if(errors === _errs44){
-if(typeof data19 === "string"){
-if(!pattern_f1b6aacfe57f.test(data19)){
+let data20 = data.createdAt;
+const _errs45 = errors;
+const _errs46 = errors;
+if(errors === _errs46){
+if(typeof data20 === "string"){
+if(!pattern_f1b6aacfe57f.test(data20)){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -22270,19 +22295,19 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/createdAt"
 return false;
 }
 }
-var valid0 = _errs43 === errors;
+var valid0 = _errs45 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.updatedAt !== undefined){
-let data20 = data.updatedAt;
-const _errs46 = errors;
-const _errs47 = errors;
-if(errors === _errs47){
-if(typeof data20 === "string"){
-if(!pattern_f1b6aacfe57f.test(data20)){
+let data21 = data.updatedAt;
+const _errs48 = errors;
+const _errs49 = errors;
+if(errors === _errs49){
+if(typeof data21 === "string"){
+if(!pattern_f1b6aacfe57f.test(data21)){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/updatedAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -22292,26 +22317,26 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/updatedAt"
 return false;
 }
 }
-var valid0 = _errs46 === errors;
+var valid0 = _errs48 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.emptyFolders !== undefined){
-let data21 = data.emptyFolders;
-const _errs49 = errors;
-if(errors === _errs49){
-if(Array.isArray(data21)){
-var valid13 = true;
-const len1 = data21.length;
-for(let i1=0; i1<len1; i1++){
+let data22 = data.emptyFolders;
 const _errs51 = errors;
-if(typeof data21[i1] !== "string"){
+if(errors === _errs51){
+if(Array.isArray(data22)){
+var valid13 = true;
+const len1 = data22.length;
+for(let i1=0; i1<len1; i1++){
+const _errs53 = errors;
+if(typeof data22[i1] !== "string"){
 validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/emptyFolders/" + i1,schemaPath:"#/properties/emptyFolders/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid13 = _errs51 === errors;
+var valid13 = _errs53 === errors;
 if(!valid13){
 break;
 }
@@ -22322,26 +22347,26 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/emptyFolde
 return false;
 }
 }
-var valid0 = _errs49 === errors;
+var valid0 = _errs51 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.baseline !== undefined){
-let data23 = data.baseline;
-const _errs53 = errors;
-if(errors === _errs53){
-if(Array.isArray(data23)){
-var valid14 = true;
-const len2 = data23.length;
-for(let i2=0; i2<len2; i2++){
+let data24 = data.baseline;
 const _errs55 = errors;
-if(!(validate_type_ArchivedBaselineFile(data23[i2], {instancePath:instancePath+"/baseline/" + i2,parentData:data23,parentDataProperty:i2,rootData}))){
+if(errors === _errs55){
+if(Array.isArray(data24)){
+var valid14 = true;
+const len2 = data24.length;
+for(let i2=0; i2<len2; i2++){
+const _errs57 = errors;
+if(!(validate_type_ArchivedBaselineFile(data24[i2], {instancePath:instancePath+"/baseline/" + i2,parentData:data24,parentDataProperty:i2,rootData}))){
 vErrors = vErrors === null ? validate_type_ArchivedBaselineFile.errors : vErrors.concat(validate_type_ArchivedBaselineFile.errors);
 errors = vErrors.length;
 }
-var valid14 = _errs55 === errors;
+var valid14 = _errs57 === errors;
 if(!valid14){
 break;
 }
@@ -22352,10 +22377,11 @@ validate_whole_ArchivedSession.errors = [{instancePath:instancePath+"/baseline",
 return false;
 }
 }
-var valid0 = _errs53 === errors;
+var valid0 = _errs55 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -3267,7 +3267,8 @@ export interface McpOperations<Call> {
 export interface SessionInvitationsOperations<Call> {
   /**
    * Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
-   * invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full.
+   * invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
+   * also sees the attempts of the session's comparisons. For an attempt, fails with `INVALID_STATE` if they cannot see its `attemptOf`.
    */
   readonly invite: (input: SessionInvitationsInviteInput, call: Call) => Promise<SessionInvitationsInviteResult>;
 
@@ -3284,7 +3285,8 @@ export interface PrivateSessionsOperations<Call> {
 
   /**
    * Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
-   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`.
+   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`. For an attempt of a comparison,
+   * first opens its `attemptOf`.
    */
   readonly open: (input: PrivateSessionsOpenInput, call: Call) => Promise<PrivateSessionsOpenResult>;
 }
@@ -4171,7 +4173,7 @@ export interface WebhooksOperations<Call> {
 
   /**
    * Sends a delivery again at once, whatever its state is, and returns the result. If a pending delivery fails, the gateway tries again as
-   * planned.
+   * planned. Fails with `NOT_FOUND` while the entry's session is private.
    */
   readonly redeliver: (input: WebhooksRedeliverInput, call: Call) => Promise<WebhooksRedeliverResult>;
 }

@@ -639,6 +639,8 @@ export function serializeSession(value: Session): string {
   if (value.restrictions !== undefined) json += ",\"restrictions\":" + serializeSessionRestrictions(value.restrictions);
   if (value.visibility !== undefined) json += ",\"visibility\":\"" + value.visibility + "\"";
   if (value.members !== undefined) json += ",\"members\":" + (JSON.stringify(value.members) ?? "null");
+  if (value.attemptOf !== undefined) json += ",\"attemptOf\":\"" + value.attemptOf + "\"";
+  if (value.excludesCreator !== undefined) json += ",\"excludesCreator\":" + value.excludesCreator;
   if (value.cwd !== undefined) json += ",\"cwd\":" + JSON.stringify(value.cwd);
   if (value.inPlace !== undefined) json += ",\"inPlace\":" + value.inPlace;
   if (value.repository !== undefined) json += ",\"repository\":" + serializeSessionRepository(value.repository);
@@ -1758,6 +1760,7 @@ export function serializeTurnFile(value: TurnFile): string {
 export function serializePrivateSession(value: PrivateSession): string {
   let json = "{\"id\":\"" + value.id + "\",\"agentType\":" + JSON.stringify(value.agentType) + ",\"archived\":" + value.archived + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"usage\":" + serializeSessionUsage(value.usage);
   if (value.members !== undefined) json += ",\"members\":" + (JSON.stringify(value.members) ?? "null");
+  if (value.excludesCreator !== undefined) json += ",\"excludesCreator\":" + value.excludesCreator;
   return json + "}";
 }
 

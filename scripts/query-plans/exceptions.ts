@@ -81,6 +81,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/session-store.ts: WHERE repository LIKE",
       "server/sessions/session-store.ts: GROUP BY source",
       "server/sessions/session-store.ts: WHERE agent_type = ? LIMIT 1",
+      "server/sessions/sharing/stored-attempts.ts: attempt.attempt_of IS NULL",
       "server/core/jobs/job-store.ts: owner IS NOT NULL",
       "server/features/audit/retention.ts: DELETE FROM journal",
       "server/files/uploads/quota.ts: SELECT id FROM quota_items",
@@ -276,6 +277,10 @@ export const SHARED_EXCEPTIONS: readonly Exception[] = [
   {
     reason: "Scans only while the table has the few rows of its first statistics.",
     statements: ["server/features/integrations/conversations/conversation-store.ts: AND session_id IN"],
+  },
+  {
+    reason: "Runs once when a gateway opens a tenant, and scans in SQLite too.",
+    statements: ["server/sessions/sharing/stored-attempts.ts: attempt.attempt_of IS NULL"],
   },
   {
     reason: "Deletes each row that it reads.",

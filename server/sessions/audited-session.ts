@@ -1,6 +1,6 @@
 import { journalEntry, type Origin } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
-import { accessFields, type SessionRecord } from "./session-record.ts";
+import { accessFields, changesAccess, type SessionRecord } from "./session-record.ts";
 
 /** Returns the state of a session for the audit: of the texts that users wrote, it has only the length. */
 export function auditedSession(record: SessionRecord): Record<string, unknown> {
@@ -35,9 +35,4 @@ export function changeEntry(origin: Origin, before: SessionRecord, after: Sessio
     return journalEntry(origin, { ...change, type: "session.access_changed", data: { visibility: after.visibility } });
   }
   return journalEntry(origin, { ...change, type: before.archived === after.archived ? "session.updated" : archiving, data: {} });
-}
-
-/** Whether the audience of a session differs, or the users who are invited. */
-export function changesAccess(before: SessionRecord, after: SessionRecord): boolean {
-  return before.visibility !== after.visibility || before.members !== after.members;
 }

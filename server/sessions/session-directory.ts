@@ -26,6 +26,7 @@ export class SessionDirectory {
   readonly #builder: SessionBuilder;
   readonly #loader: SessionLoader;
   readonly #memory: SessionMemory;
+  #onOpened: ((tenantId: string) => Promise<void>) | undefined;
 
   constructor(options: SessionDirectoryOptions) {
     this.#options = options;
@@ -52,6 +53,11 @@ export class SessionDirectory {
   /** Sets the function that completes the loading of a session. It must not look up that session. */
   onLoaded(listener: SessionLoader["onLoaded"]): void {
     this.#loader.onLoaded = listener;
+  }
+
+  /** Sets the function that completes the opening of a tenant, before any request is served for it. It must not find sessions. */
+  onOpened(listener: (tenantId: string) => Promise<void>): void {
+    this.#onOpened = listener;
   }
 
   /** See `SessionLoader.permitsProject`. */
@@ -291,6 +297,7 @@ export class SessionDirectory {
 
   async #open(tenantId: string): Promise<void> {
     await this.#options.storage.transact({ kind: "registry", tenantId }, []);
+    await this.#onOpened?.(tenantId);
     await this.recovery.openTenant(tenantId);
   }
 }

@@ -36,10 +36,12 @@ import type { McpServers } from "./mcp/mcp-servers.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { sessionNotFound } from "./session-not-found.ts";
-import type { SessionRecord } from "./session-record.ts";
+import type { AccessState, SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { setSessionFields } from "./session-store.ts";
 import type { SessionsService, SessionsServiceOptions } from "./sessions-service.ts";
+import type { AttemptAccess } from "./sharing/attempt-access.ts";
+import { inheritedAccess } from "./sharing/inherited-access.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
 import { workspaceOf } from "./workspace-of.ts";
 
@@ -52,6 +54,7 @@ export interface SessionForkerOptions extends Pick<SessionsServiceOptions, "cata
   scopeOf: InitialScope;
   approvers: Pick<Approvers, "admit">;
   defaultVisibility: SessionsServiceOptions["defaultVisibility"];
+  attemptAccess: Pick<AttemptAccess, "exclusively">;
   git: SessionGit;
   repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "keepUncommitted" | "whenCloned">;
 }
@@ -80,16 +83,41 @@ export class SessionForker {
 
   /**
    * @param keep returns the statements that store the answer to the request. They are committed exactly if the fork is complete.
-   * @param id of the new session. Never use one twice: an interrupted fork is deleted, and the logs discard the events of a deleted ID.
-   * To fork exactly once across restarts, record the ID with `keep`, and retry with a new ID while that record is missing.
    * @throws GatewayError INVALID_MESSAGE if `seq` is past the end of the log, FORBIDDEN see `#admitMode`; as `check`
    */
-  async fork(call: SessionCall, request: Fork, keep: (record: SessionRecord) => Statement[], id: string = randomUUID()): Promise<Session> {
+  async fork(call: SessionCall, request: Fork, keep: (record: SessionRecord) => Statement[]): Promise<Session> {
+    const storeServers = await this.#prepare(call, request);
+    await this.whenCloned(call);
+    const isPrivate = call.session.record.visibility === "private";
+    const visibility = isPrivate ? "private" : await this.#options.defaultVisibility(call.membership.tenantId);
+    return this.#create(call, request, { id: randomUUID(), visibility }, storeServers, keep);
+  }
+
+  /**
+   * Like `fork`, for an attempt of a comparison, whose access follows that of the original.
+   *
+   * @param id of the new session. Never use one twice: an interrupted fork is deleted, and the logs discard the events of a deleted ID.
+   */
+  async forkAttempt(call: SessionCall, request: Fork, id: string): Promise<Session> {
+    const { session, membership } = call;
+    const storeServers = await this.#prepare(call, request);
+    await this.whenCloned(call);
+    const attempt = { createdBy: membership.userId, visibility: "tenant", members: [], hasOwnAccess: false } as const;
+    return this.#options.attemptAccess.exclusively(membership.tenantId, session.record, () =>
+      this.#create(call, request, { id, ...inheritedAccess(attempt, session.record) }, storeServers, () => []),
+    );
+  }
+
+  async #create(
+    call: SessionCall,
+    request: Fork,
+    preset: Pick<SessionRecord, "id"> & Partial<AccessState>,
+    storeServers: (sessionId: string) => readonly Statement[],
+    keep: (record: SessionRecord) => Statement[],
+  ): Promise<Session> {
     const source = call.session;
     const { tenantId, userId } = call.membership;
     const { seq, name, settings, source: wanted, agentType = source.record.agentType } = request;
-    const storeServers = await this.#prepare(call, request);
-    await this.whenCloned(call);
     // Files may have changed since the last turn.
     const present = seq === undefined && !source.isBusy ? await this.#takeCheckpoint(tenantId, source) : null;
     const untilSeq = seq ?? source.log.committedSeq;
@@ -109,7 +137,7 @@ export class SessionForker {
     const fork = await this.#options.directory.createFrom(
       tenantId,
       {
-        id,
+        ...preset,
         agentType,
         name: name ?? original,
         projectId,
@@ -120,7 +148,6 @@ export class SessionForker {
         repository,
         createdBy: userId,
         credentialScope,
-        visibility: source.record.visibility === "private" ? "private" : await this.#options.defaultVisibility(tenantId),
       },
       (record) => [
         setSessionFields(record.id, { copiedSeq: untilSeq, source: sourceOf(record) }),

@@ -47,7 +47,7 @@ export class SessionList {
     const last = page.at(-1);
     const nextCursor = rows.length > limit && last !== undefined ? encodeCursor([last.updatedAt, last.id]) : null;
     // Access may have been withdrawn since the rows were read.
-    return { sessions: (await this.#present(tenantId, page)).filter((session) => maySee(userId, session)), nextCursor };
+    return { sessions: (await this.present(tenantId, page)).filter((session) => maySee(userId, session)), nextCursor };
   }
 
   /** Returns the committed state of those of some sessions that are in memory. */
@@ -62,7 +62,7 @@ export class SessionList {
   }
 
   /** Returns the current state of sessions, whose rows may lag behind their owners, or wait for their recovery after a restart. */
-  async #present(tenantId: string, rows: readonly SessionRecord[]): Promise<Session[]> {
+  async present(tenantId: string, rows: readonly SessionRecord[]): Promise<Session[]> {
     const idle = rows.filter(({ id, status }) => hasIdleAgent(status) && !this.#sessions.loaded(tenantId, id)).map(({ id }) => id);
     const ended = new Set(await this.#sessions.recovery.withoutAgent(idle));
     const sessions = await Promise.all(

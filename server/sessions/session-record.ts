@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import type {
   ChangeTotals,
   Cost,
@@ -45,6 +46,12 @@ export interface SessionRecord {
   visibility: SessionVisibility;
   /** IDs of the users who are invited. */
   members: readonly string[];
+  /** Session whose comparison has created this one; null if it is no attempt. See `AttemptAccess`. */
+  attemptOf: string | null;
+  /** Whether an attempt was restricted separately. It then gains no readers from its session. */
+  hasOwnAccess: boolean;
+  /** Whether a private attempt is hidden from its creator. */
+  excludesCreator: boolean;
   credentialScope: CredentialScope;
   /** Unix milliseconds. */
   readonly createdAt: number;
@@ -61,12 +68,15 @@ export interface SessionRecord {
   cost: Cost | null;
 }
 
+/** Properties that decide who sees a session. */
+export type AccessState = Pick<SessionRecord, "visibility" | "members" | "attemptOf" | "hasOwnAccess" | "excludesCreator">;
+
 /** Properties given when a session is created. */
 export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" | "metadata" | "cwd" | "createdBy"> &
   Partial<
     Pick<
       SessionRecord,
-      "id" | "repository" | "source" | "credentialScope" | "inPlaceFolder" | "instructions" | "restrictions" | "visibility" | "members"
+      "id" | "repository" | "source" | "credentialScope" | "inPlaceFolder" | "instructions" | "restrictions" | keyof AccessState
     >
   >;
 
@@ -87,6 +97,9 @@ export function newRecord(id: string, session: NewSession, now: number): Session
     credentialScope: "shared",
     visibility: "tenant",
     members: [],
+    attemptOf: null,
+    hasOwnAccess: false,
+    excludesCreator: false,
     ...session,
     archived: false,
     createdAt: now,
@@ -118,6 +131,7 @@ export function toSession(record: SessionRecord): Session {
     createdBy: record.createdBy,
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...accessFields(record),
+    ...(record.attemptOf === null ? {} : { attemptOf: record.attemptOf }),
     ...(record.instructions === null ? {} : { instructions: record.instructions }),
     ...(record.restrictions === null ? {} : { restrictions: record.restrictions }),
     ...(record.cwd === null ? {} : { cwd: record.cwd }),
@@ -131,8 +145,21 @@ export function toSession(record: SessionRecord): Session {
 }
 
 /** Returns the fields about the audience of a session, without those that have their defaults. */
-export function accessFields({ visibility, members }: SessionRecord): Pick<Session, "visibility" | "members"> {
-  return { ...(visibility === "tenant" ? {} : { visibility }), ...(members.length === 0 ? {} : { members: [...members] }) };
+export function accessFields({
+  visibility,
+  members,
+  excludesCreator,
+}: SessionRecord): Pick<Session, "visibility" | "members" | "excludesCreator"> {
+  return {
+    ...(visibility === "tenant" ? {} : { visibility }),
+    ...(members.length === 0 ? {} : { members: [...members] }),
+    ...(excludesCreator && { excludesCreator }),
+  };
+}
+
+/** Whether the audience of a session differs, or the users who are invited. */
+export function changesAccess(before: SessionRecord, after: SessionRecord): boolean {
+  return !isDeepStrictEqual(accessFields(before), accessFields(after));
 }
 
 /** Properties of a session that users can change. */
@@ -141,12 +168,17 @@ export type SessionChange = Partial<Pick<SessionRecord, "name" | "projectId" | "
 /** Applies a change to the record. Ignores all other properties, which a request may contain. */
 export function applyChange(record: SessionRecord, change: SessionChange, now: number): void {
   const { name, projectId, metadata, archived, visibility, members } = change;
+  const before = { ...record };
   if (name !== undefined) record.name = name;
   if (projectId !== undefined) record.projectId = projectId;
   if (metadata !== undefined) record.metadata = metadata;
   if (archived !== undefined) record.archived = archived;
   if (visibility !== undefined) record.visibility = visibility;
   if (members !== undefined) record.members = members;
+  if (changesAccess(before, record)) {
+    record.hasOwnAccess = record.attemptOf !== null && record.visibility === "private";
+    record.excludesCreator &&= record.visibility === "private";
+  }
   record.updatedAt = now;
   record.version++;
 }

@@ -5,7 +5,7 @@ import { suffixRanges } from "../core/storage/name-terms.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
 import { IS_VISIBLE } from "../core/storage/session-visibility.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import type { GitFields, SessionChange, SessionRecord } from "./session-record.ts";
+import type { AccessState, GitFields, SessionChange, SessionRecord } from "./session-record.ts";
 
 /* The table `sessions`. The status and the totals of a session follow from its log: `registry-projection.ts` writes them. */
 
@@ -41,6 +41,9 @@ const RECORD: Columns<Omit<SessionRecord, "isProjectDenied">> = {
   changes: json("changes"),
   pullRequest: json("pull_request"),
   createdBy: "created_by",
+  attemptOf: "attempt_of",
+  hasOwnAccess: flag("has_own_access"),
+  excludesCreator: flag("excludes_creator"),
   credentialScope: "credential_scope",
   createdAt: "created_at",
   updatedAt: "updated_at",
@@ -84,6 +87,15 @@ export async function readSessionIn(
 export async function readSessions(storage: Reader, tenantId: string, ids: readonly string[]): Promise<SessionRecord[]> {
   const sql = "SELECT * FROM sessions WHERE id IN (SELECT value FROM json_each(?)) ORDER BY id";
   return fromRows(RECORD, await query(storage, tenantId, sql, [JSON.stringify(ids)]));
+}
+
+/** Returns the attempts of the comparisons of a session. */
+export async function readAttempts(storage: Reader, tenantId: string, id: string): Promise<SessionRecord[]> {
+  // @reads comparisons, comparison_attempts: their indexes find the attempts.
+  const sql = `SELECT comparison_attempts.session_id AS id FROM comparisons JOIN comparison_attempts ON comparison_id = comparisons.id
+    WHERE comparisons.session_id = ?`;
+  const ids = (await query<{ id: string }>(storage, tenantId, sql, [id])).map((row) => row.id);
+  return (await readSessions(storage, tenantId, ids)).filter(({ attemptOf }) => attemptOf === id);
 }
 
 /** Conditions for a page of sessions. */
@@ -255,7 +267,7 @@ export function updateSession(id: string, change: SessionChange, now: number): S
 /** Returns the statement that stores fields that the gateway maintains. The version stays. */
 export function setSessionFields(
   id: string,
-  fields: GitFields & Partial<Pick<StoredSession, "credentialScope" | "isCopying" | "copiedSeq">>,
+  fields: GitFields & Partial<Pick<StoredSession, "credentialScope" | "isCopying" | "copiedSeq"> & AccessState>,
 ): Statement {
   const { assignments, values } = toSql(COLUMNS, fields);
   return { sql: `UPDATE sessions SET ${assignments} WHERE id = ?`, params: [...values, id] };

@@ -32,6 +32,7 @@ import { SessionsOperations } from "./sessions-operations.ts";
 import { SessionsService, type SessionsServiceOptions } from "./sessions-service.ts";
 import { SessionSettingsOperations, SettingsService } from "./settings-service.ts";
 import { AccessChanges } from "./sharing/access-changes.ts";
+import { AttemptAccess } from "./sharing/attempt-access.ts";
 import { type MemberNames, PrivateSessionsOperations, SessionInvitationsOperations } from "./sharing/sharing-operations.ts";
 import { TurnsService } from "./turns-service.ts";
 
@@ -109,6 +110,9 @@ export function sessionsModule(
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>
     caller.key === null ? personal.summary(caller, agentType) : null;
   const accessChanges = new AccessChanges(broadcaster, activity);
+  const queue = gateways.queue("session-access");
+  const attemptAccess = new AttemptAccess({ storage, queue, directory, list, broadcaster, accessChanges, log });
+  directory.onOpened((tenantId) => attemptAccess.settle(tenantId));
   const { defaultVisibility } = settings;
   const sessions = new SessionsService({
     storage,
@@ -130,6 +134,7 @@ export function sessionsModule(
     defaultsOf: settings.defaultsOf,
     defaultVisibility,
     accessChanges,
+    attemptAccess,
     releaseCredits: (tenantId, sessionId) => credits.releaseSession(tenantId, sessionId),
     copies,
     onDeleted: (tenantId, sessionId) => {
@@ -162,10 +167,11 @@ export function sessionsModule(
     scopeOf,
     approvers,
     defaultVisibility,
+    attemptAccess,
     git,
     repositories: integrations.repositories,
   });
-  const sharing = { storage, directory, sessions, members: people.members };
+  const sharing = { storage, directory, records: parts.records, sessions, members: people.members };
   const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, log };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
   const offered = new OfferedSettings({

@@ -34,7 +34,7 @@ import { SerialQueue } from "../core/util/serial-queue.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import type { CopyRemover } from "./agent/copy-remover.ts";
 import { type Approvers, modeChoices } from "./approvers.ts";
-import { changeEntry, changesAccess, creationEntry } from "./audited-session.ts";
+import { changeEntry, creationEntry } from "./audited-session.ts";
 import type { InitialScope } from "./credential-scope.ts";
 import { DEFAULT_NAME } from "./default-name.ts";
 import { sessionBranch } from "./git/session-branch.ts";
@@ -48,12 +48,13 @@ import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { committedSession, type SessionFilter, type SessionList } from "./session-list.ts";
 import { sessionNotFound } from "./session-not-found.ts";
-import { applyChange, type NewSession, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
+import { applyChange, changesAccess, type NewSession, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
 import { chosenRepository, type SessionDefaults, type SessionRepositories } from "./session-repositories.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { readSession, replaceName, updateSession } from "./session-store.ts";
 import { titleOf } from "./session-title.ts";
 import { type AccessChanges, requireSharing } from "./sharing/access-changes.ts";
+import type { AttemptAccess } from "./sharing/attempt-access.ts";
 
 /** Maximum time for a model to name a session, in ms. */
 const TITLE_MS = 10_000;
@@ -77,6 +78,7 @@ export interface SessionsServiceOptions {
   defaultsOf: (tenantId: string, projectId: string) => Promise<SessionDefaults>;
   defaultVisibility: (tenantId: string) => Promise<SessionVisibility>;
   accessChanges: Pick<AccessChanges, "statementsFor" | "announce">;
+  attemptAccess: Pick<AttemptAccess, "exclusively" | "follow">;
   copies: Pick<CopyRemover, "after">;
   /** Called when a session was deleted, to remove in the background what other parts hold for it. */
   onDeleted: (tenantId: string, sessionId: string) => void;
@@ -88,7 +90,8 @@ export interface SessionsServiceOptions {
 /** Returns statements for the transaction that stores a session. */
 type AlsoStore = (record: SessionRecord) => Statement[];
 
-interface VersionedSession {
+/** A session directly after a change. */
+export interface VersionedSession {
   readonly session: Session;
   readonly version: number;
 }
@@ -346,7 +349,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     isOpening = false,
   ): Promise<VersionedSession> {
     const { record } = call.session;
-    return this.#changes.run(record.id, async () => {
+    return this.#changeAccess(call, async () => {
       const members = decide(record);
       if (members === record.members) return { session: toSession(record), version: record.version };
       const changed = await this.#changeNow(call, { members }, () => [], isOpening);
@@ -363,29 +366,37 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
    */
   #change(call: SessionCall, change: SessionChange, preconditions: Preconditions, also: AlsoStore = () => []): Promise<VersionedSession> {
     const { session } = call;
-    return this.#changes.run(session.record.id, () => {
+    const run = () => {
       checkSession(preconditions, session);
       if ((change.visibility ?? session.record.visibility) !== session.record.visibility) requireSharing(call);
       if (change.name !== undefined) session.naming.keepName();
       return this.#changeNow(call, change, also);
-    });
+    };
+    return change.visibility === undefined ? this.#changes.run(session.record.id, run) : this.#changeAccess(call, run);
+  }
+
+  /** Runs a change that may affect who sees the session, and so its attempts. */
+  #changeAccess({ membership, session: { record } }: SessionCall, run: () => Promise<VersionedSession>): Promise<VersionedSession> {
+    return this.#changes.run(record.id, () => this.#options.attemptAccess.exclusively(membership.tenantId, record, run));
   }
 
   async #changeNow(call: SessionCall, change: SessionChange, also: AlsoStore, isOpening = false): Promise<VersionedSession> {
     const { record } = call.session;
     const { tenantId } = call.membership;
-    const { storage, accessChanges } = this.#options;
+    const { storage, accessChanges, attemptAccess } = this.#options;
     const now = this.#options.now();
     const changed = { ...record };
     applyChange(changed, change, now);
     const isAboutAccess = changesAccess(record, changed);
     const readers = readersOf(record);
     const following = isAboutAccess ? await accessChanges.statementsFor(tenantId, changed) : [];
+    const attempts = isAboutAccess ? await attemptAccess.follow(tenantId, call.origin, changed) : null;
     try {
       await storage.transact({ kind: "registry", tenantId }, [
         updateSession(record.id, change, now),
         changeEntry(call.origin, record, changed, isOpening),
         ...following,
+        ...(attempts?.statements ?? []),
         ...also(changed),
       ]);
     } catch (error) {
@@ -393,7 +404,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     }
     applyChange(record, change, now);
     const result = { session: toSession(record), version: record.version };
-    if (isAboutAccess) await accessChanges.announce(tenantId, call.session, readers);
+    if (isAboutAccess) await Promise.all([accessChanges.announce(tenantId, call.session, readers), attempts?.announce()]);
     return result;
   }
 

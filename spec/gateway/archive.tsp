@@ -106,6 +106,9 @@ model ArchivedSession {
   /** Users who are invited. Absent if there are none. An import keeps them only if it keeps the authors. */
   members?: SessionMembers;
 
+  /** True if the creator has lost access to the private session. An import keeps it only if it keeps the authors. */
+  excludesCreator?: boolean;
+
   /** True if the session accepts no turns. */
   archived: boolean;
 

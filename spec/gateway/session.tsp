@@ -239,6 +239,15 @@ model Session {
   /** Users who are invited. Absent if there are none. */
   members?: SessionMembers;
 
+  /**
+   * Session whose comparison has created this one as an attempt; absent for other sessions. As long as that session exists, an attempt has
+   * its audience, or a part of it if the attempt was restricted separately.
+   */
+  attemptOf?: SessionId;
+
+  /** True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise. */
+  excludesCreator?: boolean;
+
   usage: SessionUsage;
 
   /**

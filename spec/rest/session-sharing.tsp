@@ -6,7 +6,7 @@ namespace Diminuendo;
 
 /** A private session as administrators see it: without its name and its content. */
 model PrivateSession {
-  ...PickProperties<Session, "id" | "agentType" | "createdBy" | "members" | "archived" | "createdAt" | "updatedAt" | "usage">;
+  ...PickProperties<Session, "id" | "agentType" | "createdBy" | "members" | "excludesCreator" | "archived" | "createdAt" | "updatedAt" | "usage">;
 }
 
 /** A page of private sessions, sorted by ID. */
@@ -17,14 +17,15 @@ model PrivateSessionPage is Page<PrivateSession>;
 interface SessionInvitations {
   /**
    * Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
-   * invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full.
+   * invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
+   * also sees the attempts of the session's comparisons. For an attempt, fails with `INVALID_STATE` if they cannot see its `attemptOf`.
    */
   @summary("Invites a member to a session")
   @put
   @route("/{userId}")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE)
   invite(
     @path sessionId: SessionId,
 
@@ -61,7 +62,8 @@ interface PrivateSessions {
 
   /**
    * Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
-   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`.
+   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`. For an attempt of a comparison,
+   * first opens its `attemptOf`.
    */
   @summary("Opens a private session of another user")
   @post

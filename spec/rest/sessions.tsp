@@ -75,7 +75,8 @@ model SessionPatch {
 
   /**
    * New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
-   * `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session.
+   * `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
+   * its comparisons change with it. `tenant` fails with `INVALID_STATE` for an attempt of a private session.
    */
   visibility?: SessionVisibility;
 

@@ -72,12 +72,13 @@ export const COMMANDS = [
 ];
 
 async function access(rest: RestClient, session: Session): Promise<Result> {
-  const { visibility = "tenant", createdBy, members = [] } = session;
+  const { visibility = "tenant", createdBy, members = [], attemptOf, excludesCreator } = session;
   const nameOf = await memberNames(rest, [createdBy, ...members]);
   const rows = [
     ["Visibility", visibility],
-    ["Creator", nameOf(createdBy)],
+    ["Creator", `${nameOf(createdBy)}${excludesCreator ? " (no access)" : ""}`],
     ["Invited", members.length === 0 ? "nobody" : members.map(nameOf).join(", ")],
+    ...(attemptOf === undefined ? [] : [["Attempt of", attemptOf]]),
   ];
   return { json: session, text: columns(rows) };
 }

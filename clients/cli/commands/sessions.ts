@@ -119,7 +119,17 @@ export const COMMANDS = [
         ["Agent", session.agentType],
         ...sourceRows(session),
         ["Created", `${session.createdAt} by ${nameOf(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
-        ...(session.visibility === "private" ? [["Private", people.map(nameOf).join(", ")]] : []),
+        ...(session.visibility === "private"
+          ? [
+              [
+                "Private",
+                people
+                  .slice(session.excludesCreator ? 1 : 0)
+                  .map(nameOf)
+                  .join(", "),
+              ],
+            ]
+          : []),
         ["Updated", session.updatedAt],
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
       ]);

@@ -5,14 +5,16 @@ export interface SessionAccess {
   readonly createdBy: string;
   readonly visibility?: SessionVisibility;
   readonly members?: readonly string[];
+  readonly excludesCreator?: boolean;
 }
 
 /** IDs of the users who can see a session; null for the whole tenant. */
 export type Readers = readonly string[] | null;
 
 /** Returns who can see a session. `session-visibility.ts` has the same rule in SQL. */
-export function readersOf({ createdBy, visibility, members = [] }: SessionAccess): Readers {
-  return visibility === "private" ? [createdBy, ...members] : null;
+export function readersOf({ createdBy, visibility, members = [], excludesCreator }: SessionAccess): Readers {
+  if (visibility !== "private") return null;
+  return excludesCreator ? members : [createdBy, ...members];
 }
 
 /** Whether a user is among the readers. Somebody unknown sees only what the whole tenant does. */

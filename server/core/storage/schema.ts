@@ -20,7 +20,7 @@ import { INSTRUCTIONS_COLUMN } from "../../sessions/instructions-migration.ts";
 import { MCP_SERVER_TABLES } from "../../sessions/mcp/mcp-servers-migration.ts";
 import { NAME_INDEX_TABLES } from "../../sessions/name-index-migration.ts";
 import { RESTRICTIONS_COLUMN } from "../../sessions/restrictions-migration.ts";
-import { VISIBILITY_TABLES } from "../../sessions/sharing/visibility-migration.ts";
+import { ATTEMPT_ACCESS_COLUMNS, VISIBILITY_TABLES } from "../../sessions/sharing/visibility-migration.ts";
 import { JOB_TABLES } from "../jobs/jobs-migration.ts";
 import { COMPACT_EVENTS } from "./compact-events-migration.ts";
 import { LOOKUP_TABLES } from "./lookups-migration.ts";
@@ -423,6 +423,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   QUOTA_TABLES,
   COMPARISON_TABLES,
   NAME_INDEX_TABLES,
+  ATTEMPT_ACCESS_COLUMNS,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -6,7 +6,8 @@ import type { Storage } from "./storage.ts";
 type Condition = [sql: string, ...params: SqlValue[]];
 
 /** Condition on a row of `sessions`. Both parameters are the user. */
-export const IS_VISIBLE = "(visibility = 'tenant' OR created_by = ? OR EXISTS (SELECT 1 FROM json_each(sessions.members) WHERE value = ?))";
+export const IS_VISIBLE = `(visibility = 'tenant' OR (created_by = ? AND excludes_creator = 0)
+  OR EXISTS (SELECT 1 FROM json_each(sessions.members) WHERE value = ?))`;
 
 /** Condition on a row of `journal`. All three parameters are the user. */
 const IS_ENTRY_VISIBLE = `(substr(subject, 1, 9) <> 'sessions/' OR coalesce(
@@ -26,6 +27,7 @@ export const IS_FILE_OF_TENANT = IS_FILE_VISIBLE.replaceAll("?", "NULL");
 export const PRIVATE_AMONG = `
   SELECT * FROM (SELECT wanted.value AS id, CASE WHEN sessions.id IS NULL
       THEN (SELECT json_set('[]', '$[#]', created_by) FROM deleted_private_sessions WHERE id = wanted.value)
+      WHEN excludes_creator = 1 THEN members
       WHEN visibility = 'private' THEN json_set(members, '$[#]', created_by) END AS readers
     FROM json_each(?) AS wanted LEFT JOIN sessions ON sessions.id = wanted.value) AS found WHERE readers IS NOT NULL`;
 

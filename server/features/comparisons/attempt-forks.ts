@@ -47,7 +47,7 @@ async function fork(parts: ComparisonParts, origin: SessionRuntime, input: Compa
     });
     const { agentType, settings } = attempt;
     const name = shortened(`${task.name} (${attempt.name})`, SCALARS.SessionName.maxLength);
-    await sessions.forker.fork(call, omitUndefined({ seq, name, agentType, settings }), () => [], sessionId);
+    await sessions.forker.forkAttempt(call, omitUndefined({ seq, name, agentType, settings }), sessionId);
   }
   await store.change(input, (changed) => updateAttempt(changed, input, { fork: "done" }));
 }

@@ -6,7 +6,7 @@ import { readSessions } from "../../sessions/session-store.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
 import type { OutdatedHint } from "./outdated-results.ts";
 import { presentComparison } from "./present-comparison.ts";
-import type { StoredComparison } from "./stored-comparison.ts";
+import type { StoredAttempt, StoredComparison } from "./stored-comparison.ts";
 
 /** A comparison without the attempts that were deleted, or that a person cannot see. */
 export interface VisibleComparison extends StoredComparison {
@@ -41,12 +41,13 @@ export class ComparisonReader {
 
   /** Returns null if the person cannot see the comparison. */
   async visiblePart({ tenantId, userId }: Person, comparison: StoredComparison): Promise<VisibleComparison | null> {
-    const { progress, createdBy } = comparison;
+    const { progress } = comparison;
     const ids = [comparison, ...progress.attempts].map(({ sessionId }) => sessionId);
     const records = await readSessions(this.#parts.storage, tenantId, ids);
     const seen = new Set<string | null>(records.filter((record) => maySee(userId, record)).map(({ id }) => id));
     if (!seen.has(comparison.sessionId)) return null;
-    const attempts = progress.attempts.filter(({ sessionId, fork }) => seen.has(sessionId) || (fork !== "done" && userId === createdBy));
+    const isPlanned = ({ sessionId, fork }: StoredAttempt) => fork !== "done" && !records.some(({ id }) => id === sessionId);
+    const attempts = progress.attempts.filter((attempt) => seen.has(attempt.sessionId) || isPlanned(attempt));
     const keptSessionId = seen.has(progress.keptSessionId) ? progress.keptSessionId : null;
     return { ...comparison, progress: { ...progress, attempts, keptSessionId }, hasHiddenAttempts: seen.size < records.length };
   }

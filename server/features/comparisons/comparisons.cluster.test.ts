@@ -15,4 +15,6 @@ test("one gateway runs the jobs of a comparison whose sessions another one owns"
   expect(await api.call("GET", `/comparisons?sessionId=${b}&state=ready`)).toMatchObject({ items: [{ id }] });
   await api.post(`/comparisons/${id}/keep`, { sessionId: a });
   expect(await api.call("GET", `/sessions/${b}`)).toMatchObject({ archived: true });
+  await api.call("PATCH", `/sessions/${origin}`, { visibility: "private" });
+  expect(await api.call("GET", `/sessions/${a}`)).toMatchObject({ visibility: "private", attemptOf: origin });
 });

@@ -6,7 +6,7 @@ import { hiddenSessionIds } from "../../sessions/session-store.ts";
 
 const WANTED = "IN (SELECT value FROM json_each(?))";
 /** Names of the resources that still exist. Those of the configuration store are not checked. */
-// @reads sessions, files, file_uses, automations: checks a page of hits in one query.
+// @reads sessions, deleted_private_sessions, files, file_uses, automations: checks a page of hits in one query.
 const EXISTING = `
   SELECT 'sessions/' || id AS subject, name FROM sessions WHERE id ${WANTED}
   UNION ALL SELECT 'files/' || id, name FROM files WHERE id ${WANTED} AND deleted_at IS NULL AND coalesce(expires_at > unixepoch() * 1000, TRUE)

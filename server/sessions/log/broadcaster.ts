@@ -73,7 +73,7 @@ export class Broadcaster extends LogBroadcaster<Subscriber> {
       const informed = new Set<string | undefined>(except);
       deliver(textFrame(json), new Set([...this.#recipients(to)].filter(({ clientId }) => !informed.has(clientId))));
     });
-    gateways.subscribe<Restriction>(RESTRICTIONS, (restriction) => this.#restrictHere(restriction));
+    gateways.subscribe<Restriction>(RESTRICTIONS, (restriction) => this.restrictHere(restriction));
   }
 
   /** Calls a function when people lose access to a session of any gateway. It must end what they have open. */
@@ -83,11 +83,12 @@ export class Broadcaster extends LogBroadcaster<Subscriber> {
 
   /** Ends what others than the readers of a session have open in it. On this gateway at once; otherwise like `announceEverywhere`. */
   async restrict(restriction: Restriction): Promise<void> {
-    this.#restrictHere(restriction);
+    this.restrictHere(restriction);
     if (this.#gateways.isCluster) await this.#gateways.publish(RESTRICTIONS, restriction);
   }
 
-  #restrictHere(restriction: Restriction): void {
+  /** Like `restrict`, for a change of which each gateway learns by itself. */
+  restrictHere(restriction: Restriction): void {
     const { sessionId, readers } = restriction;
     for (const subscriber of [...this.participants(sessionId)].filter((one) => isOutside(readers, one))) {
       this.leaveLog(sessionId, subscriber);

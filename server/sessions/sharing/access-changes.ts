@@ -14,6 +14,12 @@ import type { SessionRuntime } from "../session-runtime.ts";
 /** Returns statements for the transaction after which only some users can see a session. Rejects to prevent the change. */
 type RestrictionHook = (restriction: Restriction) => Promise<readonly Statement[]>;
 
+/** The readers of a session before and after a change. */
+interface ChangeOfReaders extends Omit<Restriction, "readers"> {
+  readonly before: Readers;
+  readonly readers: Readers;
+}
+
 /** Checks that the caller may decide who sees the session. @throws GatewayError FORBIDDEN */
 export function requireSharing({ membership, session }: SessionCall): void {
   requirePermission(membership, "session:write");
@@ -58,8 +64,7 @@ export class AccessChanges {
       const deleted = textFrame(serializeSessionDeleted({ sessionId }));
       sent.push(broadcaster.announceEverywhere(deleted, { tenantId, sessionId, only: before, without: readers }));
       sent.push(broadcaster.restrict({ tenantId, sessionId, readers }));
-      // A stalled log must not fail the committed change. A turn that stays queued is rejected when it starts.
-      sent.push(stopTurns(session, (turn) => hasLostAccess(turn, record)).catch(() => undefined));
+      sent.push(stopLostTurns(session));
     }
     if (before !== null) {
       const created = textFrame(serializeSessionCreated({ session: toSession(record) }));
@@ -68,4 +73,25 @@ export class AccessChanges {
     this.#activity.changed(tenantId, session);
     await Promise.all(sent);
   }
+
+  /**
+   * Does on this gateway what `announce` does for those who have lost access, for a change of which each gateway learns by itself.
+   *
+   * @param session undefined unless it is in this gateway's memory
+   */
+  withdrawHere({ tenantId, sessionId, before, readers }: ChangeOfReaders, session: SessionRuntime | undefined): void {
+    if (readers !== null) {
+      const deleted = textFrame(serializeSessionDeleted({ sessionId }));
+      this.#broadcaster.announce(deleted, { tenantId, sessionId, only: before, without: readers }, null);
+      this.#broadcaster.restrictHere({ tenantId, sessionId, readers });
+    }
+    if (session === undefined) return;
+    void stopLostTurns(session);
+    this.#activity.changed(tenantId, session);
+  }
+}
+
+/** Never rejects: a stalled log must not fail the committed change. A turn that stays queued is rejected when it starts. */
+function stopLostTurns(session: SessionRuntime): Promise<void> {
+  return stopTurns(session, (turn) => hasLostAccess(turn, session.record)).catch(() => undefined);
 }

@@ -11,6 +11,7 @@ function sharing(members: readonly string[], visibility = "private") {
   const session = { record: { createdBy: "ada", visibility, members }, runningRequests: 0 };
   const options = stub({
     directory: { find: async (_tenantId: string, id: string) => (id === "s" ? session : Promise.reject(sessionNotFound(id))) },
+    records: { find: async () => session },
     members: {
       async require(_tenantId: string, userId: string) {
         if (userId === "stranger") throw new GatewayError("MEMBER_NOT_FOUND", "No member.");

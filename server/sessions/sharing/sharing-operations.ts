@@ -13,8 +13,9 @@ import { nullIfDeleted } from "../owners/background-sessions.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { SessionDirectory } from "../session-directory.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
+import type { SessionRecords } from "../session-records.ts";
 import { privateSessions } from "../session-store.ts";
-import type { SessionsService } from "../sessions-service.ts";
+import type { SessionsService, VersionedSession } from "../sessions-service.ts";
 import { requireSharing } from "./access-changes.ts";
 
 /** Finds members. See `MemberDirectory`. */
@@ -25,6 +26,7 @@ export interface MemberNames {
 export interface SharingOptions {
   readonly storage: Pick<Storage, "query" | "applyWal">;
   readonly directory: Pick<SessionDirectory, "find">;
+  readonly records: Pick<SessionRecords, "find">;
   readonly sessions: Pick<SessionsService, "changeMembers">;
   readonly members: MemberNames;
 }
@@ -75,20 +77,31 @@ export class PrivateSessionsOperations implements rest.PrivateSessionsOperations
 
   /** The only request that reaches a session which its caller cannot see. */
   async open({ privateSessionId }: rest.PrivateSessionsOpenInput, call: SessionCall) {
-    const { directory, sessions } = this.#options;
-    const { tenantId, userId } = call.membership;
     requirePermission(call.membership, "session:read");
-    const opened = found(await directory.find(tenantId, privateSessionId).catch(nullIfDeleted), "session");
+    const { session, version } = found(await this.#open(privateSessionId, call), "session");
+    return versioned(version, session);
+  }
+
+  /** Returns null if the session does not exist. */
+  async #open(sessionId: string, call: SessionCall): Promise<VersionedSession | null> {
+    const { directory, records, sessions } = this.#options;
+    const { tenantId, userId } = call.membership;
+    const recordOf = async (id: string) => (await records.find(tenantId, id).catch(nullIfDeleted))?.record;
+    const attemptOf = (await recordOf(sessionId))?.attemptOf;
+    const origin = attemptOf ? await recordOf(attemptOf) : undefined;
+    // An attempt has no readers that its session lacks. If another gateway owns the attempt, it finds this step done.
+    if (origin !== undefined && !maySee(userId, origin)) await this.#open(origin.id, call);
+    const opened = await directory.find(tenantId, sessionId).catch(nullIfDeleted);
+    if (opened === null) return null;
     const admit = (record: SessionRecord) => (maySee(userId, record) ? record.members : withMember(record, userId));
     opened.runningRequests++;
-    const { session, version } = await sessions.changeMembers(call.forSession(opened), admit, true).finally(() => opened.runningRequests--);
-    return versioned(version, session);
+    return sessions.changeMembers(call.forSession(opened), admit, true).finally(() => opened.runningRequests--);
   }
 }
 
 /** @throws GatewayError CONFLICT if there is no room */
-function withMember({ createdBy, members }: SessionRecord, userId: string): readonly string[] {
-  if (userId === createdBy || members.includes(userId)) return members;
+function withMember({ createdBy, members, excludesCreator }: SessionRecord, userId: string): readonly string[] {
+  if ((userId === createdBy && !excludesCreator) || members.includes(userId)) return members;
   if (members.length >= LIMITS.sessionMembers) {
     throw new GatewayError("CONFLICT", `The session has the maximum of ${LIMITS.sessionMembers} members. Remove one first.`);
   }
@@ -96,6 +109,6 @@ function withMember({ createdBy, members }: SessionRecord, userId: string): read
 }
 
 function toPrivateSession(record: SessionRecord): PrivateSession {
-  const { id, agentType, createdBy, members, archived, createdAt, updatedAt, usage } = toSession(record);
-  return { id, agentType, createdBy, archived, createdAt, updatedAt, usage, ...omitUndefined({ members }) };
+  const { id, agentType, createdBy, members, excludesCreator, archived, createdAt, updatedAt, usage } = toSession(record);
+  return { id, agentType, createdBy, archived, createdAt, updatedAt, usage, ...omitUndefined({ members, excludesCreator }) };
 }

@@ -25,3 +25,16 @@ export const VISIBILITY_TABLES = `
   -- Whether only the bot and one person can read the thread.
   ALTER TABLE conversations ADD COLUMN is_direct INTEGER NOT NULL DEFAULT 0;
 `;
+
+/** Lets attempts follow the access of their sessions. `AttemptAccess` fills the columns for the attempts of earlier versions. */
+export const ATTEMPT_ACCESS_COLUMNS = `
+  -- Not a reference, because attempts outlast their session.
+  ALTER TABLE sessions ADD COLUMN attempt_of TEXT;
+  ALTER TABLE sessions ADD COLUMN has_own_access INTEGER NOT NULL DEFAULT 0;
+  ALTER TABLE sessions ADD COLUMN excludes_creator INTEGER NOT NULL DEFAULT 0;
+
+  DROP TRIGGER private_session_deleted;
+  CREATE TRIGGER private_session_deleted AFTER DELETE ON sessions WHEN old.visibility = 'private' BEGIN
+    INSERT OR REPLACE INTO deleted_private_sessions VALUES (old.id, CASE old.excludes_creator WHEN 1 THEN '' ELSE old.created_by END);
+  END;
+`;

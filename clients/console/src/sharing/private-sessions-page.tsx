@@ -63,7 +63,9 @@ function PrivateSessions(): JSX.Element {
   const matches = ({ id, createdBy }: PrivateSession, search: string) =>
     containsWords([id, displayName(createdBy), addresses.get(createdBy)].join(" "), search);
   const choose = (session: PrivateSession) => {
-    const isInvited = [session.createdBy, ...(session.members ?? [])].includes(identity.value?.userId ?? "");
+    const isInvited = [...(session.excludesCreator ? [] : [session.createdBy]), ...(session.members ?? [])].includes(
+      identity.value?.userId ?? "",
+    );
     if (isInvited) open({ page: "conversation", sessionId: session.id });
     else setAskedId(session.id);
   };

@@ -13,11 +13,11 @@ import { Person, useAddresses } from "./person.tsx";
 
 /** Shows who can see a session, and lets its creator change that. */
 export function SharingDialog({ session, onClose }: { session: Session; onClose: () => void }): JSX.Element {
-  const { id: sessionId, createdBy, visibility = "tenant", members = [] } = session;
+  const { id: sessionId, createdBy, visibility = "tenant", members = [], attemptOf, excludesCreator } = session;
   const { run, isBusy, problem } = useAction();
   const addresses = useAddresses();
   const listId = useId();
-  const others = [...addresses].filter(([userId]) => userId !== createdBy && !members.includes(userId));
+  const others = [...addresses].filter(([userId]) => (userId !== createdBy || excludesCreator) && !members.includes(userId));
   const me = identity.value?.userId;
   const mayShare = may("session:write") && (createdBy === me || may("session:manage"));
   const choose = (chosen: typeof visibility) =>
@@ -29,12 +29,13 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
     <Dialog title={text.title} onClose={onClose}>
       {mayShare && <Switch label={text.title} value={visibility} choices={text.choices} onChange={choose} />}
       <p class="soft">{text[visibility]}</p>
+      {attemptOf !== undefined && <p class="soft">{text.attempt}</p>}
       <Problem message={problem} />
       {visibility === "private" && (
         <div class="card rows">
           <div class="setting">
             <Person userId={createdBy} addresses={addresses} />
-            <span class="soft">{text.creator}</span>
+            <span class="soft">{excludesCreator ? text.excludedCreator : text.creator}</span>
           </div>
           {members.map((userId) => (
             <div key={userId} class="setting">

@@ -10,7 +10,10 @@ export const sharingText = {
   ],
   tenant: "All members of the tenant can see this session.",
   private: "Only these people can see it. Administrators see that it exists and what it costs. One who opens it appears here.",
+  attempt:
+    "An attempt follows the session in which it was compared. You can restrict it here; to show it to more people, share that session.",
   creator: "Creator",
+  excludedCreator: "Creator, without access",
   remove: "Remove",
   leave: "Leave",
   person: "Email address of a member",

@@ -2891,7 +2891,8 @@ export class SessionInvitationsRest {
 
   /**
    * Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
-   * invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full.
+   * invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
+   * also sees the attempts of the session's comparisons. For an attempt, fails with `INVALID_STATE` if they cannot see its `attemptOf`.
    *
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/members/{userId}`.
    */
@@ -2928,7 +2929,8 @@ export class PrivateSessionsRest {
 
   /**
    * Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
-   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`.
+   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`. For an attempt of a comparison,
+   * first opens its `attemptOf`.
    *
    * Requires `session:manage`. `POST /api/v1/private-sessions/{privateSessionId}/open`.
    */
@@ -5087,7 +5089,7 @@ export class WebhooksRest {
 
   /**
    * Sends a delivery again at once, whatever its state is, and returns the result. If a pending delivery fails, the gateway tries again as
-   * planned.
+   * planned. Fails with `NOT_FOUND` while the entry's session is private.
    *
    * Requires `integration:manage`. `POST /api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver`.
    */

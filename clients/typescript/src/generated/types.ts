@@ -5018,6 +5018,8 @@ export interface PrivateSession {
   createdBy: UserId;
   /** Users who are invited. Absent if there are none. */
   members?: SessionMembers;
+  /** True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise. */
+  excludesCreator?: boolean;
   usage: SessionUsage;
 }
 
@@ -5454,7 +5456,10 @@ export interface RecordedRun {
   turnId?: TurnId;
   /** Steps of a workflow. Absent for other automations, in lists, and in the responses to `run` and `cancel`. */
   steps?: RecordedStep[];
-  /** Last message of the agent; for a workflow, in the last step. It ends with `…` if it was shortened. Absent if there is no answer. */
+  /**
+   * Last message of the agent; for a workflow, in the last step. It ends with `…` if it was shortened. Absent if there is no answer, or if
+   * the caller cannot see a session of the run.
+   */
   answer?: string;
   /** Whether the agent has answered that there is nothing to report. */
   nothingToReport?: true;
@@ -5489,7 +5494,7 @@ export interface RecordedStep {
   sessionId?: SessionId;
   /** Turn of the agent. Absent before it was accepted. */
   turnId?: TurnId;
-  /** Question to the person who decides. Absent before the step has started. */
+  /** Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run. */
   question?: string;
   /** Comment of the person who has decided. Absent if there is none. */
   comment?: string;
@@ -6410,6 +6415,13 @@ export interface Session {
   visibility?: SessionVisibility;
   /** Users who are invited. Absent if there are none. */
   members?: SessionMembers;
+  /**
+   * Session whose comparison has created this one as an attempt; absent for other sessions. As long as that session exists, an attempt has
+   * its audience, or a part of it if the attempt was restricted separately.
+   */
+  attemptOf?: SessionId;
+  /** True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise. */
+  excludesCreator?: boolean;
   usage: SessionUsage;
   /**
    * Absolute path of the folder on the client's machine for which the session was opened over `/acp`. Absent if it was
@@ -6575,7 +6587,8 @@ export interface SessionPatch {
   name?: SessionName;
   /**
    * New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
-   * `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session.
+   * `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
+   * its comparisons change with it. `tenant` fails with `INVALID_STATE` for an attempt of a private session.
    */
   visibility?: SessionVisibility;
   /** Project that the session belongs to. Null removes the session from its project. */

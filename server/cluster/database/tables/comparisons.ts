@@ -36,3 +36,14 @@ const TABLES = inByteOrder(`
 export const COMPARISON_TABLES = `${TABLES}
   ${FIRST_STATISTICS.replace("'registry_'", "'registry_comparison'")}
   ALTER TABLE registry_comparisons ADD FOREIGN KEY (tenant_id, session_id) REFERENCES registry_sessions (tenant_id, id) ON DELETE CASCADE;`;
+
+/** Columns by which attempts follow the access of their sessions. */
+export const ATTEMPT_ACCESS_COLUMNS = inByteOrder(`
+  ALTER TABLE registry_sessions
+    ADD attempt_of text, ADD has_own_access bigint NOT NULL DEFAULT 0, ADD excludes_creator bigint NOT NULL DEFAULT 0;
+  ${tenantView("sessions")}
+  CREATE OR REPLACE FUNCTION private_session_deleted() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    INSERT INTO deleted_private_sessions VALUES (old.id, CASE old.excludes_creator WHEN 1 THEN '' ELSE old.created_by END)
+    ON CONFLICT (tenant_id, id) DO UPDATE SET created_by = excluded.created_by;
+    RETURN NULL;
+  END $$;`);

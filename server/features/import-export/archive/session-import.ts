@@ -110,6 +110,7 @@ class SessionImport {
       createdBy: this.#context.keepsAuthors ? createdBy : this.#context.userId,
       visibility: this.#context.isPrivate ? ("private" as const) : visibility,
       members: this.#context.keepsAuthors ? (described.members ?? []) : [],
+      excludesCreator: this.#context.keepsAuthors && visibility === "private" && described.excludesCreator === true,
     };
     return { ...newRecord(id, session, createdAt), archived, updatedAt };
   }

@@ -847,7 +847,8 @@ class SessionsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - name: New name of the session.
         - visibility: New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
-          `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session.
+          `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
+          its comparisons change with it. `tenant` fails with `INVALID_STATE` for an attempt of a private session.
         - project_id: Project that the session belongs to. Null removes the session from its project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         """
@@ -1946,7 +1947,8 @@ class SessionInvitationsOperations:
         user_id: UserId,
     ) -> Versioned[Session]:
         """Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
-        invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full.
+        invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
+        also sees the attempts of the session's comparisons. For an attempt, fails with `INVALID_STATE` if they cannot see its `attemptOf`.
 
         `PUT /api/v1/sessions/{sessionId}/members/{userId}`. Requires `session:write`.
 
@@ -2050,7 +2052,8 @@ class PrivateSessionsOperations:
         private_session_id: SessionId,
     ) -> Versioned[Session]:
         """Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
-        the audit log. Has no effect if the caller can see the session already. Also requires `session:read`.
+        the audit log. Has no effect if the caller can see the session already. Also requires `session:read`. For an attempt of a comparison,
+        first opens its `attemptOf`.
 
         `POST /api/v1/private-sessions/{privateSessionId}/open`. Requires `session:manage`.
 
@@ -9458,7 +9461,7 @@ class WebhooksOperations:
         idempotency_key: Optional[str] = None,
     ) -> WebhookDelivery:
         """Sends a delivery again at once, whatever its state is, and returns the result. If a pending delivery fails, the gateway tries again as
-        planned.
+        planned. Fails with `NOT_FOUND` while the entry's session is private.
 
         `POST /api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver`. Requires `integration:manage`.
 

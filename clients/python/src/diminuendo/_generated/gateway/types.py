@@ -458,6 +458,12 @@ class Session(TypedDict):
     """Audience of the session. Absent if it is `tenant`."""
     members: NotRequired[SessionMembers]
     """Users who are invited. Absent if there are none."""
+    attemptOf: NotRequired[SessionId]
+    """Session whose comparison has created this one as an attempt; absent for other sessions. As long as that session exists, an attempt has
+    its audience, or a part of it if the attempt was restricted separately.
+    """
+    excludesCreator: NotRequired[bool]
+    """True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise."""
     usage: SessionUsage
     cwd: NotRequired[str]
     """Absolute path of the folder on the client's machine for which the session was opened over `/acp`. Absent if it was
@@ -2202,7 +2208,7 @@ class RecordedStep(TypedDict):
     turnId: NotRequired[TurnId]
     """Turn of the agent. Absent before it was accepted."""
     question: NotRequired[str]
-    """Question to the person who decides. Absent before the step has started."""
+    """Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run."""
     comment: NotRequired[str]
     """Comment of the person who has decided. Absent if there is none."""
     decidedBy: NotRequired[UserId]
@@ -2269,7 +2275,9 @@ class RecordedRun(TypedDict):
     steps: NotRequired[list[RecordedStep]]
     """Steps of a workflow. Absent for other automations, in lists, and in the responses to `run` and `cancel`."""
     answer: NotRequired[str]
-    """Last message of the agent; for a workflow, in the last step. It ends with `…` if it was shortened. Absent if there is no answer."""
+    """Last message of the agent; for a workflow, in the last step. It ends with `…` if it was shortened. Absent if there is no answer, or if
+    the caller cannot see a session of the run.
+    """
     nothingToReport: NotRequired[Literal[True]]
     """Whether the agent has answered that there is nothing to report."""
     github: NotRequired[GithubPost]
@@ -6638,6 +6646,8 @@ class PrivateSession(TypedDict):
     """User who created the session."""
     members: NotRequired[SessionMembers]
     """Users who are invited. Absent if there are none."""
+    excludesCreator: NotRequired[bool]
+    """True for a private attempt that its creator cannot see, because they have lost access to the session `attemptOf`; absent otherwise."""
     usage: SessionUsage
 
 
@@ -7639,7 +7649,8 @@ class SessionPatch(TypedDict):
     """New name of the session."""
     visibility: NotRequired[SessionVisibility]
     """New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
-    `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session.
+    `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
+    its comparisons change with it. `tenant` fails with `INVALID_STATE` for an attempt of a private session.
     """
     projectId: NotRequired[Optional[ProjectId]]
     """Project that the session belongs to. Null removes the session from its project."""
