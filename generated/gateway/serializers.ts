@@ -1000,6 +1000,7 @@ export function serializeMemberPage(value: MemberPage): string {
 export function serializeMember(value: Member): string {
   let json = "{\"userId\":" + JSON.stringify(value.userId) + ",\"role\":\"" + value.role + "\",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\"";
   if (value.email !== undefined) json += ",\"email\":" + JSON.stringify(value.email);
+  if (value.emailUnverified !== undefined) json += ",\"emailUnverified\":" + value.emailUnverified;
   if (value.customRole !== undefined) json += ",\"customRole\":" + JSON.stringify(value.customRole);
   return json + "}";
 }

@@ -1016,7 +1016,7 @@ export interface ArchivedLink {
 /** A member of an exported tenant. */
 export interface ArchivedMember {
   userId: UserId;
-  /** Email address. Absent if the gateway does not know it. */
+  /** Email address. Absent if the gateway does not know it, or nobody has confirmed it. */
   email?: string;
   role: RoleName;
 }
@@ -4296,7 +4296,7 @@ export interface JournalData {
   "member.added": MemberData;
   /** The role of a member was changed. */
   "member.role_changed": MemberData;
-  /** The email address of a member was changed to that of their token. */
+  /** The email address of a member was changed to that of their token, or whether it is confirmed has changed. */
   "member.email_changed": {
   };
   /** A member was removed. */
@@ -4981,6 +4981,8 @@ export interface Member {
   userId: UserId;
   /** Email address. Absent if unknown. */
   email?: string;
+  /** True if nobody has confirmed `email`, which may belong to somebody else. It then names no member and gets no notifications. Absent otherwise. */
+  emailUnverified?: boolean;
   /** Predefined role. */
   role: Role;
   /**
@@ -5403,7 +5405,7 @@ export interface NewIntegration {
 
 /** Request body for inviting somebody. */
 export interface NewInvitation {
-  /** Address of the invited person. By default, everybody with the token can accept the invitation. */
+  /** Address of the invited person. The invitation confirms it. By default, everybody with the token can accept the invitation. */
   email?: EmailAddress;
   /** Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners. */
   role: RoleName;
@@ -6338,7 +6340,7 @@ export interface QuietHours {
 
 /** State of the channels by which the caller can be reached. */
 export interface ReachableChannels {
-  /** Address that emails are sent to; null if there is no mail server, or the person has no address. */
+  /** Address that emails are sent to; null if there is no mail server, or the person has no confirmed address. */
   email: string | null;
   /** Number of browsers that have registered for push messages. */
   pushDevices: Count;

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import Database from "better-sqlite3";
 import { createLogger } from "../../server/core/observability/logger.ts";
 import { OwnIdentity } from "../../server/identity/builtin/own-identity.ts";
+import { WITHOUT_CLAIMS } from "../../server/identity/provider/claim-protocol.ts";
 import { WITHOUT_DIRECTORIES } from "../../server/identity/provider/directory-protocol.ts";
 
 /*
@@ -30,6 +31,7 @@ const identity = new OwnIdentity({
   onEnded: () => undefined,
   answers: {
     ...WITHOUT_DIRECTORIES,
+    ...WITHOUT_CLAIMS,
     "may-join": async () => true,
     accept: async () => null,
     membership: async () => null,

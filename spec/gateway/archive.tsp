@@ -294,7 +294,7 @@ model ArchivedRoom {
 model ArchivedMember {
   userId: UserId;
 
-  /** Email address. Absent if the gateway does not know it. */
+  /** Email address. Absent if the gateway does not know it, or nobody has confirmed it. */
   @maxLength(320)
   email?: string;
 

@@ -7,6 +7,9 @@ model Member {
   /** Email address. Absent if unknown. */
   email?: string;
 
+  /** True if nobody has confirmed `email`, which may belong to somebody else. It then names no member and gets no notifications. Absent otherwise. */
+  emailUnverified?: boolean;
+
   /** Predefined role. */
   role: Role;
 

@@ -56,7 +56,7 @@ model InvitationPage is Page<Invitation>;
 
 /** Request body for inviting somebody. */
 model NewInvitation {
-  /** Address of the invited person. By default, everybody with the token can accept the invitation. */
+  /** Address of the invited person. The invitation confirms it. By default, everybody with the token can accept the invitation. */
   email?: EmailAddress;
 
   /** Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners. */

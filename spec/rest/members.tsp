@@ -5,7 +5,7 @@ using Protocol;
 @OpenAPI.tagMetadata(
   "Members",
   #{
-    description: "Members of the tenant. Requests name a member by user ID or by email address, in any case. An address that several members have fails with `CONFLICT`.",
+    description: "Members of the tenant. Requests name a member by user ID or by email address, in any case. An address that several members have, or that nobody has confirmed, fails with `CONFLICT`.",
     `x-position`: 145,
   }
 )

@@ -121,7 +121,7 @@ model WebhookNotification {
 
 /** State of the channels by which the caller can be reached. */
 model ReachableChannels {
-  /** Address that emails are sent to; null if there is no mail server, or the person has no address. */
+  /** Address that emails are sent to; null if there is no mail server, or the person has no confirmed address. */
   email: string | null;
 
   /** Number of browsers that have registered for push messages. */

@@ -117,6 +117,7 @@ async function roleOf(rest: RestClient, name: string): Promise<Pick<Change, "rol
   return body.predefined ? { role: body.name as NonNullable<Change["role"]> } : { customRole: body.name };
 }
 
-function rowOf({ userId, role, customRole = role, email = "", createdAt }: Member): string[] {
-  return [oneLine(userId, TEXT_LENGTH), customRole, oneLine(email, TEXT_LENGTH), createdAt.slice(0, 10)];
+function rowOf({ userId, role, customRole = role, email = "", emailUnverified, createdAt }: Member): string[] {
+  const address = `${oneLine(email, TEXT_LENGTH)}${emailUnverified ? " (unconfirmed)" : ""}`;
+  return [oneLine(userId, TEXT_LENGTH), customRole, address, createdAt.slice(0, 10)];
 }

@@ -13,7 +13,7 @@ import type { Registries } from "../registries/registries.ts";
 export interface AccessFollowerOptions {
   readonly read: Registries["read"];
   readonly access: Pick<OpenAccess, "end">;
-  readonly members: Pick<MemberDirectory, "known">;
+  readonly members: Pick<MemberDirectory, "applyEmail">;
   readonly roleChanges: RoleChanges;
   readonly apiKeys: Pick<ApiKeyDirectory, "forget">;
   readonly budgets: Pick<BudgetStore, "forget">;
@@ -74,8 +74,7 @@ export class AccessFollower {
   async #followEmail(tenantId: string, userId: string): Promise<void> {
     const { members, read } = this.#options;
     const [row] = await read<MemberRow>(tenantId, READ_MEMBER, [userId]);
-    const member = members.known(tenantId, userId);
-    if (member !== undefined) member.email = row?.email ?? "";
+    members.applyEmail(tenantId, userId, { email: row?.email ?? "", hasUnverifiedEmail: row?.email_unverified === 1 });
   }
 
   async #followKey(tenantId: string, id: string): Promise<void> {

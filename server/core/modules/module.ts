@@ -69,7 +69,10 @@ export interface Module {
    * @param successor member who gets what is transferred
    */
   onMemberRemoval?(tenantId: string, userId: string, origin: Origin, successor: string | null): Promise<readonly Statement[]>;
-  /** Deletes the personal data of a former member, and returns the statements for that in the registry. Runs in a job. */
+  /**
+   * Deletes the personal data of a former member, and returns the statements for that in the registry. Runs in a job. Also runs for a current
+   * member whose account passes to the owner of its unconfirmed address.
+   */
   onMemberErasure?(tenantId: string, userId: string): Promise<readonly Statement[]>;
   /** Removes old data, once a day. Must log its failures instead of rejecting. */
   sweep?(tenantIds: readonly string[]): Promise<void>;

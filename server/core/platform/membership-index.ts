@@ -50,10 +50,8 @@ export class MembershipIndex {
   }
 
   async #tenantsOf(userId: string): Promise<string[]> {
-    const { database } = this.#options;
     await this.complete();
-    const sql = "SELECT tenant_id FROM memberships WHERE user_id = ? ORDER BY tenant_id";
-    return (await database.query<{ tenant_id: string }>(sql, [userId])).map(({ tenant_id: tenantId }) => tenantId);
+    return indexedTenants(this.#options.database, userId);
   }
 
   /** Whether no tenant has members. False if a registry cannot be read. */
@@ -110,6 +108,12 @@ export class MembershipIndex {
 /** Returns the statement that removes a purged tenant from the index. */
 export function deleteMemberships(tenantId: string): Statement {
   return { sql: "DELETE FROM memberships WHERE tenant_id = ?", params: [tenantId] };
+}
+
+/** Lists the tenants in which the index has a present or former member, in alphabetical order. */
+export async function indexedTenants(database: PlatformDatabase, userId: string): Promise<string[]> {
+  const sql = "SELECT tenant_id FROM memberships WHERE user_id = ? ORDER BY tenant_id";
+  return (await database.query<{ tenant_id: string }>(sql, [userId])).map(({ tenant_id: tenantId }) => tenantId);
 }
 
 /** Lists the present and former members of a tenant that the index has. */

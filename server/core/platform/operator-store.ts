@@ -38,11 +38,19 @@ export async function isOperator(database: PlatformDatabase, userId: string): Pr
  * those were purged. None while an invitation has not made them owner yet.
  */
 export async function tenantsOfOperator(database: PlatformDatabase, userId: string): Promise<string[]> {
-  const sql = "SELECT tenant_id, accepted_email FROM operator_invitations WHERE accepted_by = ?";
-  const invited = await database.query<{ tenant_id: string; accepted_email: string | null }>(sql, [userId]);
+  const invited = await invitationsOf(database, userId);
   if (invited.some((row) => row.accepted_email !== null)) return [];
   const all = () => database.query<{ tenant_id: string }>("SELECT tenant_id FROM memberships WHERE user_id = ?", [userId]);
   return (invited.length > 0 ? invited : await all()).map((row) => row.tenant_id);
+}
+
+/** Whether a user has become an owner of a tenant by the link for an operator, even if they are no operator any more. */
+export async function hasJoinedAsOperator(database: PlatformDatabase, userId: string, tenantId: string): Promise<boolean> {
+  return (await invitationsOf(database, userId)).some((row) => row.tenant_id === tenantId);
+}
+
+function invitationsOf(database: PlatformDatabase, userId: string): Promise<{ tenant_id: string; accepted_email: string | null }[]> {
+  return database.query("SELECT tenant_id, accepted_email FROM operator_invitations WHERE accepted_by = ?", [userId]);
 }
 
 /** Stores the new address of a user who may be an operator. */

@@ -43,6 +43,8 @@ export interface Membership {
   readonly userId: string;
   readonly tenantId: string;
   readonly email: string;
+  /** Whether nobody has confirmed the address, which may belong to somebody else. */
+  readonly hasUnverifiedEmail: boolean;
   /** Predefined role; for a custom role, the closest one. */
   readonly role: Role;
   /** The member who calls, or who owns the API key. Compare members, not memberships, to decide whether two callers are the same user. */
@@ -68,6 +70,7 @@ export class Member implements Membership {
   readonly key = null;
   readonly signIn = null;
   email: string;
+  hasUnverifiedEmail = false;
   /** Role with its permissions. */
   grant: RoleGrant;
 
@@ -126,6 +129,10 @@ export class CredentialAccess implements Membership {
 
   get email(): string {
     return this.member.email;
+  }
+
+  get hasUnverifiedEmail(): boolean {
+    return this.member.hasUnverifiedEmail;
   }
 
   get role(): Role {

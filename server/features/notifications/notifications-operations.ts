@@ -28,7 +28,7 @@ export interface NotificationsOperationsOptions {
 
 /** Reason why a person cannot be reached by a channel. */
 const UNREACHABLE: Readonly<Record<Exclude<NotificationChannel, "inbox">, string>> = {
-  email: "The gateway cannot email you: it has no mail server or no public address, or your account has no email address.",
+  email: "The gateway cannot email you: it has no mail server or no public address, or your account has no confirmed email address.",
   push: "None of your devices has registered for push messages. Switch them on in the browser first.",
   webhook: "You have set no webhookUrl.",
 };

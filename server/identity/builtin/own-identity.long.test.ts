@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createLogger } from "../../core/observability/logger.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
+import { WITHOUT_CLAIMS } from "../provider/claim-protocol.ts";
 import { WITHOUT_DIRECTORIES } from "../provider/directory-protocol.ts";
 import { OwnIdentity } from "./own-identity.ts";
 
@@ -14,6 +15,7 @@ test("a killed process comes back, also if its port is taken meanwhile, and answ
   onTestFinished(() => rm(folder, { recursive: true }));
   const answers = {
     ...WITHOUT_DIRECTORIES,
+    ...WITHOUT_CLAIMS,
     "may-join": async () => false,
     accept: async () => null,
     membership: async () => null,

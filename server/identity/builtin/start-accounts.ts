@@ -35,8 +35,8 @@ export async function startAccounts(
     await sessions.openTenant(FIRST_TENANT);
     await autoJoin.join(FIRST_TENANT, role, person);
   };
-  const storeAddress = async (tenantId: string, { userId, email, isVerified, provider }: SignedInPerson) => {
-    if (!(await members.storeEmail(tenantId, userId, email, isVerified || provider === null))) return;
+  const storeAddress = async (tenantId: string, { userId, email, isVerified }: SignedInPerson) => {
+    if (!(await members.storeEmail(tenantId, userId, email, isVerified))) return;
     await storeOperatorEmail(platform, userId, email).catch((error: unknown) => log.warn({ error }, "storing an operator's email failed"));
   };
   startIdentity({
@@ -51,6 +51,7 @@ export async function startAccounts(
     admit,
     storeAddress,
     directoryAnswers: people.directoryAnswers,
+    claimAnswers: people.claimAnswers,
     onEnded,
   });
   try {

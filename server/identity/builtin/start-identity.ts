@@ -1,6 +1,7 @@
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Invitations } from "../people/invitations/invitations.ts";
 import type { SsoProviders } from "../people/providers/sso-providers.ts";
+import type { ClaimAnswers } from "../provider/claim-protocol.ts";
 import type { DirectoryAnswers } from "../provider/directory-protocol.ts";
 import type { SignedInPerson } from "../provider/protocol.ts";
 import type { BuiltinIdentity, IdentityStart } from "./builtin-identity.ts";
@@ -20,6 +21,7 @@ export interface StartIdentityOptions extends MembershipsOptions {
   /** Gives a member the address of their account. */
   readonly storeAddress: (tenantId: string, person: SignedInPerson) => Promise<void>;
   readonly directoryAnswers: DirectoryAnswers;
+  readonly claimAnswers: ClaimAnswers;
   readonly onEnded: IdentityStart["onEnded"];
 }
 
@@ -30,15 +32,16 @@ export function startIdentity(options: StartIdentityOptions): void {
   const journal = new SignInJournal({ storage, memberships, sessions: options.sessions });
   const answers: IdentityStart["answers"] = {
     ...options.directoryAnswers,
+    ...options.claimAnswers,
     "may-join": async ({ email, invitation }) => (await operators.isOpen(invitation)) || invitations.isOpen(invitation, email),
-    accept: async ({ userId, email, invitation }) => {
+    accept: async ({ userId, email, isVerified, invitation }) => {
       const tenantId = await operators.accept(invitation, { userId, email });
       if (tenantId !== null) {
         const role = await memberships.roleIn(tenantId, userId);
         return role === null ? null : { tenantId, role };
       }
       try {
-        return await invitations.accept({ token: invitation, userId, email });
+        return await invitations.accept({ token: invitation, userId, email, isVerified });
       } catch (error) {
         if (error instanceof GatewayError && error.code === "NOT_FOUND") return null;
         throw error;

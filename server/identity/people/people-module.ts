@@ -6,11 +6,13 @@ import { OperatorAuthority } from "../../core/platform/operator-authority.ts";
 import { isOperator } from "../../core/platform/operator-store.ts";
 import type { Member } from "../../core/request/membership.ts";
 import type { RoleGrant } from "../../core/request/role-grant.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import type { Signer } from "../../files/uploads/file-links.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { ClaimAnswers } from "../provider/claim-protocol.ts";
 import type { DirectoryAccounts, DirectoryAnswers } from "../provider/directory-protocol.ts";
-import { OpenAccess } from "./access/open-access.ts";
+import { ACCESS_ENDS, OpenAccess } from "./access/open-access.ts";
 import { ApiKeyDirectory } from "./api-keys/api-key-directory.ts";
 import { ApiKeyStore } from "./api-keys/api-key-store.ts";
 import { ApiKeysOperations } from "./api-keys/api-keys-operations.ts";
@@ -23,6 +25,7 @@ import { AutoJoin } from "./invitations/auto-join.ts";
 import { invitationMailer } from "./invitations/invitation-email.ts";
 import { deleteInvitation, forgetInvitationsFor, Invitations } from "./invitations/invitations.ts";
 import { InvitationsOperations } from "./invitations/invitations-operations.ts";
+import { claimAnswers } from "./members/address-claims.ts";
 import { Departures } from "./members/departures.ts";
 import { type ErasableAccounts, Erasures } from "./members/erasures.ts";
 import { MemberDirectory } from "./members/member-directory.ts";
@@ -55,6 +58,7 @@ export interface People {
   readonly companies: SsoProviders;
   readonly scim: Scim;
   readonly directoryAnswers: DirectoryAnswers;
+  readonly claimAnswers: ClaimAnswers;
   /** Returns the current access of a member; null if the user is none. */
   readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
   /** Returns the current permissions of the member or API key that has signed a link. */
@@ -132,7 +136,7 @@ export function peopleModule(
     now,
   });
   const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
-  const invitations = new Invitations({ storage, sessions, roles, index, changes, now, onJoined });
+  const invitations = new Invitations({ storage, sessions, members, roles, index, changes, now, onJoined });
   const autoJoin = new AutoJoin({ storage, gateways, members, index, roles, invitations, changes, onJoined, now });
   const providers = { store: new ProviderStore(storage, secrets), domains: new EmailDomains(platform, now) };
   const companies = new SsoProviders({ ...providers, sessions, autoJoin, log });
@@ -165,6 +169,16 @@ export function peopleModule(
     onProviders,
     scim: directory.scim,
     directoryAnswers: directory.answers,
+    claimAnswers: claimAnswers({
+      ...{ storage, platform, modules, log, now, members, sessions, tenantsOf },
+      invitingTenant: (email, grounds, held) => invitations.invitingTenant(email, grounds, held),
+      async deleteKeysOf(tenantId, userId) {
+        const ids = (await keys.store.ofUser(tenantId, userId)).map(({ id }) => id);
+        await storage.transact({ kind: "registry", tenantId }, await keys.store.deletionsOf(tenantId, userId, BY_GATEWAY));
+        await apiKeys.forgetOwner(tenantId, userId);
+        access.end(({ key }) => key !== null && ids.includes(key.id), ACCESS_ENDS.keyRevoked);
+      },
+    }),
     memberOf: (tenantId, userId) => members.current(tenantId, userId),
     async permissionsOf({ tenantId, userId, keyId }) {
       // Opening a tenant creates it, and its folder may have been removed.
@@ -177,7 +191,7 @@ export function peopleModule(
     },
     operations: {
       apiKeys: new ApiKeysOperations({ ...keys, directory: apiKeys, access, changes, now }),
-      invitations: new InvitationsOperations({ invitations, roles, mail: invitationMailer(config) }),
+      invitations: new InvitationsOperations({ invitations, roles, mail: invitationMailer(config), hasAccounts }),
       roles: new RolesOperations({ store: roles, changes, roleChanges }),
       members: new MembersOperations({ service, members, departures, roles }),
       users: new UsersOperations(members, identity),
@@ -205,7 +219,7 @@ export function peopleModule(
       ...(await keys.store.deletionsOf(tenantId, userId, origin)),
       ...(await invitations.ofMember(tenantId, userId)).flatMap(({ id }) => deleteInvitation(id, origin)),
     ],
-    onMemberErasure: async (_tenantId, userId) => forgetPerson(userId),
+    onMemberErasure: async (tenantId, userId) => ((await members.read(tenantId, userId))?.removed === 1 ? forgetPerson(userId) : []),
     encryptedColumns: [PROVIDER_SECRETS],
     auditNames: [
       { prefix: "members/", table: "members", id: "user_id", name: "email" },

@@ -82,12 +82,16 @@ export async function unlinkAccount(accounts: Accounts, email: string): Promise<
 
 /**
  * Gives an account a placeholder for its address, so that somebody else can have an account with that address, and ends its sessions.
- * Runs in a command on the gateway's machine.
  *
+ * @param holder ID of the account, if it was found before. A concurrent request may have given the address to a new one
  * @returns null if there is no account with this address
  */
-export async function releaseAddress(accounts: Accounts, email: string): Promise<{ userId: string; placeholder: string } | null> {
-  const userId = await ownerOfAddress(accounts, email);
+export async function releaseAddress(
+  accounts: Accounts,
+  email: string,
+  holder?: string,
+): Promise<{ userId: string; placeholder: string } | null> {
+  const userId = holder ?? (await ownerOfAddress(accounts, email));
   if (userId === null) return null;
   const placeholder = `${userId.toLowerCase()}@released.invalid`;
   const changes = [
@@ -118,13 +122,20 @@ export async function mayResetByEmail(accounts: Accounts, userId: string): Promi
  * Prepares an account for its new password. Only the token of an operator removes passkeys and codes. Call it before the token is used
  * up, so that the person can try again if the process is killed in between.
  *
+ * @param beforeByEmail runs before a link in an email changes the account
  * @returns false if the token is not valid
  */
-export async function prepareReset(accounts: Accounts, token: string, now: number): Promise<boolean> {
+export async function prepareReset(
+  accounts: Accounts,
+  token: string,
+  now: number,
+  beforeByEmail: (userId: string) => Promise<void>,
+): Promise<boolean> {
   const owner = 'SELECT value AS id FROM verification WHERE identifier = ? AND "expiresAt" > ?';
   const [found] = await accounts.query<{ id: string }>(owner, identifierOf(token), new Date(now).toISOString());
   const isByOperator = token.startsWith(PREFIX);
   if (found === undefined || !(isByOperator || (await mayResetByEmail(accounts, found.id)))) return false;
+  if (!isByOperator) await beforeByEmail(found.id);
   await accounts.transact((isByOperator ? BY_OPERATOR : BY_EMAIL).map((sql) => statement(sql, found.id)));
   return true;
 }

@@ -4,9 +4,10 @@ import { BASE_ERROR_CODES, betterAuth, type GenericEndpointContext } from "bette
 import { APIError, createAuthMiddleware, isAPIError } from "better-auth/api";
 import { deviceAuthorization, jwt, twoFactor } from "better-auth/plugins";
 import { mayResetByEmail, prepareReset } from "./account-recovery.ts";
+import { disownClaim } from "./address-claims.ts";
 import type { IdentityDatabase } from "./database.ts";
 import { type Email, emailSender, type SendEmail } from "./email.ts";
-import { checkAddressConfirmed, checkSignIn, endpoints, mayJoin } from "./endpoints.ts";
+import { asked, checkAddressConfirmed, checkSignIn, endpoints, freeInvitedAddress, mayJoin } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import { hasAllowedLength, MAX_PASSWORD_LENGTH, SHORTEST_PASSWORD, weaknessOf } from "./passwords.ts";
 import { ADDRESS_HEADER, AUDIENCE, AUTH_PATH, type IdentitySettings, KEYS_PATH, TOKEN_LIFETIME_S } from "./protocol.ts";
@@ -65,6 +66,18 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
     disableSettingJwtHeader: true,
     jwks: { jwksPath: KEYS_PATH, rotationInterval: 30 * DAY_S, gracePeriod: DAY_S },
     jwt: tokens,
+  };
+  /** Prepares the account for which a request sets an acceptable password. */
+  const prepareAccount = async (context: GenericEndpointContext, email: string): Promise<void> => {
+    const { path, body, query } = context;
+    const { store } = database;
+    if (path === "/sign-up/email" && typeof body.name === "string" && typeof body.password === "string") {
+      await freeInvitedAddress(store, gateway, context, email);
+    }
+    if (path !== "/reset-password") return;
+    const disown = (userId: string) => asked(() => disownClaim(store, gateway, userId));
+    if (!(await prepareReset(store, String(body.token || query?.["token"]), Date.now(), disown)))
+      throw new APIError("BAD_REQUEST", INVALID_TOKEN);
   };
   return betterAuth({
     appName: "Diminuendo",
@@ -129,7 +142,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
                 to: user.email,
                 subject: "Reset your password",
                 text: (await mayResetByEmail(database.store, user.id))
-                  ? `To choose a new password, open this link within an hour:\n\n${publicUrl}/reset-password#${token}\n\nPasskeys and two-factor authentication stay as they are. If you did not ask for it, ignore this message.\n`
+                  ? `To choose a new password, open this link within an hour:\n\n${publicUrl}/reset-password#${token}\n\nTwo-factor authentication stays as it is. Passkeys and API keys stay if your address was confirmed before. If you did not ask for it, ignore this message.\n`
                   : `Your account uses single sign-on or another service, and cannot get a password by email. Sign in here:\n\n${publicUrl}/sign-in\n\nIf that is not possible, ask an operator of the gateway. If you did not ask for a password, ignore this message.\n`,
               }),
           }),
@@ -141,6 +154,10 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
             sendOnSignUp: true,
             // Email scanners open links, so a link must not sign anybody in.
             autoSignInAfterVerification: false,
+            afterEmailVerification: async ({ id: userId, email }) => {
+              // The person's next access token reports it, too.
+              await gateway.ask("confirmed", { userId, email }).catch((error: Error) => onProblem("warn", error.message));
+            },
             sendVerificationEmail: async ({ user, token }) =>
               send({
                 to: user.email,
@@ -187,10 +204,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
         const field = NEW_PASSWORD[path];
         const weakness = field === undefined ? null : await weaknessOf(String(body?.[field] ?? ""), email);
         if (weakness !== null) throw new APIError("BAD_REQUEST", { code: "PASSWORD_WEAK", message: weakness });
-        if (path === "/reset-password" && hasAllowedLength(String(body?.newPassword ?? ""))) {
-          const token = String(body?.token || context.query?.["token"]);
-          if (!(await prepareReset(database.store, token, Date.now()))) throw new APIError("BAD_REQUEST", INVALID_TOKEN);
-        }
+        if (field !== undefined && hasAllowedLength(String(body?.[field] ?? ""))) await prepareAccount(context, email);
         if (path === "/sign-in/sso") {
           await noteSignedInAccount(context);
           return { context: { body: await origins.askProvider(context) } };
@@ -215,7 +229,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
     plugins: [
       jwt(signing),
       codes,
-      socialSignIn({ settings, accounts: socialAccounts, gateway, codes, onProblem }),
+      socialSignIn({ settings, accounts: socialAccounts, store: database.store, gateway, codes, onProblem }),
       passkey({ rpID: url.hostname, rpName: "Diminuendo", origin: url.origin, authenticatorSelection: { userVerification: "required" } }),
       deviceAuthorization({ verificationUri: `${publicUrl}/device`, validateClient: (id) => id === CLI }),
       allowUserResolution,

@@ -4,6 +4,7 @@ import { type JwtOptions, signJWT } from "better-auth/plugins";
 import { z } from "zod";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SocialService } from "../../core/config/social-sign-in.ts";
+import { freeAddress } from "./address-claims.ts";
 import type { IdentityDatabase } from "./database.ts";
 import { SSO_REQUIRED } from "./directory-protocol.ts";
 import { expireSession } from "./directory-sign-ins.ts";
@@ -14,6 +15,7 @@ import type { RefreshTokens } from "./refresh-tokens.ts";
 import { authenticatedAt, type SessionOrigin, signedInAt } from "./session-origins.ts";
 import type { SocialAccounts } from "./social/social-accounts.ts";
 import type { SsoRegistry } from "./sso-registry.ts";
+import type { Accounts } from "./store/account-store.ts";
 
 export interface EndpointsOptions {
   readonly gateway: GatewayLink;
@@ -153,7 +155,7 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         const company = session.provider ? companies.find(session.provider) : undefined;
         // The token of an invitation begins with its tenant.
         if (session.provider && !invitation?.startsWith(`${company?.tenantId}.`)) throw ownSignInRequired();
-        const question = { userId: user.id, email: user.email, invitation: invitation ?? "" };
+        const question = { userId: user.id, email: user.email, isVerified: user.emailVerified, invitation: invitation ?? "" };
         const joined = invitation === null ? null : await asked(() => gateway.ask("accept", question));
         if (joined === null) throw invalidInvitation();
         const { name, attributes } = context.context.createAuthCookie(INVITATION_COOKIE);
@@ -185,6 +187,19 @@ function shownProvider({ id, tenantId, company }: SsoProvider) {
 export async function mayJoin(gateway: GatewayLink, context: GenericEndpointContext, email: string): Promise<boolean> {
   const invitation = await invitationOf(context);
   return invitation !== null && (await asked(() => gateway.ask("may-join", { email, invitation })));
+}
+
+/** Frees an address for a new account, if the person has opened an invitation for it and its present account only claims it. */
+export async function freeInvitedAddress(
+  accounts: Accounts,
+  gateway: GatewayLink,
+  context: GenericEndpointContext,
+  email: string,
+): Promise<void> {
+  const invitation = await invitationOf(context);
+  if (invitation === null) return;
+  const signedInAs = (await getSessionFromCtx(context))?.user.id;
+  await asked(() => freeAddress(accounts, gateway, { email, invitation, signedInAs }));
 }
 
 /**
@@ -226,7 +241,7 @@ async function invitationOf(context: GenericEndpointContext): Promise<string | n
 }
 
 /** Asks the gateway. @throws APIError 503 if it does not answer */
-async function asked<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
+export async function asked<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   try {
     return await ask();
   } catch (error) {

@@ -7,6 +7,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { getIP } from "better-auth/api";
 import { getMigrations } from "better-auth/db/migration";
 import { restrictedFetch } from "../../core/security/restricted-fetch.ts";
+import { reportUnconfirmed } from "./address-claims.ts";
 import { createAuth } from "./auth.ts";
 import { BackchannelLogout } from "./backchannel-logout.ts";
 import { callers } from "./callers.ts";
@@ -125,6 +126,7 @@ async function serve(settings: IdentitySettings, parts: Awaited<ReturnType<typeo
       return (await logout.handle(request)) ?? library(request);
     });
   };
+  await reportUnconfirmed(store, gateway).catch(onError);
   const ended = await database.recentlyEnded(Date.now());
   // Only the gateway closes idle connections. A timer here can fire late, and reset a connection on which a request already waits.
   const server = createServer({ keepAliveTimeout: 0 }, httpHandler({ publicUrl, proxyKey, handle, onHandled: report, onError }));

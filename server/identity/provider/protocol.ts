@@ -1,6 +1,7 @@
 import type { SignInMethod } from "../../../generated/gateway/types.ts";
 import type { SocialClient } from "../../core/config/social-sign-in.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
+import type { ClaimQuestions } from "./claim-protocol.ts";
 import type { AccountCommand, DirectoryQuestions } from "./directory-protocol.ts";
 
 /*
@@ -75,12 +76,12 @@ export interface SignedInPerson {
 }
 
 /** Questions that the process asks the gateway, with their answers. */
-export interface IdentityQuestions extends DirectoryQuestions {
+export interface IdentityQuestions extends DirectoryQuestions, ClaimQuestions {
   /** Whether an invitation is valid, and for an address unless that is null. */
   readonly "may-join": { readonly question: { readonly email: string | null; readonly invitation: string }; readonly answer: boolean };
   /** Adds a person to the tenant of an invitation. The answer is null if the invitation is not valid. */
   readonly accept: {
-    readonly question: { readonly userId: string; readonly email: string; readonly invitation: string };
+    readonly question: Pick<SignedInPerson, "userId" | "email" | "isVerified"> & { readonly invitation: string };
     readonly answer: TenantOfPerson | null;
   };
   /** The role of a person in a tenant; null if there is none. With `storesAddress`, the member gets the person's address. */

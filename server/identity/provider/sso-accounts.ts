@@ -3,6 +3,7 @@ import type { BetterAuthPlugin, GenericEndpointContext } from "better-auth";
 import { addOAuthServerContext, getOAuthState, getSessionFromCtx } from "better-auth/api";
 import { creating, linking, SOCIAL_LINK } from "./account-links.ts";
 import { endEmailedResets } from "./account-recovery.ts";
+import { freeAddress } from "./address-claims.ts";
 import { arrive } from "./directory-sign-ins.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import type { SessionOrigins } from "./session-origins.ts";
@@ -87,12 +88,14 @@ export class SsoAccounts {
       await this.#update(signIn, known);
       return opening(known.id);
     }
+    const signedInAs = (await getOAuthState())?.serverContext?.["signedInAs"];
+    if (signIn.isVerified !== false) await freeAddress(this.#accounts, this.#gateway, { email, provider, signedInAs });
     const holder = await this.#find("email = ?", email);
     if (holder === null) return this.#create(signIn, name, newId);
     // The links were read after the search for the subject.
     if (holder.links.some((link) => link.issuer === issuer && link.sub === sub)) return null;
     // Whoever has signed in both to the account and at the provider needs no email to prove that they are one person.
-    const isOwn = (await getOAuthState())?.serverContext?.["signedInAs"] === holder.id;
+    const isOwn = signedInAs === holder.id;
     const code = linkError(signIn, { ...holder, isConfirmed: holder.isConfirmed || isOwn });
     if (code !== null) return { action: "reject", code, message: LINK_ERRORS[code] };
     const isFree = `NOT EXISTS (SELECT 1 FROM ${LINKS} WHERE user_id = ? AND (provider IS NOT NULL OR sub <> ?))`;

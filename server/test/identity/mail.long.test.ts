@@ -36,3 +36,41 @@ test("a forgotten password is replaced by a link in an email, which works once a
   expect((await owner.auth("access-token", { tenantId: "main" })).status).toBe(401);
   expect((await stranger.signIn("ada@example.com", reset.newPassword)).status).toBe(200);
 });
+
+const KIM = "kim@example.com";
+
+test("a claimed address names nobody and gets no notifications, and its owner joins without the claimant", async () => {
+  const mail = await startMailServer();
+  mail.accept();
+  const gateway = await IdentityGateway.start({ SMTP_URL: mail.url });
+  const api = async (token: string, method: string, path: string, body?: object) => {
+    const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+    const response = await fetch(`${gateway.url}/api/v1/${path}`, { method, headers, ...(body && { body: JSON.stringify(body) }) });
+    return { status: response.status, ...((await response.json()) as { token: string; key: string; userId: string }) };
+  };
+  const owner = await gateway.owner();
+  const ofOwner = await owner.token();
+  const claim = async (email: string) => {
+    const person = new Person(gateway.url);
+    await person.join((await api(ofOwner, "POST", "invitations", { role: "admin" })).token, email);
+    return person.token();
+  };
+  const ofEve = await claim(KIM);
+  const { userId: eve } = await api(ofEve, "GET", "me");
+  expect(await api(ofOwner, "GET", `members/${KIM}`)).toMatchObject({ status: 409 });
+  expect(await api(ofEve, "GET", "me/notifications/channels")).toMatchObject({ email: null });
+  await new Person(gateway.url).join(await owner.invite(KIM), KIM);
+  expect(await api(ofOwner, "GET", `members/${KIM}`)).toMatchObject({ role: "member", userId: expect.not.stringMatching(eve) });
+
+  // The owner of another address resets the password, and so gets the claimant's account.
+  const { key } = await api(await claim("leo@example.com"), "POST", "api-keys", { name: "Mine", permissions: ["session:read"] });
+  expect(await api(key, "GET", "me")).toMatchObject({ status: 200 });
+  const leo = new Person(gateway.url);
+  await leo.auth("request-password-reset", { email: "leo@example.com" });
+  const token = () => /reset-password#([\w.-]+)/.exec(mail.messages.join().replace(/=\r?\n/g, ""))?.[1];
+  await expect.poll(token).toBeDefined();
+  expect((await leo.auth("reset-password", { token: token(), newPassword: "a new and long password" })).status).toBe(200);
+  expect(await api(key, "GET", "me")).toMatchObject({ status: 401 });
+  await leo.signIn("leo@example.com", "a new and long password");
+  expect(await api(await leo.token(), "GET", "members/leo@example.com")).toMatchObject({ status: 200 });
+});

@@ -22,7 +22,7 @@ model MemberEntries {
   /** The role of a member was changed. */
   `member.role_changed`: MemberData;
 
-  /** The email address of a member was changed to that of their token. */
+  /** The email address of a member was changed to that of their token, or whether it is confirmed has changed. */
   `member.email_changed`: {};
 
   /** A member was removed. */

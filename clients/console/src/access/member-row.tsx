@@ -9,6 +9,7 @@ import { dateOf } from "../texts/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
+import { memberLabel } from "../ui/use-lists.ts";
 import { changeableMember } from "./member-rules.ts";
 
 interface MemberRowProps {
@@ -25,8 +26,8 @@ interface MemberRowProps {
 }
 
 export function MemberRow({ member, members, person, roles, assignable, onChange, onRemove }: MemberRowProps): JSX.Element {
-  const { userId, email, createdAt } = member;
-  const name = email ?? userId;
+  const { userId, createdAt } = member;
+  const name = memberLabel(member);
   const role = member.customRole ?? member.role;
   const isSelf = userId === person.userId;
   const state = may("member:write") ? changeableMember(member, members, person, roles) : "never";

@@ -9,7 +9,7 @@ import { accessText as text } from "../texts/access.ts";
 import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
 import { ListSection } from "../ui/list-section.tsx";
-import { useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";
+import { memberLabel, useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";
 import { AddMemberDialog } from "./add-member-dialog.tsx";
 import { Invitations } from "./invitations.tsx";
 import { InviteDialog } from "./invite-dialog.tsx";
@@ -107,6 +107,5 @@ function Members({ person }: { person: Identity }): JSX.Element {
 /** Returns members by name, the person who looks at them first. */
 function sorted(members: readonly Member[], { userId }: Identity): readonly Member[] {
   const rank = (member: Member) => (member.userId === userId ? 0 : 1);
-  const nameOf = (member: Member) => member.email ?? member.userId;
-  return members.toSorted((one, other) => rank(one) - rank(other) || nameOf(one).localeCompare(nameOf(other)));
+  return members.toSorted((one, other) => rank(one) - rank(other) || memberLabel(one).localeCompare(memberLabel(other)));
 }

@@ -7,7 +7,7 @@ import { accessText as text } from "../texts/access.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Problem } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
-import { all, PAGE } from "../ui/use-lists.ts";
+import { all, memberLabel, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { successorsOf } from "./member-rules.ts";
 
@@ -23,7 +23,7 @@ interface RemoveMemberDialogProps {
 
 /** Lists what ends with a membership, and ends it. */
 export function RemoveMemberDialog({ member, members, roles, person, onRemoved, onClose }: RemoveMemberDialogProps): JSX.Element {
-  const { userId, email } = member;
+  const { userId } = member;
   const isSelf = userId === person.userId;
   const holdings = useLoaded(() => all(rest.members.listHoldings({ userId, limit: PAGE })), [userId]);
   const successors = successorsOf(member, members, roles);
@@ -40,7 +40,7 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
   };
   return (
     <ConfirmDialog
-      title={isSelf ? text.leaveTitle : text.removeMemberTitle(email ?? userId)}
+      title={isSelf ? text.leaveTitle : text.removeMemberTitle(memberLabel(member))}
       action={isSelf ? text.leave : text.remove}
       cancel={text.cancel}
       isDangerous
@@ -62,7 +62,7 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
           label={text.successor}
           name="successor"
           value={successor}
-          choices={successors.map((one) => [one.userId, one.email ?? one.userId])}
+          choices={successors.map((one) => [one.userId, memberLabel(one)])}
           onChange={setSuccessor}
         />
       )}

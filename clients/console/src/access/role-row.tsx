@@ -3,6 +3,7 @@ import type { Identity, Member, RoleDefinition } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { accessText as text } from "../texts/access.ts";
 import { roleName } from "../texts/en.ts";
+import { memberLabel } from "../ui/use-lists.ts";
 import { PermissionList } from "./permission-choice.tsx";
 
 /** Maximum number of members that are listed with their role. The page of members has all. */
@@ -40,8 +41,8 @@ export function RoleRow({ role, members, person, onEdit, onDelete }: RoleRowProp
           <>
             <h3>{text.whoHasIt}</h3>
             <ul class="names">
-              {members.slice(0, NAMED).map(({ userId, email }) => (
-                <li key={userId}>{email ?? userId}</li>
+              {members.slice(0, NAMED).map((member) => (
+                <li key={member.userId}>{memberLabel(member)}</li>
               ))}
               {members.length > NAMED && <li class="soft">{text.andMore(members.length - NAMED)}</li>}
             </ul>

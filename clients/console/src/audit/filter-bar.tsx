@@ -3,7 +3,7 @@ import type { ApiKey } from "#sdk";
 import { displayName } from "../gateway/names.ts";
 import { auditText as text } from "../texts/audit.ts";
 import { Icon } from "../ui/icon.tsx";
-import { useApiKeys, useMembers } from "../ui/use-lists.ts";
+import { memberLabel, useApiKeys, useMembers } from "../ui/use-lists.ts";
 import { type AuditFilters, KINDS, type Kind } from "./filters.ts";
 
 interface FilterBarProps {
@@ -16,7 +16,7 @@ export function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
   const { search, actor, kind, subject, from, to } = filters;
   const members = useMembers().value ?? [];
   const keys = useApiKeys().value ?? [];
-  const people = members.map(({ userId, email }) => [`user:${userId}`, email ?? userId] as const);
+  const people = members.map((member) => [`user:${member.userId}`, memberLabel(member)] as const);
   const isKnown = actor === "" || actor === "system" || people.some(([value]) => value === actor);
   return (
     <search class="audit-filters">

@@ -4,7 +4,7 @@ import type { Integration } from "#sdk";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { integrationText as text } from "../texts/integrations.ts";
 import { SelectField } from "../ui/select-field.tsx";
-import { useMembers, useProjects } from "../ui/use-lists.ts";
+import { memberLabel, useMembers, useProjects } from "../ui/use-lists.ts";
 
 /** Fields of services in which people talk to agents: which agent answers, in which project, and whom. */
 export function ConversationFields({ integration }: { readonly integration: Integration }): JSX.Element {
@@ -35,7 +35,7 @@ export function ConversationFields({ integration }: { readonly integration: Inte
         label={text.strangers}
         name="strangers"
         value={integration.strangers ?? ""}
-        choices={[["", text.rejected], ...members.map(({ userId, email }) => [userId, text.actAs(email || userId)] as const)]}
+        choices={[["", text.rejected], ...members.map((member) => [member.userId, text.actAs(memberLabel(member))] as const)]}
       />
     </>
   );

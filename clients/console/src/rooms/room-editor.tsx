@@ -12,7 +12,7 @@ import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
-import { useMembers } from "../ui/use-lists.ts";
+import { memberLabel, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { changesOf, type Draft, draftOf, idOf, NEW_ROOM, settingsOf } from "./draft.ts";
 import { AgentsField, EventsField } from "./part-fields.tsx";
@@ -145,7 +145,7 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JS
   const others = (value ?? []).filter(({ userId }) => userId !== identity.value?.userId);
   const names = new Map([
     ...invited.map((userId) => [userId, displayName(userId)] as const),
-    ...others.map((each) => [each.userId, each.email || each.userId] as const),
+    ...others.map((each) => [each.userId, memberLabel(each)] as const),
   ]);
   const toggle = (userId: string) =>
     onChange({ members: invited.includes(userId) ? invited.filter((each) => each !== userId) : [...invited, userId] });

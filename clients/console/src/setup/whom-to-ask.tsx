@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { setupText as text } from "../texts/setup.ts";
-import { useMembers } from "../ui/use-lists.ts";
+import { memberLabel, useMembers } from "../ui/use-lists.ts";
 
 const MAX_NAMES = 3;
 
@@ -9,5 +9,5 @@ export function WhomToAsk(): JSX.Element {
   const managers = (useMembers().value ?? []).filter(
     ({ role, customRole }) => customRole === undefined && ["owner", "admin"].includes(role),
   );
-  return <>{text.ask(managers.slice(0, MAX_NAMES).map(({ email, userId }) => email || userId))}</>;
+  return <>{text.ask(managers.slice(0, MAX_NAMES).map(memberLabel))}</>;
 }

@@ -1,10 +1,11 @@
 import type { JSX } from "preact";
+import type { Member } from "#sdk";
 import { displayName } from "../gateway/names.ts";
-import { useMembers } from "../ui/use-lists.ts";
+import { memberLabel } from "../ui/use-lists.ts";
 
-/** Returns the email addresses of the members by user ID; none if the person may not list members. */
-export function useAddresses(): ReadonlyMap<string, string> {
-  return new Map(useMembers().value?.flatMap(({ userId, email }) => (email ? [[userId, email] as const] : [])));
+/** Returns the email addresses of members by user ID, for display. */
+export function addressesOf(members: readonly Member[]): ReadonlyMap<string, string> {
+  return new Map(members.flatMap((member) => (member.email ? [[member.userId, memberLabel(member)] as const] : [])));
 }
 
 /** The name of a person with their address, because names are not unique. */

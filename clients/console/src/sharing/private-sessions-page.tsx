@@ -17,9 +17,9 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { Switch } from "../ui/switch.tsx";
-import { all, PAGE, useListed } from "../ui/use-lists.ts";
+import { all, PAGE, useListed, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { Person, useAddresses } from "./person.tsx";
+import { addressesOf, Person } from "./person.tsx";
 
 const SETTING = "sessions.defaultVisibility";
 
@@ -57,7 +57,7 @@ function PrivateSessions(): JSX.Element {
   const list = useListed(async () =>
     (await all(rest.privateSessions.list({ limit: PAGE }))).toSorted((one, other) => other.updatedAt.localeCompare(one.updatedAt)),
   );
-  const addresses = useAddresses();
+  const addresses = addressesOf(useMembers().value ?? []);
   const [askedId, setAskedId] = useState(() => new URLSearchParams(location.search).get("open"));
   const asked = list.value?.find(({ id }) => id === askedId);
   const matches = ({ id, createdBy }: PrivateSession, search: string) =>

@@ -9,15 +9,17 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Switch } from "../ui/switch.tsx";
-import { Person, useAddresses } from "./person.tsx";
+import { memberLabel, useMembers } from "../ui/use-lists.ts";
+import { addressesOf, Person } from "./person.tsx";
 
 /** Shows who can see a session, and lets its creator change that. */
 export function SharingDialog({ session, onClose }: { session: Session; onClose: () => void }): JSX.Element {
   const { id: sessionId, createdBy, visibility = "tenant", members = [], attemptOf, excludesCreator } = session;
   const { run, isBusy, problem } = useAction();
-  const addresses = useAddresses();
+  const people = useMembers().value ?? [];
+  const addresses = addressesOf(people);
   const listId = useId();
-  const others = [...addresses].filter(([userId]) => (userId !== createdBy || excludesCreator) && !members.includes(userId));
+  const others = people.filter(({ userId }) => (userId !== createdBy || excludesCreator) && !members.includes(userId));
   const me = identity.value?.userId;
   const mayShare = may("session:write") && (createdBy === me || may("session:manage"));
   const choose = (chosen: typeof visibility) =>
@@ -53,9 +55,13 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
         <Form key={members.length} action={text.invite} onSubmit={invite}>
           <Field label={text.person} name="person" autocomplete="off" autocapitalize="off" inputMode="email" list={listId} />
           <datalist id={listId}>
-            {others.map(([userId, address]) => (
-              <option key={userId} value={address} />
-            ))}
+            {others.map((member) =>
+              member.email && !member.emailUnverified ? (
+                <option key={member.userId} value={member.email} />
+              ) : (
+                <option key={member.userId} value={member.userId} label={memberLabel(member)} />
+              ),
+            )}
           </datalist>
         </Form>
       )}

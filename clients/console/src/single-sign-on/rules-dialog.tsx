@@ -7,6 +7,7 @@ import { ssoText as text } from "../texts/single-sign-on.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { memberLabel } from "../ui/use-lists.ts";
 import { GroupFields } from "./group-fields.tsx";
 import { changeProvider, type Provider } from "./providers.ts";
 
@@ -104,5 +105,5 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
 }
 
 function choicesOf(members: readonly Member[]): (readonly [userId: string, name: string])[] {
-  return members.map(({ userId, email }) => [userId, email ?? userId] as const).sort(([, one], [, other]) => one.localeCompare(other));
+  return members.map((member) => [member.userId, memberLabel(member)] as const).sort(([, one], [, other]) => one.localeCompare(other));
 }

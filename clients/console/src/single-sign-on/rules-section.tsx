@@ -4,6 +4,7 @@ import { isOwner, successorsOf } from "../access/member-rules.ts";
 import { Row } from "../settings/row.tsx";
 import { roleName } from "../texts/en.ts";
 import { ssoText as text } from "../texts/single-sign-on.ts";
+import { memberLabel } from "../ui/use-lists.ts";
 import type { Provider } from "./providers.ts";
 
 interface RulesSectionProps {
@@ -20,7 +21,8 @@ export function RulesSection({ provider, members, roles, mayChange, onEdit }: Ru
   const { required, emergencyOwner, maxAgeMinutes, groupRoles = [], successor } = provider.directory;
   const nameAmong = (eligible: readonly Member[], userId: string) => {
     const member = eligible.find((one) => one.userId === userId);
-    return member === undefined && eligible.length > 0 ? text.firstOwner : (member?.email ?? userId);
+    if (member !== undefined) return memberLabel(member);
+    return eligible.length > 0 ? text.firstOwner : userId;
   };
   return (
     <section>

@@ -63,7 +63,8 @@ export const accessText = {
   anybody: "Anybody with the link",
   inviteEmail: "Email address",
   optional: "optional",
-  inviteEmailHint: "Only the person with this address can then use the invitation.",
+  inviteEmailHint:
+    "Only the person with this address can then use the invitation. Without one, the address that they enter is unconfirmed.",
   validFor: "Valid for",
   validTimes: [
     [24, "1 day"],

@@ -13,7 +13,8 @@ export const accountText = {
   withSso: "Use single sign-on (SSO)",
   ssoEmail: "Work email address",
   noSso: "Single sign-on is not set up for this email domain. Check the address, or sign in with a password or passkey.",
-  notLinked: "There is an account with your address already, which was not confirmed by email. Sign in with its password or a passkey.",
+  notLinked:
+    "There is an account with your address already, which was not confirmed by email. Sign in with its password or a passkey. If it is not yours, ask for an invitation for your address.",
   deactivated: "Your company has deactivated your access. Ask its administrators.",
   tooOld: "Your sign-in is older than this tenant allows. Sign in again.",
   ssoTooOld: "Your company has not confirmed a recent sign-in. Sign out there and try again, or ask an owner of the tenant.",

@@ -244,6 +244,7 @@ export const text = {
   credentials: "Credentials",
   jobs: "Jobs",
   you: "you",
+  unconfirmedAddress: (address: string) => `${address} (unconfirmed)`,
   devices: "Devices",
   add: "Add",
   remove: "Remove",

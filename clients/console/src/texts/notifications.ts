@@ -31,7 +31,7 @@ export const notificationsText = {
   byChannel: (kind: string, channel: string) => `${kind}: ${channel}`,
   ways: "Ways to reach you",
   emailTo: (address: string) => `Emails go to ${address}.`,
-  noEmail: "The gateway cannot send you email: it has no mail server, or your account has no address.",
+  noEmail: "The gateway cannot send you email: it has no mail server, or your account has no confirmed address.",
   inboxWhy: "The inbox is on every page of the console.",
   push: "Push messages in this browser",
   pushWhy: "They arrive while the console is closed, with buttons that answer.",

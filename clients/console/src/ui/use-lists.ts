@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Agent, ApiKey, Credential, Integration, Invitation, Member, Project, Repository, RoleDefinition } from "#sdk";
 import { client, identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { text } from "../texts/en.ts";
 import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
 
 /** Number of items that are requested at once. */
@@ -30,6 +31,11 @@ export function useRepositories(): Listed<Repository> {
 /** Returns the members of the tenant. */
 export function useMembers(): Listed<Member> {
   return useListed(async () => (may("member:read") ? (await client.manageMembers({ action: "list" })).members : []));
+}
+
+/** Returns the text that stands for a member in a list or a choice. Anybody can have entered an address that is not confirmed. */
+export function memberLabel({ userId, email, emailUnverified }: Member): string {
+  return email && emailUnverified ? text.unconfirmedAddress(email) : email || userId;
 }
 
 /** Returns the roles that members can have: first the predefined ones. */

@@ -8,7 +8,7 @@ import { usageText as text } from "../texts/usage.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Form } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { useMembers } from "../ui/use-lists.ts";
+import { memberLabel, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { PriceFields, readPrice } from "./price-fields.tsx";
 
@@ -120,7 +120,7 @@ function AddMember({ onAdd }: { onAdd: (userId: string) => void }): JSX.Element 
       />
       <datalist id={listId}>
         {members.map((member) => (
-          <option key={member.userId} value={member.userId} label={member.email} />
+          <option key={member.userId} value={member.userId} label={member.email && memberLabel(member)} />
         ))}
       </datalist>
       <button type="submit" class="button">

@@ -1,8 +1,10 @@
 import { readFact } from "../../../core/platform/gateway-facts.ts";
 import { joinLink } from "../../../core/platform/join-link.ts";
+import { indexedTenants } from "../../../core/platform/membership-index.ts";
 import { OperatorInvitations } from "../../../core/platform/operator-invitations.ts";
 import { listOperators, readJournal, removeOperator, storeOperatorEmail } from "../../../core/platform/operator-store.ts";
 import { BY_HOST, platformEvent } from "../../../core/platform/platform-entry.ts";
+import { markUnverified } from "../../../identity/people/members/member-store.ts";
 import { createRecovery, releaseAddress, unlinkAccount } from "../../../identity/provider/account-recovery.ts";
 import type { Accounts } from "../../../identity/provider/store/account-store.ts";
 import { columns } from "./columns.ts";
@@ -51,7 +53,13 @@ export const release: OperatorCommand = async (host, { argument: email }) => {
     releaseAddress(accounts, email),
   );
   await storeOperatorEmail(host.platform, userId, placeholder);
-  const notice = `${JSON.stringify(email)} is free for a new account. The former one has the address ${placeholder}, and stays a member of its tenants until their owners remove it.`;
+  let unchanged = "";
+  for (const tenantId of await indexedTenants(host.platform, userId)) {
+    await host.changeRegistry(tenantId, [markUnverified(userId)]).catch(() => {
+      unchanged += ` The tenant ${tenantId} could not be changed, so the address may still name the member there.`;
+    });
+  }
+  const notice = `${JSON.stringify(email)} is free for a new account. The former one has the address ${placeholder}, and stays a member of its tenants until their owners remove it.${unchanged}`;
   return { text: "", notice, json: { userId, email: placeholder } };
 };
 

@@ -47,7 +47,12 @@ test("a role is imported only by somebody who has each of its permissions, and r
 
 test("a report tells which members and credentials exist only to those who may read them", async () => {
   const lists: Record<string, object[]> = {
-    members: [{ userId: "bob" }, { userId: "ada" }, { userId: "ada2", email: "ADA@example.com" }, { userId: "new" }],
+    members: [
+      { userId: "bob" },
+      { userId: "ada" },
+      { userId: "ada2", email: "ADA@example.com" },
+      { userId: "new", email: "new@example.com" },
+    ],
     credentials: [{ name: "STORED" }, { name: "NEW" }],
   };
   const reported = async (...lacking: Permission[]) => {
@@ -55,7 +60,12 @@ test("a report tells which members and credentials exist only to those who may r
       tenantId: "acme",
       membership: memberWithout(...lacking),
       configStore: storeWith("STORED"),
-      members: { list: async () => [{ user_id: "bob" }, { user_id: "ada", email: "Ada@example.com" }] },
+      members: {
+        list: async () => [
+          { user_id: "bob", email: "new@example.com", email_unverified: 1 },
+          { user_id: "ada", email: "Ada@example.com" },
+        ],
+      },
       call: async (_method: string, name: string) => lists[name]?.map((item) => ({ item })),
     };
     const { suggestedInvitations, missingCredentials } = await suggestions(stub(context));

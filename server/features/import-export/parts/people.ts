@@ -1,4 +1,5 @@
 import type { ArchivedCredential, ArchivedMember, ImportReport } from "../../../../generated/gateway/types.ts";
+import { verifiedEmailOf } from "../../../identity/people/members/member-store.ts";
 import { credentialsNamespace } from "../../settings/namespaces.ts";
 import type { TransferRun } from "../transfer-services.ts";
 import { type ImportContext, readEntries, readList } from "./archive-part.ts";
@@ -9,7 +10,10 @@ import { type ImportContext, readEntries, readList } from "./archive-part.ts";
 const REPORTED = 1000;
 
 export async function memberList({ members, tenantId }: TransferRun): Promise<ArchivedMember[]> {
-  return (await members.list(tenantId)).map(({ user_id: userId, email, role }) => ({ userId, ...(email ? { email } : {}), role }));
+  return (await members.list(tenantId)).map((row) => {
+    const email = verifiedEmailOf(row);
+    return { userId: row.user_id, ...(email ? { email } : {}), role: row.role };
+  });
 }
 
 export async function credentialNames(run: TransferRun): Promise<ArchivedCredential[]> {

@@ -1,7 +1,7 @@
 import type { Member } from "../../../core/request/membership.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
-import { membersWithEmail } from "../../../identity/people/members/member-store.ts";
+import { membersWithEmail, verifiedEmailOf } from "../../../identity/people/members/member-store.ts";
 import type { Person } from "./channel.ts";
 
 /** Finds the members of a tenant who write in threads of other services. */
@@ -36,9 +36,9 @@ export class Participants {
     return recipient === null || ((await this.#members.current(this.#tenantId, recipient))?.may("session:read") ?? false);
   }
 
-  /** Returns the name by which people know a member; the ID if the member has no address. */
+  /** Returns the name by which people know a member; the ID if the member has no confirmed address. */
   async nameOf(userId: string): Promise<string> {
-    return (await this.#members.read(this.#tenantId, userId))?.email || userId;
+    return verifiedEmailOf(await this.#members.read(this.#tenantId, userId)) || userId;
   }
 
   async #withEmail(email: string): Promise<string[]> {

@@ -2,6 +2,7 @@ import type { Config } from "../../../core/config/environment.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import { verifiedEmailOf } from "../../../identity/people/members/member-store.ts";
 import type { SendEmail } from "../../../identity/provider/email.ts";
 import { emailOf } from "./email.ts";
 import type { Channel, Message, Recipient } from "./message.ts";
@@ -26,7 +27,8 @@ export class EmailChannel implements Channel {
     const { config, members } = this.#options;
     // The links in an email need the address of the gateway.
     if (config.mail === null || config.publicUrl === null) return null;
-    return (await members.read(tenantId, userId))?.email || null;
+    // An email has the contents of a session, and links that answer in the member's name.
+    return verifiedEmailOf(await members.read(tenantId, userId)) || null;
   }
 
   async send(to: Recipient, message: Message): Promise<number> {

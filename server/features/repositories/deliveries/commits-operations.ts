@@ -70,7 +70,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
 
   /** In development mode, the caller is the person whose folder it is. */
   async #authorOf({ membership }: SessionCall, folder: string | null): Promise<Author> {
-    const address = membership.email || membership.userId;
+    const address = (!membership.hasUnverifiedEmail && membership.email) || membership.userId;
     return (this.#devMode && folder !== null ? await folderAuthor(folder).catch(() => null) : null) ?? { name: address, email: address };
   }
 }

@@ -33,7 +33,7 @@ export class DirectoryArrivals {
       const { store } = directory;
       const user = preferActive(await store.findUsers("userId", userId)) ?? (await findUser(directory, arrival));
       if (user?.isActive === false) return false;
-      if (user?.isPending) await this.#claim(directory, user, userId, arrival.email);
+      if (user?.isPending) await this.#claim(directory, user, userId, arrival);
       const person = { userId, hasGroupRole: false, ...(await store.person(userId)), claimedGroups: groups };
       await store.transact([store.putPerson(person)]);
       const role = (await this.#members.groupRoles(directory))(person);
@@ -46,14 +46,15 @@ export class DirectoryArrivals {
   }
 
   /** Gives the member that was made for a user to the person who has signed in. If they had an account, it replaces that member. */
-  async #claim(directory: Directory, user: DirectoryUser, userId: string, email: string): Promise<void> {
+  async #claim(directory: Directory, user: DirectoryUser, userId: string, { email, isVerified }: Arrival): Promise<void> {
     const { store } = directory;
     const claiming = store.putUser({ ...user, userId, isPending: false });
     if (user.userId === userId) return store.transact([claiming]);
     const [waiting, person] = [await this.#members.current(directory, user.userId), await store.person(user.userId)];
     if (waiting !== undefined && (await this.#members.current(directory, userId)) === undefined) {
       const noting = store.putPerson({ userId, claimedGroups: [], hasGroupRole: person?.hasGroupRole ?? false });
-      await this.#members.join(directory, userId, email, waiting.role, [noting]);
+      const marking = isVerified === false && email !== user.email ? [markUnverified(userId)] : [];
+      await this.#members.join(directory, userId, email, waiting.role, [noting, ...marking]);
     }
     await this.#members.leave(directory, user.userId, [claiming, store.deletePerson(user.userId)], userId);
   }

@@ -17,6 +17,8 @@ export interface InvitationsOperationsOptions {
   readonly roles: Pick<RoleStore, "grant">;
   /** Null without a mail server. */
   readonly mail: SendInvitation | null;
+  /** Whether people have accounts at the gateway, whose tokens do not show whether the address is confirmed. */
+  readonly hasAccounts: boolean;
 }
 
 /** REST endpoints of invitations. */
@@ -24,11 +26,13 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
   readonly #invitations: Invitations;
   readonly #roles: Pick<RoleStore, "grant">;
   readonly #mail: SendInvitation | null;
+  readonly #hasAccounts: boolean;
 
-  constructor({ invitations, roles, mail }: InvitationsOperationsOptions) {
+  constructor({ invitations, roles, mail, hasAccounts }: InvitationsOperationsOptions) {
     this.#invitations = invitations;
     this.#roles = roles;
     this.#mail = mail;
+    this.#hasAccounts = hasAccounts;
   }
 
   async list(page: rest.InvitationsListInput, { membership }: Call) {
@@ -53,9 +57,9 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
   /** Emails an invitation that is for an address. Returns whether the mail server has taken it. */
   async #deliver({ email, role, expires_at: expiresAt }: InvitationRow, link: string, call: Call): Promise<boolean> {
     if (email === null || this.#mail === null) return false;
-    const { tenantId, userId, email: ownEmail } = call.membership;
+    const { tenantId, userId, email: ownEmail, hasUnverifiedEmail } = call.membership;
     try {
-      await this.#mail({ email, inviter: ownEmail || userId, tenantId, role, expiresAt, link });
+      await this.#mail({ email, inviter: (!hasUnverifiedEmail && ownEmail) || userId, tenantId, role, expiresAt, link });
       return true;
     } catch (error) {
       call.log.warn({ error }, "sending an invitation email failed");
@@ -73,7 +77,8 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
     const { tenantId, userId, email, key } = membership;
     if (key !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
     const expected = { tenantId, id: invitationId };
-    return { status: 200, body: await this.#invitations.accept({ token: body.token, userId, email }, expected, origin) } as const;
+    const person = { token: body.token, userId, email, isVerified: !this.#hasAccounts };
+    return { status: 200, body: await this.#invitations.accept(person, expected, origin) } as const;
   }
 }
 

@@ -13,6 +13,7 @@ async function openInvitations() {
   const invitations = new Invitations({
     storage,
     sessions: { openTenant: async () => undefined, isUsable: async (tenantId) => tenantId === "main" },
+    members: { storeEmail: async () => false },
     roles: { grant: async (_tenantId, role) => predefinedGrant(role as "member") },
     index: { add: async () => undefined },
     changes: new SerialQueue(),
@@ -44,7 +45,7 @@ test("the first owner's link of an earlier version does not work any more, and i
 
 test("whoever repeats an accepted request is answered the same, unless they were removed meanwhile", async () => {
   const { invitations, token, change } = await openInvitations();
-  const accept = (userId: string) => invitations.accept({ token, userId, email: "" });
+  const accept = (userId: string) => invitations.accept({ token, userId, email: "", isVerified: true });
   const joined = { tenantId: "main", role: "owner" };
   expect([await accept("jonas"), await accept("jonas")]).toEqual([joined, joined]);
   await expect(accept("eve")).rejects.toMatchObject({ code: "NOT_FOUND" });

@@ -10,7 +10,9 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
-import { readMember, replaceMember } from "../members/member-store.ts";
+import type { Grounds } from "../../provider/claim-protocol.ts";
+import type { MemberDirectory } from "../members/member-directory.ts";
+import { readMember, replaceMember, verifiedEmailOf } from "../members/member-store.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 
 /** A stored invitation. Of its token, only a hash is stored. */
@@ -40,6 +42,8 @@ export interface InvitedPerson {
   readonly token: string;
   readonly userId: string;
   readonly email: string;
+  /** Whether the person or their provider has confirmed the address. */
+  readonly isVerified: boolean;
 }
 
 /** A person who has signed in, and has never been a member of a tenant. */
@@ -55,6 +59,7 @@ export interface Newcomer {
 export interface InvitationsOptions {
   readonly storage: Storage;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "isUsable">;
+  readonly members: Pick<MemberDirectory, "storeEmail">;
   readonly roles: Pick<RoleStore, "grant">;
   readonly index: Pick<MembershipIndex, "add">;
   /** Runs changes of the members and roles of a tenant one after the other. */
@@ -131,12 +136,12 @@ export class Invitations {
     return changes === 1;
   }
 
-  /** Lists the open invitations that a member has made, and those for their address, which would let them in again. */
+  /** Lists the open invitations that a member has made, and those for their confirmed address, which would let them in again. */
   async ofMember(tenantId: string, userId: string): Promise<InvitationRow[]> {
     const member = await readMember(this.#options.storage, tenantId, userId);
     // An invitation from after the removal is meant to let them in again.
     const until = member?.removed === 1 ? member.updated_at : Number.POSITIVE_INFINITY;
-    const isForThem = (row: InvitationRow) => row.email === member?.email?.toLowerCase() && row.created_at < until;
+    const isForThem = (row: InvitationRow) => row.email === verifiedEmailOf(member)?.toLowerCase() && row.created_at < until;
     return (await this.list(tenantId)).filter((row) => row.created_by === userId || isForThem(row));
   }
 
@@ -150,22 +155,40 @@ export class Invitations {
   }
 
   /**
-   * Makes a person a member, and uses the invitation up. Who is a member already, keeps their role, and the invitation stays open.
+   * Returns the tenant that has invited a newcomer by their address; null if there is none, or the inviter could not remove the person who
+   * claims the address.
+   *
+   * @param roles roles of that person, by tenant
+   */
+  async invitingTenant(email: string, grounds: Grounds, roles: ReadonlyMap<string, string>): Promise<string | null> {
+    const source = "provider" in grounds ? grounds.provider : grounds.invitation;
+    // Both the ID of a provider and a token begin with their tenant.
+    const tenantId = source.slice(0, Math.max(source.lastIndexOf("."), 0));
+    const rows = "provider" in grounds ? await this.list(tenantId) : [(await this.#find(source))?.row];
+    for (const row of rows) {
+      if (row?.email !== email || (await this.#backedGrant(tenantId, row)) === null) continue;
+      if ((await this.#backedGrant(tenantId, { ...row, role: roles.get(tenantId) ?? row.role })) !== null) return tenantId;
+    }
+    return null;
+  }
+
+  /**
+   * Makes a person a member, and uses the invitation up. A member keeps their role, and uses it up only if it confirms their address.
    *
    * @param expected tenant and ID that the invitation must have, if the person names them
    * @throws GatewayError NOT_FOUND if the invitation is not valid
    */
   async accept(
-    { token, userId, email }: InvitedPerson,
+    { token, ...person }: InvitedPerson,
     expected?: { readonly tenantId: string; readonly id: string },
-    origin = byUser(userId),
+    origin = byUser(person.userId),
   ): Promise<{ tenantId: string; role: string }> {
-    const found = await this.#find(token, userId);
+    const found = await this.#find(token, person.userId);
     if (found === null) throw notValid();
     const { tenantId, row } = found;
     if (expected !== undefined && expected.tenantId !== tenantId) throw otherTenant(tenantId, expected.tenantId);
     if (expected !== undefined && expected.id !== row.id) throw notValid();
-    return this.#options.changes.run(tenantId, () => this.#join(found, userId, email, origin));
+    return this.#options.changes.run(tenantId, () => this.#join(found, person, origin));
   }
 
   /**
@@ -180,7 +203,7 @@ export class Invitations {
       if ((await this.#backedGrant(tenantId, row)) === null) continue;
       if (!isVerified && !byLink.includes(row)) return true;
       await this.#options.changes
-        .run(tenantId, () => this.#join({ tenantId, row }, userId, email, byUser(userId)))
+        .run(tenantId, () => this.#join({ tenantId, row }, { userId, email, isVerified }, byUser(userId)))
         .catch((error: unknown) => {
           // It was withdrawn meanwhile. The next request decides again.
           if (!(error instanceof GatewayError && error.code === "NOT_FOUND")) throw error;
@@ -192,38 +215,62 @@ export class Invitations {
 
   async #join(
     { tenantId, row }: { tenantId: string; row: InvitationRow },
-    userId: string,
-    email: string,
+    { userId, email, isVerified }: Newcomer,
     origin: Origin,
   ): Promise<{ tenantId: string; role: string }> {
-    const { storage, index, now, onJoined } = this.#options;
-    const current = await this.#roleOf(tenantId, userId);
-    if (current !== null) return { tenantId, role: current };
+    const { storage, members, index, now, onJoined } = this.#options;
+    const member = await readMember(storage, tenantId, userId);
+    if (member?.removed === 0) {
+      if (member.email_unverified === 1 && row.email === email.toLowerCase()) {
+        if (row.accepted_by === null) await this.#use(tenantId, row, { userId, role: member.role }, [], origin);
+        await members.storeEmail(tenantId, userId, email);
+      }
+      return { tenantId, role: member.role };
+    }
     if (row.email !== null && row.email !== email.toLowerCase()) throw otherAddress(email);
+    // The inviter vouches for the address that they name. The first owner has nobody to ask, and could invite any address.
+    const isVouchedFor = row.email !== null || row.created_by === BY_OPERATOR;
+    const join = replaceMember({ userId, email, hasUnverifiedEmail: !isVerified && !isVouchedFor, role: row.role }, now());
+    await index.add(tenantId, userId);
+    onJoined(tenantId, userId, await this.#use(tenantId, row, { userId, role: row.role }, [join], origin));
+    return { tenantId, role: row.role };
+  }
+
+  /**
+   * Uses an invitation up, and returns its role.
+   *
+   * @param data the person, with the role that they have afterwards
+   * @param further statements of the same transaction
+   */
+  async #use(
+    tenantId: string,
+    row: InvitationRow,
+    data: { userId: string; role: string },
+    further: readonly Statement[],
+    origin: Origin,
+  ): Promise<RoleGrant> {
+    const { storage, now } = this.#options;
     const grant = await this.#backedGrant(tenantId, row);
     if (grant === null) throw notValid();
     const time = now();
     const use: Statement = {
       sql: `UPDATE invitations SET accepted_by = ?, accepted_at = ? WHERE id = ? AND ${OPEN}`,
-      params: [userId, time, row.id, time],
+      params: [data.userId, time, row.id, time],
       expectChanges: 1,
     };
-    const join = replaceMember({ userId, email, role: row.role }, time);
     const entry = journalEntry(origin, {
       type: "invitation.accepted",
       subject: subjectOf(row.id),
-      data: { userId, role: row.role },
+      data,
       before: null,
-      after: { role: row.role },
+      after: { role: data.role },
     });
-    await index.add(tenantId, userId);
     try {
-      await storage.transact({ kind: "registry", tenantId }, [use, join, entry]);
+      await storage.transact({ kind: "registry", tenantId }, [use, ...further, entry]);
     } catch (error) {
       throw isConditionFailure(error) ? notValid() : error;
     }
-    onJoined(tenantId, userId, grant);
-    return { tenantId, role: row.role };
+    return grant;
   }
 
   /** Returns the role of an invitation; null if it is gone, or if the member who invited lacks one of its permissions by now. */
@@ -271,7 +318,11 @@ export function deleteInvitation(id: string, origin: Origin): Statement[] {
 
 /** Returns the statement that deletes the invitations which have the address of a person. */
 export function forgetInvitationsFor(userId: string, email: string | null): Statement {
-  return { sql: "DELETE FROM invitations WHERE accepted_by = ? OR email = ?", params: [userId, email?.toLowerCase() ?? null] };
+  // One that somebody else has accepted shows that the address is theirs.
+  return {
+    sql: "DELETE FROM invitations WHERE accepted_by = ? OR (email = ? AND accepted_by IS NULL)",
+    params: [userId, email?.toLowerCase() ?? null],
+  };
 }
 
 function insertion(row: InvitationRow, secret: string): Statement {

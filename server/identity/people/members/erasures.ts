@@ -5,7 +5,7 @@ import { journalEntry, type Origin } from "../../../core/storage/journal-entry.t
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "./member-directory.ts";
-import { eraseMember, isErased, type MemberRow } from "./member-store.ts";
+import { eraseMember, isErased, type MemberRow, verifiedEmailOf } from "./member-store.ts";
 
 /** The built-in accounts. */
 export interface ErasableAccounts {
@@ -48,11 +48,12 @@ export class Erasures {
   };
 
   /** Forgets the address of a former member, and adds the job for the rest. Call it in the queue of the tenant's member changes. */
-  async erase(tenantId: string, { user_id: userId, email }: MemberRow, origin: Origin): Promise<void> {
+  async erase(tenantId: string, row: MemberRow, origin: Origin): Promise<void> {
+    const { user_id: userId } = row;
     await this.#options.storage.transact({ kind: "registry", tenantId }, [
       eraseMember(userId),
       journalEntry(origin, { type: "member.erased", subject: `members/${userId}`, data: {}, before: {}, after: null }),
-      this.#options.forgetInvitationsFor(userId, email),
+      this.#options.forgetInvitationsFor(userId, verifiedEmailOf(row)),
       ...addJob({ type: ERASE_JOB, input: { userId } }),
     ]);
   }

@@ -132,7 +132,7 @@ test("with accounts, a token neither admits anybody nor changes an address, and 
     states.push(`${isChanged} ${(await members.read("acme", "ada"))?.email_unverified}`);
   }
   expect(states).toEqual(["true 1", "false 1", "true 0", "false 0", "false 0"]);
-  expect([ada.email, (await journal("member.email_changed")).length]).toEqual(["new@acme.example", 1]);
+  expect([ada.email, (await journal("member.email_changed")).length]).toEqual(["new@acme.example", 2]);
 });
 
 test("new permissions of a role reach its members in that tenant only, and an unverified address gets no invited role", async () => {

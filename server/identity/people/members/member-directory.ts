@@ -17,11 +17,14 @@ import {
   insertMember,
   listMembers,
   type MemberRow,
+  markUnverified,
   membersWithEmail,
   type NewMember,
   readMember,
   setEmail,
 } from "./member-store.ts";
+
+const UNCONFIRMED = "A member claims this email address, but nobody has confirmed it. Invite its owner, or name the member by user ID.";
 
 type Person = Required<Omit<NewMember, "role">>;
 
@@ -55,8 +58,6 @@ export class MemberDirectory {
   readonly #admitting = new Map<string, Promise<Member>>();
   /** Reads in progress that a change has overtaken. They are repeated. */
   readonly #outdated = new Set<string>();
-  /** Members whose address is stored as unverified. */
-  readonly #unverified = new WeakSet<Member>();
   readonly #gone = new FinalizationRegistry<string>((key) => {
     // The member may have reconnected, with a new object.
     if (this.#memberships.get(key)?.deref() === undefined) this.#memberships.delete(key);
@@ -80,11 +81,10 @@ export class MemberDirectory {
     const membership = this.known(claims.tenantId, claims.userId) ?? (await this.#admit(claims));
     const { tenantId, userId, email, hasUnverifiedEmail = false } = claims;
     if (this.#options.hasAccounts || email === "") return membership;
-    if (email !== membership.email || hasUnverifiedEmail !== this.#unverified.has(membership)) {
-      void this.#writeEmail(tenantId, { userId, email, hasUnverifiedEmail }, membership.email);
+    if (email !== membership.email || hasUnverifiedEmail !== membership.hasUnverifiedEmail) {
+      void this.#writeEmail(tenantId, { userId, email, hasUnverifiedEmail });
       membership.email = email;
-      if (hasUnverifiedEmail) this.#unverified.add(membership);
-      else this.#unverified.delete(membership);
+      membership.hasUnverifiedEmail = hasUnverifiedEmail;
     }
     return membership;
   }
@@ -96,12 +96,23 @@ export class MemberDirectory {
   async storeEmail(tenantId: string, userId: string, email: string, isVerified = true): Promise<boolean> {
     const row = await this.read(tenantId, userId);
     if (row?.email === email && !(isVerified && row.email_unverified === 1)) return false;
-    await this.#writeEmail(tenantId, { userId, email, hasUnverifiedEmail: !isVerified }, row?.email ?? "");
+    await this.#writeEmail(tenantId, { userId, email, hasUnverifiedEmail: !isVerified });
+    this.applyEmail(tenantId, userId, { email, hasUnverifiedEmail: !isVerified });
+    return true;
+  }
+
+  /** Stores that the address of a member does not name them. */
+  async markUnverified(tenantId: string, userId: string): Promise<void> {
+    await this.#options.storage.transact({ kind: "registry", tenantId }, [markUnverified(userId)]);
+    this.applyEmail(tenantId, userId, { hasUnverifiedEmail: true });
+  }
+
+  /** Gives a member in memory an address that was stored. */
+  applyEmail(tenantId: string, userId: string, change: { readonly email?: string; readonly hasUnverifiedEmail: boolean }): void {
     const key = keyOf(tenantId, userId);
     if (this.#admitting.has(key)) this.#outdated.add(key);
     const member = this.known(tenantId, userId);
-    if (member !== undefined) member.email = email;
-    return true;
+    if (member !== undefined) Object.assign(member, change);
   }
 
   /** Lists the members of a tenant in the order in which they joined. */
@@ -129,7 +140,7 @@ export class MemberDirectory {
     const [member, another] = claiming.filter((row) => row.email_unverified === 0);
     if (another !== undefined) throw new GatewayError("CONFLICT", "Several members have this email address. Name the member by user ID.");
     if (member === undefined && withId === undefined && claiming.length > 0) {
-      throw new GatewayError("CONFLICT", "The identity provider has not verified this email address. Name the member by user ID.");
+      throw new GatewayError("CONFLICT", UNCONFIRMED);
     }
     return (member ?? withId ?? (await formerWithEmail(storage, tenantId, reference)))?.user_id ?? reference;
   }
@@ -200,7 +211,7 @@ export class MemberDirectory {
       if (row === undefined || row.removed === 1)
         throw new GatewayError("FORBIDDEN", "You are not a member of this tenant. Ask one of its owners to add you.");
       const member = new Member(userId, tenantId, row.email ?? "", grantOf(row));
-      if (row.email_unverified === 1) this.#unverified.add(member);
+      member.hasUnverifiedEmail = row.email_unverified === 1;
       this.#memberships.set(key, new WeakRef(member));
       this.#gone.register(member, key);
       return member;
@@ -227,12 +238,12 @@ export class MemberDirectory {
     return this.read(tenantId, userId);
   }
 
-  async #writeEmail(tenantId: string, { userId, email, hasUnverifiedEmail }: Person, before: string): Promise<void> {
+  async #writeEmail(tenantId: string, { userId, email, hasUnverifiedEmail }: Person): Promise<void> {
     const { storage, now, log } = this.#options;
     const statement = setEmail(userId, email, hasUnverifiedEmail, now());
     const subject = `members/${userId}`;
     const entry = journalEntry(byUser(userId), { type: "member.email_changed", subject, data: {}, before: {}, after: {} });
-    await storage.transact({ kind: "registry", tenantId }, email === before ? [statement] : [statement, entry]).catch((error: unknown) => {
+    await storage.transact({ kind: "registry", tenantId }, [statement, entry]).catch((error: unknown) => {
       log.warn({ tenantId, error }, "failed to store a member's new email");
     });
   }

@@ -5,7 +5,7 @@ import type { Storage } from "../../../core/storage/storage.ts";
 export interface MemberRow {
   user_id: string;
   email: string | null;
-  /** 1 if the issuer reports the address as unverified. It is shown, but names nobody. */
+  /** 1 if nobody has confirmed the address. It is shown, but names nobody. */
   email_unverified: number;
   role: string;
   /** Permissions of a custom role, as JSON; null for a predefined role. */
@@ -54,6 +54,24 @@ export function membersWithEmail(storage: Reader, tenantId: string, email: strin
 export async function formerWithEmail(storage: Reader, tenantId: string, email: string): Promise<MemberRow | undefined> {
   const sql = `${SELECT} WHERE removed = 1 AND email_unverified = 0 AND lower(email) = lower(?) ORDER BY members.updated_at DESC LIMIT 1`;
   return (await storage.query<MemberRow>({ kind: "registry", tenantId }, sql, [email]))[0];
+}
+
+/**
+ * Lists the IDs of the current and former members whose address counts as verified, although the tenant has not vouched for it: by an
+ * invitation for it or for the first owner, or by its directory. A directory may have mistaken an invited person for its user.
+ */
+export async function listUnvouched(storage: Reader, tenantId: string): Promise<string[]> {
+  // @reads invitations, directory_users: one query for each tenant at a start.
+  const sql = `SELECT user_id FROM members WHERE email_unverified = 0 AND email IS NOT NULL
+    EXCEPT SELECT accepted_by FROM invitations JOIN members ON user_id = accepted_by
+      WHERE invitations.email = lower(members.email) OR coalesce(created_by, '') = ''
+    EXCEPT SELECT user_id FROM directory_users WHERE user_id NOT IN (SELECT accepted_by FROM invitations WHERE accepted_by IS NOT NULL)`;
+  return (await storage.query<{ user_id: string }>({ kind: "registry", tenantId }, sql, [])).map((row) => row.user_id);
+}
+
+/** Returns the address that names a member; null if they have none, or nobody has confirmed it. */
+export function verifiedEmailOf(row: MemberRow | undefined): string | null {
+  return row?.email_unverified === 1 ? null : (row?.email ?? null);
 }
 
 /** Returns the time at which the first member joined, in Unix milliseconds; null if the tenant has never had one. */

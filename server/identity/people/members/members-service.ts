@@ -177,6 +177,7 @@ export function toMember(row: MemberRow): MemberView {
     createdAt: new Date(created_at).toISOString(),
     updatedAt: new Date(updated_at).toISOString(),
     ...(email === null ? {} : { email }),
+    ...(row.email_unverified === 1 && email !== null ? { emailUnverified: true } : {}),
   };
 }
 

@@ -12,6 +12,8 @@ export interface Admission {
   readonly isOpen: boolean;
   /** Whether the person has opened an invitation that holds for an address. */
   readonly isInvited: (email: string) => Promise<boolean>;
+  /** Takes an invited address from an account that only claims it. */
+  readonly free: (email: string) => Promise<void>;
 }
 
 /** The account that has an address. */
@@ -77,6 +79,7 @@ export class SocialAccounts {
     const { email, isVerified, isCurrent } = address;
     // Before the look-up, so that nobody learns who has an account by claiming addresses.
     if (!isVerified && invited === undefined) return { error: "UNVERIFIED" };
+    if (invited !== undefined) await this.#free(provider, sub, email, admission);
     const holder = await this.#holderOf(email);
     if (holder === undefined) {
       if (invited === undefined && !admission.isOpen) return { error: "UNINVITED" };
@@ -86,6 +89,11 @@ export class SocialAccounts {
     if (!isVerified) return { error: "UNVERIFIED" };
     if (holder.managed === 1) return { error: "COMPANY_ACCOUNT" };
     return isCurrent && holder.confirmed === 1 ? this.link(provider, sub, holder.id) : { error: "LINK_REQUIRED" };
+  }
+
+  /** Frees an invited address, unless a concurrent sign-in of the same person has just created its account. */
+  async #free(provider: SocialService, sub: string, email: string, admission: Admission): Promise<void> {
+    if ((await this.#holderOf(email)) !== undefined && (await this.#ownerOf(provider, sub)) === undefined) await admission.free(email);
   }
 
   async #ownerOf(provider: SocialService, sub: string): Promise<{ userId: string } | undefined> {

@@ -12,16 +12,18 @@ import { setSessionCookie } from "better-auth/cookies";
 import type { twoFactor } from "better-auth/plugins";
 import { z } from "zod";
 import { SOCIAL_SERVICES, type SocialClient } from "../../../core/config/social-sign-in.ts";
-import { mayJoin, signedIn } from "../endpoints.ts";
+import { freeInvitedAddress, mayJoin, signedIn } from "../endpoints.ts";
 import type { GatewayLink } from "../gateway-link.ts";
 import type { IdentitySettings } from "../protocol.ts";
 import { FIRST_FACTOR_COOKIE, SOCIAL_CALLBACK } from "../session-origins.ts";
+import type { Accounts } from "../store/account-store.ts";
 import { authorizationUrl, profileOf } from "./services.ts";
 import type { Opened, SocialAccounts } from "./social-accounts.ts";
 
 export interface SocialSignInOptions {
   readonly settings: Pick<IdentitySettings, "publicUrl" | "isOpen" | "socialClients">;
   readonly accounts: SocialAccounts;
+  readonly store: Accounts;
   readonly gateway: GatewayLink;
   /** The plugin that asks for codes. */
   readonly codes: ReturnType<typeof twoFactor>;
@@ -39,7 +41,7 @@ const returning = z.object({ state: z.string().optional(), code: z.string().opti
  * Sign-in with GitHub, Google and Microsoft. Replaces the library's two endpoints, which link accounts by other rules, store the tokens of
  * the service, and skip the second factor.
  */
-export function socialSignIn({ settings, accounts, gateway, codes, onProblem }: SocialSignInOptions) {
+export function socialSignIn({ settings, accounts, store, gateway, codes, onProblem }: SocialSignInOptions) {
   const { publicUrl, isOpen, socialClients = [] } = settings;
   const clientOf = (name: unknown): SocialClient => {
     const client = socialClients.find(({ service }) => service === name);
@@ -73,7 +75,11 @@ export function socialSignIn({ settings, accounts, gateway, codes, onProblem }: 
           ? await accounts.link(client.service, profile.sub, session.userId)
           : { error: "FAILED" };
       }
-      return await accounts.open(client.service, profile, { isOpen, isInvited: (email) => mayJoin(gateway, context, email) });
+      return await accounts.open(client.service, profile, {
+        isOpen,
+        isInvited: (email) => mayJoin(gateway, context, email),
+        free: (email) => freeInvitedAddress(store, gateway, context, email),
+      });
     } catch (error) {
       // The library throws the body of the service's answer.
       const { message, error: reason } = error as { readonly message?: string; readonly error?: string };

@@ -8901,7 +8901,7 @@ class SyncInvitationsOperations:
 
         Arguments:
 
-        - email: Address of the invited person. By default, everybody with the token can accept the invitation.
+        - email: Address of the invited person. The invitation confirms it. By default, everybody with the token can accept the invitation.
         - role: Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.
         - expires_in_hours: Time until the invitation expires, in hours.
         """

@@ -1567,7 +1567,7 @@ class ArchivedMember(TypedDict):
 
     userId: UserId
     email: NotRequired[str]
-    """Email address. Absent if the gateway does not know it."""
+    """Email address. Absent if the gateway does not know it, or nobody has confirmed it."""
     role: RoleName
 
 
@@ -5754,6 +5754,8 @@ class Member(TypedDict):
     userId: UserId
     email: NotRequired[str]
     """Email address. Absent if unknown."""
+    emailUnverified: NotRequired[bool]
+    """True if nobody has confirmed `email`, which may belong to somebody else. It then names no member and gets no notifications. Absent otherwise."""
     role: Role
     """Predefined role."""
     customRole: NotRequired[RoleName]
@@ -6124,7 +6126,7 @@ class NewInvitation(TypedDict):
     """Request body for inviting somebody."""
 
     email: NotRequired[EmailAddress]
-    """Address of the invited person. By default, everybody with the token can accept the invitation."""
+    """Address of the invited person. The invitation confirms it. By default, everybody with the token can accept the invitation."""
     role: RoleName
     """Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners."""
     expiresInHours: NotRequired[int]
@@ -6931,7 +6933,7 @@ class ReachableChannels(TypedDict):
     """State of the channels by which the caller can be reached."""
 
     email: Optional[str]
-    """Address that emails are sent to; null if there is no mail server, or the person has no address."""
+    """Address that emails are sent to; null if there is no mail server, or the person has no confirmed address."""
     pushDevices: Count
     """Number of browsers that have registered for push messages."""
     pushKey: str
