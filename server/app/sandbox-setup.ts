@@ -53,6 +53,7 @@ export async function sandboxPolicyOf(
     containerAgents,
     hiddenAgents,
     hidden,
+    repositoryRoots: config.repositoryRoots,
   });
 }
 

@@ -76,7 +76,7 @@ export class SessionLoader {
       if (hosts.has(sessionId)) await owners?.endInherited(sessionId);
       hosts.discard(sessionId);
     }
-    const former = hosts.take(sessionId, entry, this.#options.isolationOf?.(record.agentType, record.restrictions?.hosts));
+    const former = hosts.take(sessionId, entry, this.#options.isolationOf?.(record.agentType, record.restrictions?.hosts, tenantId));
     // In a cluster, an agent on another machine may have received the prompt.
     if (former !== null || (owners === undefined && canContinue && status === "activating")) {
       const turn =

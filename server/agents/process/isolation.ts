@@ -28,7 +28,7 @@ export interface Isolation {
   readonly launcher: Launcher;
   /** Paths that the operator has made readable. */
   readonly read: readonly string[];
-  /** Paths of the gateway that stay hidden, also below a readable folder. */
+  /** Paths of the gateway and repository roots of other tenants. They stay hidden, also below a readable folder. */
   readonly hidden: readonly string[];
   /** Whether the sandbox shares the machine's network instead of using the proxy. */
   readonly sharesNetwork: boolean;

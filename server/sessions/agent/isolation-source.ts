@@ -7,8 +7,8 @@ const UNENFORCEABLE =
 
 /** Gives a session the rules of its sandbox. Nothing starts in one whose hosts cannot be enforced. */
 export function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">): ProvisionSource {
-  return async ({ session: { agentType, restrictions } }) => {
-    const isolation = policy.isolationOf(agentType, restrictions?.hosts);
+  return async ({ tenantId, session: { agentType, restrictions } }) => {
+    const isolation = policy.isolationOf(agentType, restrictions?.hosts, tenantId);
     if (isolation !== undefined || restrictions?.hosts === undefined) return { isolation };
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message: UNENFORCEABLE }, { isSafe: true });
   };

@@ -86,7 +86,7 @@ async function provide(
   await mkdir(path, { mode: 0o700 });
   const session = newRecord(id, { agentType, name: "", projectId: null, metadata: {}, cwd: null, createdBy: caller.userId }, 0);
   const starting = { tenantId: caller.tenantId, session, workspace, signal, filesPlaced: async () => undefined };
-  const isolation = sandboxPolicy.isolationOf(agentType);
+  const isolation = sandboxPolicy.isolationOf(agentType, undefined, caller.tenantId);
   const signInFolder = join(layout.session(id), "no-sign-in");
   const given = await homes.provide(starting, { ...NO_PROVISIONS, isolation, isPersonal: true, signInFolder });
   const withoutKeys = Object.fromEntries(modelKeyNames(catalogue.driven(agentType).entry).map((name) => [name, ""]));

@@ -138,7 +138,8 @@ export class GitSandboxes {
     const { layout, policy } = this.#options;
     const [own, workspace] = [resolve(layout.workspace(session.id)), resolve(workspaceOf(layout, session))];
     await mkdir(own, { recursive: true });
-    const rules = policy.isolationOf(session.agentType, session.restrictions?.hosts) ?? policy.isolationOf(session.agentType);
+    const { agentType, restrictions } = session;
+    const rules = policy.isolationOf(agentType, restrictions?.hosts, tenantId) ?? policy.isolationOf(agentType, undefined, tenantId);
     const isolation = rules !== undefined && session.inPlaceFolder !== null ? { ...rules, inPlace: { supportFolder: own } } : rules;
     const mirror = rules === undefined || mountsOtherFolders(rules.launcher) ? await existingMirror(layout, tenantId, session) : null;
     const ignoreRules = await globalIgnoreRules(session);

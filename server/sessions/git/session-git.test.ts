@@ -77,7 +77,7 @@ async function prepared() {
 test("a sandbox has the session's hosts, and removes its folder and those of killed gateways, but none that is in use", async () => {
   const { layout, sandboxes, isolationOf, use, reuse } = await prepared();
   const kept = await reuse();
-  expect(isolationOf.mock.calls[0]).toEqual(["echo", ["only.example"]]);
+  expect(isolationOf.mock.calls[0]).toEqual(["echo", ["only.example"], "acme"]);
   expect(kept).toMatchObject({ workspace: layout.workspace("one"), mirror: null, isIsolated: false });
   for (const kind of ["git", "clone", "push"]) await mkdir(`${layout.session("one")}/${kind}-${randomUUID()}`);
   await mkdir(`${layout.session("one")}/git-other`);

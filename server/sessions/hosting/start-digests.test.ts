@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { AcpAgent, EnsembleAgent } from "../../../generated/gateway/types.ts";
-import { entryDigest } from "./start-digests.ts";
+import { testIsolation } from "../../agents/sandbox/testing/test-sandbox.ts";
+import { entryDigest, isolationDigest } from "./start-digests.ts";
 
 const PROGRAM: AcpAgent = { runtime: "acp", command: "agent", env: { TOKEN: "first" }, passEnv: ["KEY"] };
 const MODEL: EnsembleAgent = { runtime: "ensemble", api: "openai", model: "m", apiKey: "KEY" };
@@ -15,3 +16,7 @@ test.each([PROGRAM, MODEL])(
     expect(entryDigest({ ...entry, title: "New", description: "New", default: true }, { ...GATEWAY, OTHER: "new" })).toBe(digest);
   },
 );
+
+test("the digest of a sandbox changes with its hidden paths", () => {
+  expect(isolationDigest(testIsolation({ hidden: ["/opt/acme"] }))).not.toBe(isolationDigest(testIsolation()));
+});

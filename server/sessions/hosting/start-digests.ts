@@ -6,8 +6,8 @@ import { secretNames } from "../../agents/secret-variables.ts";
 /** Returns a value that changes when the operator changes the rules of a sandbox; undefined without a sandbox. */
 export function isolationDigest(isolation: Isolation | undefined): string | undefined {
   if (isolation === undefined) return undefined;
-  const { launcher, read, hosts, limits, isRequired } = isolation;
-  return digest([launcher, read, hosts, limits, isRequired]);
+  const { launcher, read, hidden, hosts, limits, isRequired } = isolation;
+  return digest([launcher, read, hidden, hosts, limits, isRequired]);
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Launcher, Mount } from "../../process/isolation.ts";
+import { OPTION_SEPARATOR } from "../mounts/container-mounts.ts";
 
 /** Placeholders of `SANDBOX_COMMAND` that have one value. */
 const SINGLE = ["runner", "node", "workspace", "home", "id", "network", "memory", "processes"] as const;
@@ -33,8 +34,7 @@ export function expandCommand(words: readonly string[], values: CommandValues, m
   return words.flatMap((word) => {
     if (!OF_MOUNT.some((name) => placeholdersOf(word).includes(name))) return [fill(word, values)];
     return mounts.map(({ source, target, isWritable }) => {
-      // Container engines would read the rest of the path as options.
-      if (/[:,]/.test(source + target)) throw new Error(`The path ${source} or its target contains a colon or a comma.`);
+      if (OPTION_SEPARATOR.test(source + target)) throw new Error(`The path ${source} or its target contains a colon or a comma.`);
       return fill(word, { ...values, source, target, mode: isWritable ? "rw" : "ro" });
     });
   });

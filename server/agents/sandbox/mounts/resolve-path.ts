@@ -13,6 +13,11 @@ export interface ResolvedPath {
   readonly links: readonly MountStep[];
 }
 
+/** Resolves each path once, and omits those for which `resolvePath` returns null. */
+export function resolveAll(paths: readonly string[]): ResolvedPath[] {
+  return [...new Set(paths)].flatMap((path) => resolvePath(path) ?? []);
+}
+
 /**
  * Follows the symbolic links in an absolute path. Returns null unless it leads to a regular file or a folder: a socket or a device would
  * let programs act outside of their sandbox.

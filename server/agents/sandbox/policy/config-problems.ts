@@ -3,8 +3,8 @@ import type { SandboxConfig } from "../../../core/config/sandbox.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import { sandboxOf } from "../../entry-sandbox.ts";
 import { commandProblem } from "../launchers/command-words.ts";
+import { KERNEL_PATH } from "../mounts/masks.ts";
 import { resolvePath } from "../mounts/resolve-path.ts";
-import { KERNEL_PATH } from "../mounts.ts";
 
 /**
  * Describes the settings that cannot be enforced with the others, or on this machine.

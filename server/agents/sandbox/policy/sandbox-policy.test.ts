@@ -25,6 +25,7 @@ function policyOf(env: Env, sandbox?: AcpAgent["sandbox"], options: Partial<Sand
     hiddenAgents: [],
     signedInAgents: () => [],
     hidden: ["/data"],
+    repositoryRoots: [],
     diskSize: 100 * GIB,
     hasEarlierData: false,
     ...options,
@@ -40,6 +41,14 @@ test("by default, every agent that starts programs has a full sandbox", () => {
   expect(policy.isolationOf("removed")).toEqual(policy.isolationOf("coder"));
   const active = { state: "active", exceptions: [] };
   expect(Object.fromEntries(policy.states())).toEqual({ "coding-agent": active, coder: active });
+});
+
+test("a sandbox hides the repository roots that its tenant does not have", () => {
+  const { repositoryRoots } = readConfig({ REPOSITORY_ROOTS: "acme=/a,beta=/b,acme=/both,beta=/both/,*=/all,beta=/all" });
+  const hiddenFrom = (tenantId?: string) => policyOf({}, undefined, { repositoryRoots }).isolationOf("coder", undefined, tenantId)?.hidden;
+  expect(hiddenFrom("acme")).toEqual(["/data", "/b"]);
+  expect(hiddenFrom("beta")).toEqual(["/data", "/a"]);
+  expect(new Set(hiddenFrom())).toEqual(new Set(["/data", "/a", "/b", "/both"]));
 });
 
 test("only the default reserve is limited to a tenth of the disk", () => {

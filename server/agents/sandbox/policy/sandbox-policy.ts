@@ -1,4 +1,6 @@
+import { resolve } from "node:path";
 import type { AgentConfig, AgentSandbox, SandboxException } from "../../../../generated/gateway/types.ts";
+import type { RepositoryRoot } from "../../../core/config/repository-roots.ts";
 import type { SandboxConfig } from "../../../core/config/sandbox.ts";
 import { bytesOf } from "../../../core/config/sizes.ts";
 import { sharesNetwork } from "../../../core/security/host-rules.ts";
@@ -25,8 +27,9 @@ export interface SandboxPolicyOptions {
   readonly hiddenAgents: readonly string[];
   /** Returns the types of the agents that have a stored sign-in for all tenants. */
   readonly signedInAgents: () => readonly string[];
-  /** See `Isolation.hidden`. */
+  /** Paths of the gateway's data and secrets. */
   readonly hidden: readonly string[];
+  readonly repositoryRoots: readonly RepositoryRoot[];
   /** Size in bytes of the file system that has the workspaces. */
   readonly diskSize: number;
   /** Whether a version without sandboxes has created the data. */
@@ -50,25 +53,26 @@ export class SandboxPolicy {
    * Returns the rules of an agent's sandbox; undefined if its programs run without one.
    *
    * @param sessionHosts the hosts to which a session is restricted. With them, the result is also undefined for an agent on another machine.
+   * @param tenantId the tenant whose repository roots need not be hidden. Without it, those of all tenants are.
    */
-  isolationOf(agentType: string, sessionHosts?: readonly string[]): Isolation | undefined {
-    const isolation = this.#isolationOf(agentType);
+  isolationOf(agentType: string, sessionHosts?: readonly string[], tenantId?: string): Isolation | undefined {
+    const isolation = this.#isolationOf(agentType, tenantId);
     if (isolation === undefined || sessionHosts === undefined) return isolation;
     if (this.#options.catalogue.entries.get(agentType)?.runtime === "podium") return undefined;
     // The machine's network has every host, but only the proxy can reject one.
     return { ...isolation, ...(isolation.sharesNetwork && { sharesNetwork: false, hosts: sessionHosts }), sessionHosts };
   }
 
-  #isolationOf(agentType: string): Isolation | undefined {
+  #isolationOf(agentType: string, tenantId: string | undefined): Isolation | undefined {
     const { launcher } = this.support;
     if (launcher === null || this.#exemptionOf(agentType) !== null) return undefined;
-    const { hidden, diskSize, catalogue } = this.#options;
+    const { hidden, repositoryRoots, diskSize, catalogue } = this.#options;
     const ofEntry = sandboxOf(catalogue.entries.get(agentType)) || {};
     const { hosts = [this.isEarlierInstallation ? "host" : "public"], read = [], ...limits } = this.#settingsOf(agentType);
     return {
       launcher,
       read,
-      hidden,
+      hidden: [...hidden, ...rootsOfOthers(repositoryRoots, tenantId)],
       sharesNetwork: sharesNetwork(hosts),
       hosts,
       ...(ofEntry.hosts !== undefined && { hasOwnHosts: true }),
@@ -142,4 +146,10 @@ export class SandboxPolicy {
     const { config, catalogue } = this.#options;
     return { ...config.settings, ...(sandboxOf(catalogue.entries.get(agentType)) || {}) };
   }
+}
+
+/** Returns the paths of the roots that are given neither to a tenant nor to all tenants. */
+function rootsOfOthers(roots: readonly RepositoryRoot[], tenantId: string | undefined): string[] {
+  const own = roots.filter((root) => root.tenantId === null || root.tenantId === tenantId).map(({ path }) => resolve(path));
+  return roots.map(({ path }) => resolve(path)).filter((path) => !own.includes(path));
 }
