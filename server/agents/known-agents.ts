@@ -1,4 +1,5 @@
 import type { AgentConfig, McpTransport } from "../../generated/gateway/types.ts";
+import { CLAUDE_SETUP, CODEX_SETUP, GEMINI_SETUP, OPENCODE_FILES, OPENCODE_SETUP, type SetupFacts } from "./setup-facts.ts";
 
 /** Facts about an agent program that it does not announce. */
 export interface KnownAgent {
@@ -98,6 +99,7 @@ export interface HomeFacts {
   readonly keyFiles?: readonly string[];
   /** Files with its user's settings and instructions. */
   readonly settings: readonly string[];
+  readonly setup: SetupFacts;
   /** Folders with all that it stores about conversations. */
   readonly data: readonly string[];
   /** Folders that it needs for `session/fork`. */
@@ -161,8 +163,6 @@ export interface ForkFacts {
   readonly sharedHistoryMessage?: string;
 }
 
-const OPENCODE_FILES = ["config.json", "opencode.json", "opencode.jsonc"].map((name) => `.config/opencode/${name}`);
-
 const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
@@ -197,7 +197,13 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
         ".claude.json": ["oauthAccount", "primaryApiKey"],
         ".claude/settings.json": ["apiKeyHelper", "env.ANTHROPIC_API_KEY", "env.ANTHROPIC_AUTH_TOKEN", "env.CLAUDE_CODE_OAUTH_TOKEN"],
       },
-      settings: [".claude/settings.json", ".claude/CLAUDE.md"],
+      settings: [
+        ".claude/settings.json",
+        ".claude/CLAUDE.md",
+        ".claude/plugins/installed_plugins.json",
+        ".claude/plugins/known_marketplaces.json",
+      ],
+      setup: CLAUDE_SETUP,
       data: [".claude"],
       conversations: [".claude/projects"],
     },
@@ -241,7 +247,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       variableFolder: ".codex",
       keyVariables: ["OPENAI_API_KEY", "CODEX_API_KEY"],
       signIn: [".codex/auth.json"],
-      settings: [".codex/config.toml", ".codex/AGENTS.md"],
+      settings: [".codex/config.toml", ".codex/AGENTS.md", ".codex/hooks.json"],
+      setup: CODEX_SETUP,
       data: [".codex"],
       conversations: [".codex/sessions"],
     },
@@ -269,6 +276,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       keyVariables: ["OPENCODE_API_KEY", "OPENROUTER_API_KEY"],
       signIn: [".local/share/opencode/auth.json"],
       settings: [...OPENCODE_FILES, ".config/opencode/AGENTS.md"],
+      setup: OPENCODE_SETUP,
       data: [".local/share/opencode"],
     },
   },
@@ -303,6 +311,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       signInFields: { ".gemini/settings.json": ["security.auth"] },
       keyFiles: [".gemini/.env"],
       settings: [".gemini/settings.json", ".gemini/GEMINI.md"],
+      setup: GEMINI_SETUP,
       data: [".gemini/tmp", ".gemini/history"],
     },
   },

@@ -13,6 +13,7 @@ import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { createSandbox } from "../sandbox/create-sandbox.ts";
 import { serverFetch } from "../sandbox/network/server-fetch.ts";
+import { checkHooks } from "../user-setup/check-hooks.ts";
 import { AcpInstance } from "./acp-instance.ts";
 import { copiesOf, readStoredSession } from "./agent-memory.ts";
 import { runDeleteCommand } from "./delete-command.ts";
@@ -113,6 +114,7 @@ export class AcpRuntime implements AgentRuntime {
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
     const environment = { ...minimalEnvironment(process.env), ...withoutCredentials };
+    await checkHooks(context, this.#environment(context));
     const group = await startProgram(this.#entry, context.sandbox, root, this.#environment(context));
     // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
     if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");

@@ -117,7 +117,8 @@ export function planHome(situation: HomeSituation): HomePlan {
   return { ...plan, environment, sharedFolders: Object.values(environment).filter((folder) => !isWithin(home, folder)) };
 }
 
-function operatorFile(
+/** Returns the place of a file of the home, given the folders that variables name and the home to fall back to. Pure. */
+export function operatorFile(
   { variable }: HomeFacts,
   path: string,
   named: Readonly<Environment>,

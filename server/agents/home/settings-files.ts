@@ -7,11 +7,21 @@ import { parseSettings } from "./parse-settings.ts";
 
 type Fields = Record<string, unknown>;
 
-/** Copies a file of settings into a home. Changes never go back. Returns false if the original does not exist. */
-export async function copySettings(home: string, { path, source }: HomeFile): Promise<boolean> {
+/**
+ * Copies a file of settings into a home. Changes never go back. Returns false if the original does not exist.
+ *
+ * @param replacements texts to replace. One whose result is there already is skipped, so that no key occurs twice.
+ */
+export async function copySettings(
+  home: string,
+  { path, source }: HomeFile,
+  replacements: readonly (readonly [from: string, to: string])[] = [],
+): Promise<boolean> {
   const text = await readHomeFile(source.folder, source.path);
-  if (text !== null) await writeHomeFile(home, path, text);
-  return text !== null;
+  if (text === null) return false;
+  const replaced = replacements.reduce((copy, [from, to]) => (copy.includes(to) ? copy : copy.replaceAll(from, () => to)), text);
+  await writeHomeFile(home, path, replaced);
+  return true;
 }
 
 /** Sets the fields of a file that belong to a sign-in, and removes those that the session's sign-in lacks. */

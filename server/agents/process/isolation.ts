@@ -53,12 +53,28 @@ export interface HomeFile {
   readonly source: { readonly folder: string; readonly path: string };
 }
 
+/** Something that a hook needs in a sandbox. */
+export interface HookNeed {
+  /** Event and origin of the hook, for messages. */
+  readonly hook: string;
+  /** The needed thing as the hook names it. */
+  readonly name: string;
+  /** An `output` needs a writable folder. A `host` is known to be rejected. */
+  readonly test: "program" | "file" | "output" | "host";
+  /** Path in the sandbox, or name of a program on `PATH`. For a host, the remedy. */
+  readonly value: string;
+}
+
 /** Home folder of a session's programs. */
 export interface PrivateHome {
   /** Absolute path. The folder exists. */
   readonly path: string;
   /** Files and folders outside of it that its programs need in a sandbox, such as the cache for packages. */
   readonly mounts: readonly Mount[];
+  /** Paths of the user's set-up, to which its links and settings lead. A sandbox shows them like those of `Isolation.read`. */
+  readonly readable?: readonly string[];
+  /** The agent starts only if its sandbox meets these needs. */
+  readonly hookNeeds?: readonly HookNeed[];
   /** Sign-in files that it has while programs run, in place of those that known agents have stored. Absent if it stays as it is. */
   readonly signIns?: readonly HomeFile[];
   /** Whether `HOME` may name the gateway's home folder, because `mounts` contains it or parts of it. */

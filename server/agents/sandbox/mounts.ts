@@ -17,7 +17,7 @@ export type { MountStep };
 /** Folders that many programs or users share. */
 const SHARED_FOLDER = /^\/(tmp|var(\/(tmp|lib|log|cache))?|etc|run|home(\/[^/]+)?|root|srv|mnt|media)$/;
 /** Folders of a home in which programs store sign-ins and conversations. */
-const STATE_FOLDERS = [".config", ".local/share", ...KNOWN_HOMES.flatMap(({ signIn }) => signIn.map((file) => dirname(file)))];
+export const STATE_FOLDERS = [".config", ".local/share", ...KNOWN_HOMES.flatMap(({ signIn }) => signIn.map((file) => dirname(file)))];
 
 export interface MountOptions {
   readonly isolation: Pick<Isolation, "read" | "hidden" | "sharesNetwork" | "inPlace">;
@@ -48,7 +48,11 @@ export async function mountsOf({ isolation, entry, workspace, home, env, program
   ];
   // A gateway that runs as root could otherwise pass on what the machine's other users cannot read.
   const settings = resolveAll(systemSettings(isolation.sharesNetwork)).filter(({ stats }) => (stats.mode & 0o004) !== 0);
-  const readable = [...resolveAll([...SYSTEM_FOLDERS, ...isolation.read]), ...settings, ...ofEntry.filter(({ real }) => !isTooWide(real))];
+  const readable = [
+    ...resolveAll([...SYSTEM_FOLDERS, ...isolation.read, ...(home?.readable ?? [])]),
+    ...settings,
+    ...ofEntry.filter(({ real }) => !isTooWide(real)),
+  ];
   const required = [
     ...resolveAll([workspace, ...(home === undefined ? [] : [home.path])]).flatMap((path) => bindSteps(path, true)),
     ...resolveAll([process.execPath, ...programs]).flatMap((path) => bindSteps(path, false)),

@@ -84,7 +84,7 @@ export class RunnerSandbox implements Sandbox {
   /** Everything that is fixed when a run opens. */
   get #rules(): unknown {
     const { isolation, entry, workspace, home } = this.#options;
-    return [isolation, entry, workspace, home?.path, home?.mounts];
+    return [isolation, entry, workspace, home?.path, home?.mounts, home?.readable ?? []];
   }
 
   /** Joins the run of the partner, else opens one. */

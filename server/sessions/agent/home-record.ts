@@ -7,7 +7,7 @@ import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 export interface HomeRecord {
   /** Identifies the situation for which the links in the home were made. */
   readonly links: string;
-  /** Paths of the settings and sign-ins that were copied into it. */
+  /** Paths of the settings and sign-ins that were copied into it, and of the links to the user's set-up. */
   readonly settings: readonly string[];
   /** Whether the agent has stored conversations of the session in the gateway's home, or in a folder that its entry names. */
   readonly hasOutsideCopies: boolean;

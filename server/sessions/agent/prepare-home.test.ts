@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { readHomeFile } from "../../agents/home/home-files.ts";
 import { folderWith } from "../../agents/home/testing/folder-with.ts";
 import type { HomeFile } from "../../agents/process/isolation.ts";
+import { NO_SETUP } from "../../agents/user-setup/user-setup.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { prepareHome } from "./prepare-home.ts";
 
@@ -14,7 +15,17 @@ test("the copy of a sign-in that a killed agent host has left does not outlast a
   const layout = new Layout(files);
   const prepare = (signIns: HomeFile[]) => {
     const plan = { environment: {}, sharedFolders: [], settings: [], signIns, signInFields: [] };
-    return prepareHome({ layout, sessionId: "one", plan, cache, isolation: undefined, gatewayHome, env: {}, warn: () => undefined });
+    return prepareHome({
+      layout,
+      sessionId: "one",
+      plan,
+      setup: NO_SETUP,
+      cache,
+      isolation: undefined,
+      gatewayHome,
+      env: {},
+      warn: () => undefined,
+    });
   };
   await prepare([{ path: ".own/token", source: { folder: "/stored", path: ".own/token" } }]);
   expect(await readHomeFile(layout.home("one"), ".own/token")).toBe("left");

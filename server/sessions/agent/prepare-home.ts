@@ -7,6 +7,8 @@ import { linkTools, unlinkTools } from "../../agents/home/home-tools.ts";
 import { linkCache } from "../../agents/home/package-caches.ts";
 import { copySettings, copySignInFields } from "../../agents/home/settings-files.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
+import { linkSetup } from "../../agents/user-setup/link-setup.ts";
+import { NO_SETUP, type UserSetup } from "../../agents/user-setup/user-setup.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { readHomeRecord, writeHomeRecord } from "./home-record.ts";
 import { MemoryFile } from "./memory-file.ts";
@@ -15,6 +17,7 @@ export interface HomePreparation {
   readonly layout: Layout;
   readonly sessionId: string;
   readonly plan: HomePlan;
+  readonly setup: UserSetup;
   /** Folder of the session's package cache. */
   readonly cache: string;
   readonly isolation: Isolation | undefined;
@@ -25,8 +28,9 @@ export interface HomePreparation {
   readonly warn: (error: unknown) => void;
 }
 
-/** Brings a private home up to date before its agent starts: links to tools and the cache, settings, and the conversation of a fork. */
-export async function prepareHome({ layout, sessionId, plan, cache, isolation, gatewayHome, env, warn }: HomePreparation): Promise<void> {
+/** Brings a private home up to date before its agent starts: links to tools and the cache, settings, the set-up, and the conversation of a fork. */
+export async function prepareHome(preparation: HomePreparation): Promise<void> {
+  const { layout, sessionId, plan, setup, cache, isolation, gatewayHome, env, warn } = preparation;
   const home = layout.home(sessionId);
   const before = await readHomeRecord(layout, sessionId);
   const links = JSON.stringify([isolation !== undefined, gatewayHome, cache]);
@@ -43,11 +47,13 @@ export async function prepareHome({ layout, sessionId, plan, cache, isolation, g
       await memory.write("");
     });
   }
-  const copied = await Promise.all(plan.settings.map((file) => copySettings(home, file).catch(warn)));
+  const copied = await Promise.all(plan.settings.map((file) => copySettings(home, file, setup.replacements.get(file.path)).catch(warn)));
   // A killed agent host leaves its copy of a sign-in, which must not outlast a sign-out.
   const settings = [...plan.settings.filter((_, index) => copied[index]), ...plan.signIns].map(({ path }) => path);
   for (const path of before?.settings ?? []) if (!settings.includes(path)) await removeFromHome(home, path).catch(warn);
   await Promise.all(plan.signInFields.map((fields) => copySignInFields(home, fields).catch(warn)));
+  const copies = [...plan.settings, ...plan.signIns, ...plan.signInFields].map(({ path }) => path);
+  settings.push(...(await linkSetup(home, setup, copies, warn)));
   const hadOutsideCopies = before?.hasOutsideCopies ?? (await readStoredSession(memory)) !== null;
   const after = { links, settings, hasOutsideCopies: hadOutsideCopies || plan.sharedFolders.length > 0 };
   if (!isDeepStrictEqual(before, after)) await writeHomeRecord(layout, sessionId, after);
@@ -56,5 +62,5 @@ export async function prepareHome({ layout, sessionId, plan, cache, isolation, g
 /** Gives a new home its links. A home that an agent has used stays as it is, because the agent may be running. */
 export async function prepareHomeForTerminal({ plan, ...preparation }: HomePreparation): Promise<void> {
   if ((await readHomeRecord(preparation.layout, preparation.sessionId)) !== null) return;
-  await prepareHome({ ...preparation, plan: { ...plan, settings: [], signIns: [], signInFields: [] } });
+  await prepareHome({ ...preparation, plan: { ...plan, settings: [], signIns: [], signInFields: [] }, setup: NO_SETUP });
 }

@@ -1,4 +1,4 @@
-import { readdir, readFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { folderWith } from "../../agents/home/testing/folder-with.ts";
@@ -46,4 +46,16 @@ test("where sandboxes are required, the home of an entry only supplies settings"
   await (await open("acme~ada")).run(`echo changed | tee ~/.codex/config.toml ~/note ${named}/note`);
   const other = await open("globex~bob");
   expect(await other.run(`cat ~/.codex/config.toml ~/note ${named}/note ~/.claude/.credentials.json`)).toBe("settings");
+});
+
+test("a hook of the developer runs in the sandbox, or the turn does not start", async () => {
+  const settings = (command: string) => JSON.stringify({ hooks: { PreToolUse: [{ hooks: [{ type: "command", command }] }] } });
+  const scripts = { ".claude/hooks/guard.sh": ". ~/tools/rules.sh", "tools/rules.sh": "echo guarded", "tools/token": "secret" };
+  const home = await folderWith({ ...scripts, ".claude/settings.json": settings("sh ~/.claude/hooks/guard.sh") });
+  const { open } = await startHomeGateway(home, { env });
+  const attempts = `echo > ~/.claude/hooks/guard.sh; cat ${home}/tools/token`;
+  expect(await (await open()).run(`${attempts}; sh ~/.claude/hooks/guard.sh; sh ${home}/.claude/hooks/guard.sh`)).toBe("guarded\nguarded");
+  await writeFile(join(home, ".claude/settings.json"), settings("sh ~/.claude/hooks/guard.sh ~/tools/token"));
+  const { client, id } = await open();
+  expect(await client.runTurn(id, "true")).toMatchObject({ type: "turn_error", message: expect.stringContaining("needs ~/tools/token") });
 });

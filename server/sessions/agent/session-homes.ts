@@ -23,6 +23,7 @@ import { prefersSignIn } from "../../agents/sandbox/keys/inherited-config.ts";
 import { hasProxiedKey, operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import { EXCEPTIONS } from "../../agents/sandbox/policy/exceptions.ts";
+import { findUserSetup, NO_SETUP, type SetupSituation, type UserSetup } from "../../agents/user-setup/user-setup.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
@@ -73,9 +74,10 @@ export class SessionHomes {
     // Without a mount, only a folder of the home is writable.
     const hasMounts = isolation === undefined || mountsOtherFolders(isolation.launcher);
     const cache = hasMounts ? await this.#openCache(entry, starting, earlier) : join(home, ".cache");
-    const preparation = { layout, sessionId: session.id, plan, cache, isolation, gatewayHome, env, warn };
-    if (deletesIn === undefined) await (starting.isTerminal ? prepareHomeForTerminal : prepareHome)(preparation);
     const ofEntries = [...catalogue.entries.values()].flatMap((one) => Object.values(this.#shareable(one, starting, earlier)));
+    const setup = await this.#setup(entry, { home, environment: plan.environment, shared: ofEntries }, starting, earlier);
+    const preparation = { layout, sessionId: session.id, plan, setup, cache, isolation, gatewayHome, env, warn };
+    if (deletesIn === undefined) await (starting.isTerminal ? prepareHomeForTerminal : prepareHome)(preparation);
     const shared = outermostFolders(plan.sharedFolders, ofEntries);
     if (isolation !== undefined) for (const folder of shared) await mkdir(folder, { recursive: true }).catch(warn);
     else if (shared.length > 0) this.#reportSharedFolder(session.agentType);
@@ -87,10 +89,12 @@ export class SessionHomes {
     const otherSettings = all.filter(({ path }) => !operatorSettings.some((file) => file.path === path));
     return {
       // These replace the entry's own variables: all tenants would share a cache that it names.
-      environment: { ...cacheEnvironment(cache, home), ...plan.environment },
+      environment: { ...cacheEnvironment(cache, home), ...setup.environment, ...plan.environment },
       home: {
         path: home,
         mounts: folders.map((path) => ({ source: path, target: path, isWritable: true })),
+        ...(setup.readable.length > 0 && { readable: setup.readable }),
+        ...(setup.needs.length > 0 && { hookNeeds: setup.needs }),
         ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns, operatorSettings, otherSettings } : {}),
         ...(deletesIn === "shared" && hasMounts && isOfOperator ? { mountsGatewayHome: true } : {}),
       },
@@ -196,6 +200,19 @@ export class SessionHomes {
     // No program of a member runs during a deletion, unless a session has left one in a folder of the entry.
     if (plan.sharedFolders.length > 0) return plan;
     return { ...plan, environment: { HOME: gatewayHome }, sharedFolders: await formerAgentFolders(gatewayHome, isolation?.hidden ?? []) };
+  }
+
+  /** A terminal has the same readable paths as the agent, so that they can share a sandbox. */
+  async #setup(
+    entry: AgentConfig,
+    places: Pick<SetupSituation, "home" | "environment" | "shared">,
+    { workspace, deletesIn }: StartingSession,
+    { isolation, tenantLimits }: AgentProvisions,
+  ): Promise<UserSetup> {
+    if (entry.runtime !== "acp" || deletesIn !== undefined || tenantLimits !== undefined) return NO_SETUP;
+    const { env } = this.#options;
+    const [named, inherits] = [namedFolders(entry, env), this.#inherits(entry, isolation?.isRequired === true)];
+    return findUserSetup({ ...places, entry, workspace, named, inherits, gatewayHome: this.#gatewayHome, isolation, env });
   }
 
   async #openCache(

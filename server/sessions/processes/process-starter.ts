@@ -109,7 +109,7 @@ export class ProcessStarter {
       throw error instanceof AgentError ? new GatewayError("AGENT_UNAVAILABLE", error.failure.message) : error;
     });
     // Without the sign-ins of the agent.
-    return { ...provided, home: home && { path: home.path, mounts: home.mounts } };
+    return { ...provided, home: home && { path: home.path, mounts: home.mounts, readable: home.readable ?? [] } };
   }
 }
 

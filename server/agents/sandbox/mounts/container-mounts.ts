@@ -29,7 +29,9 @@ interface NamedPath extends ResolvedPath {
 
 /** Returns the mounts for `SANDBOX_COMMAND`, outer ones first. The system and the agents' programs come from the operator's image. */
 export async function containerMounts({ isolation, workspace, home, env, programs, scratch }: ContainerMountOptions): Promise<Mount[]> {
-  const [writable, files, readable] = [namedPaths([workspace, home.path]), namedPaths(programs), namedPaths(isolation.read)];
+  const [writable, files] = [namedPaths([workspace, home.path]), namedPaths(programs)];
+  const ofSetup = (home.readable ?? []).filter((path) => !OPTION_SEPARATOR.test(path));
+  const readable = namedPaths([...isolation.read, ...ofSetup]);
   const required = [...writable.flatMap((path) => bindSteps(path, true)), ...files.flatMap((path) => bindSteps(path, false))];
   const planned = planWithMasks({ required, readable, hidden: isolation.hidden, env });
   const named = [...readable, ...files, ...writable].flatMap((path) => stepsAtName(planned, path));

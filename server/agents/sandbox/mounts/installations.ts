@@ -10,7 +10,8 @@ const INSTALLATION_MARKERS = ["pyvenv.cfg", "conda-meta", "go.env", "jmods"];
 /** Folders beside `bin` that its programs need. Others may hold secrets, like `~/.cargo/credentials.toml`. */
 const BESIDE_BIN = ["lib", "lib64", "libexec", "include", "share"];
 const PACKAGE_MARKERS = ["package.json", "pyproject.toml"];
-const SCRIPT = /\.([cm]?[jt]s|py|rb|sh|jar)$/;
+/** Names of scripts. */
+export const SCRIPT = /\.([cm]?[jt]s|py|rb|sh|jar)$/;
 /** Maximum length of a script's first line, as in Linux. */
 const SHEBANG_BYTES = 256;
 
@@ -84,7 +85,7 @@ export class Installations {
 }
 
 /** Returns the parts of the installation that a folder `bin` belongs to; nothing for other folders. */
-function installationOf(folder: string): string[] {
+export function installationOf(folder: string): string[] {
   if (!/^s?bin$/.test(basename(folder))) return [];
   const prefix = dirname(folder);
   if (INSTALLATION_MARKERS.some((name) => existsSync(join(prefix, name)))) return [folder, prefix];
@@ -100,7 +101,7 @@ function modulesOf(folder: string): string | null {
 }
 
 /** Returns a folder, its parent and so on. */
-function ancestry(folder: string): string[] {
+export function ancestry(folder: string): string[] {
   return folder === dirname(folder) ? [folder] : [folder, ...ancestry(dirname(folder))];
 }
 

@@ -1,0 +1,65 @@
+/** Places of the set-up that a user gives to an agent beside its settings. Relative paths are in the home; a name may be `*`. */
+export interface SetupFacts {
+  /** Folders with hooks, plugins, skills and commands. A private home has links to their entries. */
+  readonly folders: readonly string[];
+  /** Files that declare hooks. Absolute ones are managed settings. Later ones take precedence. */
+  readonly hookFiles: readonly string[];
+  /** Files of the workspace that declare hooks. */
+  readonly projectHookFiles: readonly string[];
+  /** Installed plugins. */
+  readonly pluginPaths: readonly string[];
+  /** Whether it also has plugins of marketplaces, has a folder for each version of a plugin, or loads plugins as modules of JavaScript. */
+  readonly plugins?: "marketplaces" | "versions" | "modules";
+  /** Setting that switches all hooks off. */
+  readonly hooksOff?: { readonly field: readonly string[]; readonly value: boolean };
+  /** Settings file that lists the hooks that the user trusts, by the path of the file that declares them. It skips all others. */
+  readonly trustFile?: string;
+  /** Environment variables without which it skips hooks in a new workspace. */
+  readonly hookEnvironment?: Readonly<Record<string, string>>;
+}
+
+const below = (folder: string, paths: readonly string[]) => paths.map((path) => `${folder}/${path}`);
+
+export const CLAUDE_SETUP: SetupFacts = {
+  folders: below(".claude", ["hooks", "skills", "commands", "agents", "plugins/cache", "plugins/marketplaces"]),
+  hookFiles: [
+    ...below(".claude", ["settings.json", "skills/*/SKILL.md", "commands/*", "agents/*"]),
+    ...below("/etc/claude-code", ["managed-settings.json", "managed-settings.d/*"]),
+  ],
+  projectHookFiles: [".claude/settings.json", ".claude/settings.local.json"],
+  pluginPaths: [],
+  plugins: "marketplaces",
+  hooksOff: { field: ["disableAllHooks"], value: true },
+};
+
+export const CODEX_SETUP: SetupFacts = {
+  folders: below(".codex", ["hooks", "plugins/cache"]),
+  hookFiles: [
+    ...below(".codex", ["config.toml", "hooks.json"]),
+    ...below("/etc/codex", ["config.toml", "hooks.json", "requirements.toml"]),
+  ],
+  projectHookFiles: [],
+  pluginPaths: [".codex/plugins/cache/*/*/*"],
+  plugins: "versions",
+  hooksOff: { field: ["features", "hooks"], value: false },
+  trustFile: ".codex/config.toml",
+};
+
+export const OPENCODE_FILES = below(".config/opencode", ["config.json", "opencode.json", "opencode.jsonc"]);
+
+export const OPENCODE_SETUP: SetupFacts = {
+  folders: below(".config/opencode", ["plugin", "plugins"]),
+  hookFiles: [...OPENCODE_FILES, ...below("/etc/opencode", ["opencode.json", "opencode.jsonc"])],
+  projectHookFiles: [],
+  pluginPaths: below(".config/opencode", ["plugin/*", "plugins/*"]),
+  plugins: "modules",
+};
+
+export const GEMINI_SETUP: SetupFacts = {
+  folders: below(".gemini", ["hooks", "extensions"]),
+  hookFiles: ["/etc/gemini-cli/system-defaults.json", ".gemini/settings.json", "/etc/gemini-cli/settings.json"],
+  projectHookFiles: [".gemini/settings.json"],
+  pluginPaths: [".gemini/extensions/*"],
+  hooksOff: { field: ["hooksConfig", "enabled"], value: false },
+  hookEnvironment: { GEMINI_CLI_TRUST_WORKSPACE: "true" },
+};

@@ -1,0 +1,52 @@
+import { text } from "node:stream/consumers";
+import type { HookNeed } from "../process/isolation.ts";
+import { missingProgramAdvice } from "../process/missing-program.ts";
+import type { Environment } from "../process/process-environment.ts";
+import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
+
+/** Prints the index of the first pair of a test and a value in its arguments that fails, or else the number of pairs. */
+const CHECK = `n=0
+while [ $# -gt 0 ]; do
+  case $1:$2 in
+    program:*/*) [ -f "$2" ] && [ -x "$2" ];;
+    program:*) command -v -- "$2" > /dev/null;;
+    file:*) [ -r "$2" ];;
+    output:*) [ -w "$2" ];;
+    *) false;;
+  esac || break
+  n=$((n + 1)); shift 2
+done
+echo $n`;
+
+/**
+ * Tests inside of the sandbox that the agent's hooks have what they need. Agents continue without a hook that fails to start.
+ *
+ * @param env the agent's environment
+ * @throws AgentError that names the hook, what it lacks, and the remedy
+ */
+export async function checkHooks(
+  { sandbox, workspace, provisions: { home, isolation } }: Pick<AgentContext, "sandbox" | "workspace" | "provisions">,
+  env: Environment,
+): Promise<void> {
+  const needs = home?.hookNeeds ?? [];
+  if (isolation === undefined || needs.length === 0) return;
+  const args = ["-c", CHECK, "sh", ...needs.flatMap(({ test, value }) => [test, value])];
+  const output = await sandbox.start({ command: "/bin/sh", args, cwd: workspace, env, shell: false }).then(
+    (program) => text(program.stdout),
+    (error: unknown) => (error instanceof AgentError ? Promise.reject(error) : ""),
+  );
+  if (output.trim() === String(needs.length)) return;
+  const need = needs[Number.parseInt(output, 10)];
+  const message =
+    need === undefined
+      ? "The agent's hooks could not be checked, because /bin/sh has failed in the sandbox."
+      : `The hook ${need.hook} cannot run in the sandbox, so the agent was not started. ${causeOf(need, missingProgramAdvice(isolation))}`;
+  throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+}
+
+function causeOf({ name, test, value }: HookNeed, advice: string): string {
+  if (test === "host") return `It connects to ${name}, which the sandbox rejects. ${value}`;
+  if (test === "output") return `It writes to ${name}, which is not writable there. Let it write to a path that starts with ~/.`;
+  const state = test === "program" ? "missing or not executable" : "missing";
+  return `It needs ${name}, which is ${state} there. Correct or remove the hook, or provide what it needs. ${advice}`;
+}

@@ -1,0 +1,253 @@
+import { realpathSync } from "node:fs";
+import { open } from "node:fs/promises";
+import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
+import { isWithin } from "../../files/workspace/workspace-path.ts";
+import type { HookNeed } from "../process/isolation.ts";
+import { ancestry, installationOf, SCRIPT } from "../sandbox/mounts/installations.ts";
+import { type ResolvedPath, resolvePath } from "../sandbox/mounts/resolve-path.ts";
+import { SYSTEM_FOLDERS } from "../sandbox/mounts/system-files.ts";
+import { type Hook, namesIn } from "./find-hooks.ts";
+import { expandWord, type Reference, shellReferences, variablesIn } from "./shell-references.ts";
+
+/** Length of the part of a script in which further files are looked for. */
+const SCRIPT_BYTES = 64 * 1024;
+/** Maximum number of scripts that are examined. */
+const MAX_SCRIPTS = 200;
+/** Levels of a folder of the set-up whose links are followed. They often lead to a repository of settings. */
+const LINK_DEPTH = 2;
+/** Variables that shells, commands and agents set while they run. */
+const RUNTIME_VARIABLE = /^(CLAUDE|CODEX|GEMINI|PLUGIN|BASH)_|^[^A-Z]/;
+const PROJECT_VARIABLES = ["PWD", "CLAUDE_PROJECT_DIR", "GEMINI_PROJECT_DIR", "GEMINI_CWD", "workspacePath"];
+
+export interface SetupSurroundings {
+  readonly workspace: string;
+  /** Path of the private home. */
+  readonly home: string;
+  /** The agent's variables without a private home, and with it. */
+  readonly machine: Readonly<NodeJS.ProcessEnv>;
+  readonly session: Readonly<NodeJS.ProcessEnv>;
+  /** See `HomePlan.environment`. */
+  readonly folders: Readonly<NodeJS.ProcessEnv>;
+  /** The user's home, and its folders with sign-ins and conversations. None becomes readable as a whole. */
+  readonly closed: readonly string[];
+  /** Folders of the private home with conversations. */
+  readonly data: readonly string[];
+  /** Whether the session can read a path of the machine anyway. */
+  readonly isReadable: (path: string) => boolean;
+  /** Folders that sessions can write to. */
+  readonly writable: readonly string[];
+}
+
+/** A path on the machine, and the path by which a program of the session looks for it. */
+interface Place {
+  readonly original: string;
+  readonly seen: string;
+}
+
+/** Collects the files of a user's set-up, and those that its hooks need. Scripts and programs are shown; other files may be secrets. */
+export class SetupBuilder {
+  /** Paths of the machine that the sandbox shows. */
+  readonly readable = new Set<string>();
+  /** Targets of links, by their path in the home. */
+  readonly links = new Map<string, string>();
+  /** Originals of the folders of the set-up, by their path in the home. */
+  readonly folders = new Map<string, string>();
+  /** Folders of the home to which hooks write. */
+  readonly outputs = new Set<string>();
+  readonly needs: HookNeed[] = [];
+  readonly #around: SetupSurroundings;
+  readonly #examined = new Set<string>();
+  /** Real paths of the folders that are readable as a whole. */
+  readonly #whole: string[] = [];
+  /** Links of the machine that lead to readable paths. */
+  readonly #passed = new Set<string>();
+
+  constructor(surroundings: SetupSurroundings) {
+    this.#around = surroundings;
+  }
+
+  /** Resolves a path of the machine. Returns null if it is missing, or if sessions can change where it leads. */
+  readonly trusted = (path: string): ResolvedPath | null => {
+    const found = isAbsolute(path) ? resolvePath(path) : null;
+    const steps = found === null ? [] : [found.real, ...found.links.map(({ target }) => target)];
+    return steps.some((step) => this.#around.writable.some((folder) => isWithin(folder, step))) ? null : found;
+  };
+
+  /** Gives the home the entries of a folder of the set-up. */
+  addFolder(path: string, original: string): void {
+    if (this.trusted(original) === null) return;
+    this.folders.set(path, original);
+    this.show(original);
+    // Links in plugins are not the user's own.
+    if (!/plugins\//.test(path)) this.#showLinks(original, /extensions$/.test(path) ? 1 : LINK_DEPTH);
+  }
+
+  /** Makes a file or a folder readable at its path on the machine. */
+  show(path: string): void {
+    const found = this.trusted(path);
+    if (found === null || this.#isWide(found.real)) return;
+    const isCovered = this.#isInWhole(found.real);
+    if (!isCovered || found.links.some(({ target }) => !this.#isInWhole(target) && !this.#passed.has(target))) this.readable.add(path);
+    for (const { target } of found.links) this.#passed.add(target);
+    if (!isCovered && found.stats.isDirectory()) this.#whole.push(found.real);
+  }
+
+  /** Adds all that a hook names, except for URLs. */
+  async addHook(hook: Hook): Promise<void> {
+    const isRequired = hook.isGuard && !hook.isConditional;
+    for (const reference of hook.references) if (reference.role !== "url") await this.#add(hook, reference, isRequired);
+  }
+
+  /** @param isRequired whether a program or a script is needed even if the machine lacks it too */
+  async #add(hook: Hook, { role, word }: Reference, isRequired: boolean): Promise<void> {
+    const place = this.#placeOf(hook, word);
+    if (place === null) return;
+    if (role === "program" && !`${place.seen}${place.original}`.includes("/")) return this.#addCommand(hook, word, place.seen, isRequired);
+    const { original, seen } = { original: place.original, seen: resolve(this.#around.workspace, place.seen) };
+    if (role === "output") return this.#addOutput(hook, word, seen);
+    const found = hook.isTrusted && !isWithin(this.#around.workspace, original) ? this.trusted(original) : null;
+    const need: HookNeed = { hook: hook.name, name: word, test: role === "program" ? "program" : "file", value: seen };
+    if (found === null) {
+      if (role === "input") return;
+      if (!hook.isTrusted && this.#around.isReadable(original)) this.#link({ original, seen });
+      if (isRequired) this.needs.push(need);
+    } else if (isSoftware(found) || role === "module") {
+      this.needs.push(need);
+      await this.#addSoftware(hook, { original, seen }, found);
+    } else if (!this.#isWide(found.real) && (role !== "program" || isRequired)) {
+      this.#linkIfReadable({ original, seen }, found);
+      if (hook.isGuard || role !== "input") this.needs.push(need);
+    }
+  }
+
+  /** Returns null if the word depends on what happens while the hook runs. */
+  #placeOf({ variables, isTrusted }: Hook, word: string): Place | null {
+    const { machine, session, folders, workspace } = this.#around;
+    const project = Object.fromEntries(PROJECT_VARIABLES.map((name) => [name, workspace]));
+    // A session must not learn other variables, such as a key, from a path that it has made up.
+    const outside: NodeJS.ProcessEnv = isTrusted
+      ? { ...machine, ...project, ...variables }
+      : { ...folders, ...project, HOME: machine["HOME"] };
+    const inside = isTrusted ? { ...session, ...project, ...variables } : { ...folders, ...project };
+    const isUnknown = (name: string) => outside[name] === undefined && (!isTrusted || RUNTIME_VARIABLE.test(name) || !word.includes("/"));
+    if (variablesIn(word.replace(/\$\{\w+:?-/g, "")).some(isUnknown)) return null;
+    const place = { original: expandWord(word, outside), seen: expandWord(word, inside) };
+    return /[$\0]/.test(place.seen) || (place.seen === "" && place.original === "") ? null : place;
+  }
+
+  /** Adds a program on `PATH`, whose folders a sandbox has. */
+  async #addCommand(hook: Hook, word: string, name: string, isRequired: boolean): Promise<void> {
+    const searched = hook.isTrusted ? (this.#around.machine["PATH"] ?? "").split(delimiter) : [];
+    const found = searched.map((folder) => this.trusted(join(folder, name))).find((one) => one?.stats.isFile());
+    if (isRequired || found) this.needs.push({ hook: hook.name, name: word, test: "program", value: name });
+    if (found && !this.#isOfSystem(found.real)) await this.#addInterpreter(hook, await this.#examine(found.real, found.real));
+  }
+
+  /** A shell does not start a command whose output it cannot open. */
+  #addOutput(hook: Hook, word: string, seen: string): void {
+    const { home, workspace } = this.#around;
+    const folder = dirname(seen);
+    if (isWithin(home, folder)) this.outputs.add(relative(home, folder));
+    else if (hook.isGuard && !/^\/(dev|proc)\//.test(seen) && !isWithin(workspace, seen)) {
+      this.needs.push({ hook: hook.name, name: word, test: "output", value: folder });
+    }
+  }
+
+  async #addSoftware(hook: Hook, place: Place, found: ResolvedPath): Promise<void> {
+    const [{ original, seen }, { real }] = [place, found];
+    const installation = [...installationOf(dirname(original)), ...installationOf(dirname(real))];
+    const packages = /\.[cm]?[jt]s$/.test(real) ? ancestry(dirname(real)).map((folder) => join(folder, "node_modules")) : [];
+    const manifests = packages.map((folder) => join(dirname(folder), "package.json"));
+    const isBesideKnown = this.#isInWhole(dirname(real));
+    // A container has the system of its image.
+    for (const path of [...installation, ...packages, ...manifests, original]) if (!this.#isOfSystem(path)) this.show(path);
+    // Python finds its environment beside the path by which it was started.
+    const prefix = dirname(dirname(original));
+    this.#link(installation.includes(prefix) ? { original: prefix, seen: dirname(dirname(seen)) } : place);
+    if (!isSoftware(found) || this.#isOfSystem(real)) return;
+    const text = await this.#examine(real, seen);
+    await this.#addInterpreter(hook, text);
+    if (/\.(ba|z)?sh$/.test(real) || /^#!.*\b(ba|da|z)?sh\b/.test(text)) await this.#addOfShellScript(hook, text);
+    if (!isBesideKnown || !this.#isInWhole(realpathSync(dirname(original)))) await this.#addNeighbours(hook, place, text);
+    if (!isBesideKnown && real !== original) await this.#addNeighbours(hook, { original: real, seen: real }, text);
+  }
+
+  async #addInterpreter(hook: Hook, text: string): Promise<void> {
+    const [, line = ""] = /^#!(.*)/.exec(text) ?? [];
+    const program = shellReferences(line.trim()).find(({ role }) => role === "program");
+    if (program !== undefined) await this.#add(hook, program, hook.isGuard && !hook.isConditional);
+  }
+
+  /** Other paths in a guard are often those that it protects. */
+  async #addOfShellScript(hook: Hook, text: string): Promise<void> {
+    const withoutLists = text.replace(/=\([^()]*\)/g, "=").replace(/^[^()\n]*\)/gm, "");
+    for (const reference of shellReferences(withoutLists)) {
+      const { role, word } = reference;
+      if (role === "program" || role === "script" || (role === "output" && word.startsWith("$HOME/")))
+        await this.#add(hook, reference, false);
+    }
+  }
+
+  /** Adds the entries beside a script that it imports, or names in quotes or after a slash. */
+  async #addNeighbours(hook: Hook, { original, seen }: Place, text: string): Promise<void> {
+    const own = text.replace(/(?<![\w})])\/(usr|bin|dev|etc|tmp)\b[\w./-]*/g, "");
+    const named = new Set(own.match(/(?<=[/"']|import |from \.?)\w[\w.-]*/g)?.flatMap((name) => [name, name.split(".")[0]]));
+    const folder = dirname(original);
+    for (const name of namesIn(folder).filter((one) => one !== basename(original) && !/\.(log|jsonl)$/.test(one))) {
+      const found = named.has(name) || named.has(name.replace(SCRIPT, "")) ? this.trusted(join(folder, name)) : null;
+      if (found === null || (this.#isWide(folder) && found.stats.isDirectory())) continue;
+      const place = { original: join(folder, name), seen: join(dirname(seen), name) };
+      if (hook.isGuard || isSoftware(found)) this.needs.push({ hook: hook.name, name: place.original, test: "file", value: place.seen });
+      if (isSoftware(found)) await this.#addSoftware(hook, place, found);
+      else this.#linkIfReadable(place, found);
+    }
+  }
+
+  /** Returns the start of a script; nothing for a binary file, or if it was examined for that path. */
+  async #examine(real: string, seen: string): Promise<string> {
+    if (this.#examined.has(seen) || this.#examined.size >= MAX_SCRIPTS) return "";
+    this.#examined.add(seen);
+    const file = await open(real).catch(() => null);
+    if (file === null) return "";
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(SCRIPT_BYTES)).finally(() => file.close());
+    const text = buffer.toString("utf8", 0, bytesRead);
+    return text.includes("\0") ? "" : text;
+  }
+
+  #link({ original, seen }: Place): void {
+    const { home } = this.#around;
+    if (seen !== home && seen !== original && isWithin(home, seen) && isAbsolute(original)) this.links.set(relative(home, seen), original);
+  }
+
+  /** Conversations are not shared, so their folders get no link. */
+  #linkIfReadable(place: Place, { real, stats }: ResolvedPath): void {
+    const isState = stats.isDirectory() && this.#around.data.some((folder) => isWithin(folder, place.seen));
+    if (!isState && (this.#around.isReadable(place.original) || this.#isInWhole(real))) this.#link(place);
+  }
+
+  #showLinks(folder: string, depth: number): void {
+    for (const name of namesIn(folder)) {
+      const path = join(folder, name);
+      this.show(path);
+      if (depth > 1 && !name.startsWith(".")) this.#showLinks(path, depth - 1);
+    }
+  }
+
+  #isWide(path: string): boolean {
+    return this.#around.closed.some((folder) => isWithin(path, folder));
+  }
+
+  #isInWhole(path: string): boolean {
+    return this.#whole.some((folder) => isWithin(folder, path));
+  }
+
+  #isOfSystem(path: string): boolean {
+    const isOwn = this.#around.closed.some((folder) => folder !== "/" && isWithin(folder, path));
+    return !isOwn && [...SYSTEM_FOLDERS, "/libexec", "/include", "/share"].some((folder) => isWithin(folder, path));
+  }
+}
+
+/** Whether a file is a program or a script. Hidden scripts, such as `.secrets.sh`, are settings. */
+function isSoftware({ real, stats }: ResolvedPath): boolean {
+  return stats.isFile() && ((stats.mode & 0o111) !== 0 || (SCRIPT.test(real) && !basename(real).startsWith(".")));
+}

@@ -1,0 +1,157 @@
+import { chmod, readFile, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { readHomeFile } from "../home/home-files.ts";
+import { copySettings } from "../home/settings-files.ts";
+import { folderWith } from "../home/testing/folder-with.ts";
+import { NoSandbox } from "../process/no-sandbox.ts";
+import { NO_PROVISIONS } from "../runtime/agent-runtime.ts";
+import { testIsolation } from "../sandbox/testing/test-sandbox.ts";
+import { checkHooks } from "./check-hooks.ts";
+import { linkSetup } from "./link-setup.ts";
+import { shellReferences } from "./shell-references.ts";
+import { findUserSetup, type SetupSituation } from "./user-setup.ts";
+
+const hooks = (handler: string | object, event = "PreToolUse") => ({
+  hooks: { [event]: [{ hooks: [typeof handler === "string" ? { type: "command", command: handler } : handler] }] },
+});
+const claude = (handler: string | object, event?: string) => ({ ".claude/settings.json": hooks(handler, event) });
+
+/** Creates a user's home, in whose files `@` stands for its path. Results have `@` for that path, and `~` for the private home. */
+async function machineWith(files: Record<string, string | object>, command = "claude-agent-acp") {
+  const texts = Object.entries(files).map(([path, value]) => [path, typeof value === "string" ? value : JSON.stringify(value)] as const);
+  const [user, home, workspace] = await Promise.all([folderWith(Object.fromEntries(texts)), folderWith(), folderWith()]);
+  for (const [path, text] of texts) {
+    await writeFile(join(user, path), text.replace(/@(?=\/)/g, user));
+    if (text.startsWith("#!")) await chmod(join(user, path), 0o755);
+  }
+  const short = (path: string) => path.replace(user, "@").replace(home, "~").replace(workspace, ".");
+  const find = async (changes: Partial<SetupSituation> = {}) => {
+    const places = { workspace, home, environment: { HOME: home }, named: {}, gatewayHome: user, inherits: true, shared: [] };
+    const entry = { runtime: "acp" as const, command, env: { ANTHROPIC_API_KEY: "secret" } };
+    const setup = await findUserSetup({ ...places, entry, isolation: testIsolation(), env: { PATH: `${user}/path` }, ...changes });
+    return { setup, readable: setup.readable.map(short).sort(), needs: setup.needs.map(({ value }) => short(value)) };
+  };
+  return { user, home, workspace, find };
+}
+
+test.each<[string, string[]]>([
+  ['FOO=1 timeout 5 ~/bin/guard --rules=~/rules 2>&1 >> "$HOME/a b"', ["program $HOME/bin/guard", "input $HOME/rules", "output $HOME/a b"]],
+  ["cd ~/tools && uv run guard.py", ["program cd", "input $HOME/tools", "program uv", "script $HOME/tools/guard.py"]],
+  [`bash -c 'source ~/.profile; "$(git rev-parse --show-toplevel)/x"'`, ["program bash", "script $HOME/.profile", "program $PWD/x"]],
+  ["jq -r .path | grep -q ~/.ssh/id_rsa || grep -qf ~/patterns", ["program jq", "program grep", "program grep", "input $HOME/patterns"]],
+  ['DIR=$(dirname "$0"); "$DIR/x"; curl -d @- localhost:1/a', ["program curl", "url localhost:1/a", "program dirname"]],
+])("the command %s names its needs", (command, expected) => {
+  expect(shellReferences(command).map(({ role, word }) => `${role} ${word}`)).toEqual(expected);
+});
+
+test("a script is shown with its interpreter and the scripts that it imports, but other files only have to exist", async () => {
+  const { find } = await machineWith({
+    ...claude("~/tools/guard.py @/token"),
+    "tools/guard.py": '#!@/venv/bin/python\nimport rules\nopen("patterns.txt")\nPROTECTED = "~/.ssh/id_rsa"',
+    ...Object.fromEntries(["tools/rules.py", "tools/other.py", "tools/patterns.txt", "token", ".ssh/id_rsa"].map((path) => [path, ""])),
+    ...{ "venv/pyvenv.cfg": "", "venv/bin/python": "#!" },
+  });
+  const { readable, needs } = await find();
+  expect(readable).toEqual(["@/tools/guard.py", "@/tools/rules.py", "@/venv", "@/venv/bin"]);
+  expect(needs).toEqual(["~/tools/guard.py", "@/venv/bin/python", "~/tools/patterns.txt", "~/tools/rules.py", "@/token"]);
+});
+
+test.each<[string, Record<string, string | object>, string[]]>([
+  ["a missing guard", claude("guard"), ["guard"]],
+  ["a guard that may be missing", claude("guard || true"), []],
+  ["a missing program of another event", claude("play", "Stop"), []],
+  ["a program that the machine has", { ...claude("play || true", "Stop"), "path/play": "#!" }, ["play"]],
+  ["a script of the project", claude({ command: "node", args: [`\${CLAUDE_PROJECT_DIR}/a b.js`] }), ["node", "./a b.js"]],
+  ["a program of a script", { ...claude("sh ~/a.sh || true"), "a.sh": "X=(\n~/key\n)\njq .", "path/jq": "#!", key: "" }, ["~/a.sh", "jq"]],
+  ["a rejected host", claude({ type: "http", url: "http://localhost:1/" }), [expect.stringContaining("SANDBOX_HOSTS=localhost:1")]],
+  [
+    "a sub-agent",
+    { ".claude/agents/a.md": "---\nhooks:\n  PreToolUse:\n  - matcher: *\n    hooks: [{ command: guard }]\n---\n" },
+    ["guard"],
+  ],
+  ["hooks that are off", { ".claude/settings.json": { ...hooks("guard"), disableAllHooks: true } }, []],
+])("needs of %s", async (_, files, expected) => {
+  expect((await (await machineWith(files)).find()).needs).toEqual(expected);
+});
+
+const PLUGIN = { "plugin/hooks/hooks.json": hooks(`\${CLAUDE_PLUGIN_ROOT}/guard`) };
+const installed = { plugins: { "safe@m": [{ installPath: "@/plugin" }], "off@m": [{ installPath: "@/off" }] } };
+
+test.each<[string, Record<string, string | object>, string[], string[]]>([
+  [
+    "claude",
+    {
+      ...PLUGIN,
+      "off/a": "",
+      ".claude/settings.json": { enabledPlugins: { "safe@m": true } },
+      ".claude/plugins/installed_plugins.json": installed,
+    },
+    ["@/plugin"],
+    ["@/plugin/guard", "@/plugin"],
+  ],
+  [
+    "codex",
+    {
+      ".codex/config.toml": 'notify = ["@/a.sh"]',
+      "a.sh": "#!",
+      ".codex/plugins/cache/m/p/1/.codex-plugin/plugin.json": { hooks: hooks("guard") },
+    },
+    ["@/.codex/plugins/cache", "@/a.sh"],
+    ["guard", "@/.codex/plugins/cache/m/p/1", "@/a.sh"],
+  ],
+  [
+    "gemini",
+    { ...PLUGIN, ".gemini/extensions/e/.gemini-extension-install.json": { type: "link", source: "@/plugin" } },
+    ["@/.gemini/extensions", "@/plugin"],
+    ["@/plugin/guard", "@/plugin"],
+  ],
+  [
+    "opencode",
+    {
+      ".config/opencode/opencode.json": { plugin: ["./a.js", "of-npm"] },
+      ".config/opencode/a.js": "",
+      ".config/opencode/node_modules/b": "",
+    },
+    ["@/.config/opencode/a.js", "@/.config/opencode/node_modules"],
+    ["~/.config/opencode/a.js"],
+  ],
+])("the plugins of %s are shown and checked", async (command, files, readable, needs) => {
+  expect(await (await machineWith(files, command)).find()).toMatchObject({ readable, needs });
+});
+
+test("hooks that a session can write show nothing of the machine, and no variable", async () => {
+  const { user, find } = await machineWith({ ...claude("@/a.sh; ~/$ANTHROPIC_API_KEY"), "a.sh": "#!", ".claude/hooks/b": "" });
+  for (const changes of [{ shared: [join(user, ".claude")] }, { gatewayHome: await folderWith(), workspace: user }]) {
+    const { readable, needs, setup } = await find(changes);
+    expect([readable, needs, setup.links.size, setup.folders.size]).toEqual([[], ["@/a.sh"], 0, 0]);
+  }
+  expect(await find({ inherits: false })).toMatchObject({ readable: [], needs: [] });
+});
+
+test("a home gets links beside its own files, and links of the user lead to no wide folder", async () => {
+  const { user, find } = await machineWith({ ".claude/hooks/guard": "mine", ".claude/hooks/a.log": "", "dotfiles/linked": "linked" });
+  await Promise.all([symlink(join(user, "dotfiles/linked"), join(user, ".claude/hooks/b")), symlink(user, join(user, ".claude/hooks/c"))]);
+  const [{ setup, readable }, home] = [await find(), await folderWith({ ".claude/hooks/guard": "stub", ".claude/hooks/own": "own" })];
+  expect(readable).toEqual(["@/.claude/hooks", "@/.claude/hooks/b"]);
+  expect(await linkSetup(home, setup, [], () => undefined)).toEqual(["b", "c", "guard"].map((name) => `.claude/hooks/${name}`));
+  const texts = ["guard", "own"].map((name) => readFile(join(home, ".claude/hooks", name), "utf8"));
+  expect(await Promise.all(texts)).toEqual(["mine", "own"]);
+});
+
+test("Codex trusts the copies of the hooks that the user has trusted", async () => {
+  const path = ".codex/config.toml";
+  const { user, home, find } = await machineWith({ [path]: '[hooks.state."@/.codex/hooks.json:pre_tool_use:0:0"]' }, "codex");
+  await copySettings(home, { path, source: { folder: user, path } }, (await find()).setup.replacements.get(path));
+  expect(await readHomeFile(home, path)).toBe(`[hooks.state."${home}/.codex/hooks.json:pre_tool_use:0:0"]`);
+});
+
+test("the check names the first hook that lacks something", async () => {
+  const { home, workspace, find } = await machineWith({ ...claude("sh ~/a.sh"), "a.sh": "" });
+  const { setup } = await find();
+  const provisions = { ...NO_PROVISIONS, isolation: testIsolation(), home: { path: home, mounts: [], hookNeeds: setup.needs } };
+  const check = () => checkHooks({ sandbox: new NoSandbox(), workspace, provisions }, { PATH: process.env["PATH"] ?? "" });
+  await expect(check()).rejects.toThrow(/^The hook PreToolUse in ~\/.claude\/settings.json cannot run.* It needs ~\/a.sh,/);
+  await linkSetup(home, setup, [], () => undefined);
+  await check();
+});

@@ -1,0 +1,162 @@
+import { realpathSync } from "node:fs";
+import { delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
+import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { endpointOf } from "../../../packages/network/endpoint.ts";
+import { isLoopbackHost } from "../../../packages/network/public-address.ts";
+import { isWithin } from "../../files/workspace/workspace-path.ts";
+import { operatorFile } from "../home/home-plan.ts";
+import { type HomeFacts, homeFactsOf } from "../known-agents.ts";
+import type { HomeFile, HookNeed, Isolation } from "../process/isolation.ts";
+import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
+import { resolveAll } from "../sandbox/mounts/resolve-path.ts";
+import { STATE_FOLDERS } from "../sandbox/mounts.ts";
+import { namedEndpoints } from "../sandbox/network/named-endpoints.ts";
+import { NetworkPolicy } from "../sandbox/network/network-policy.ts";
+import { HostRejectedError } from "../sandbox/network/rejected-host.ts";
+import { type Hook, HookFinder } from "./find-hooks.ts";
+import { SetupBuilder } from "./setup-builder.ts";
+
+export interface SetupSituation {
+  readonly entry: AcpAgent;
+  readonly workspace: string;
+  /** Path of the private home. */
+  readonly home: string;
+  /** See `HomePlan.environment`. */
+  readonly environment: Readonly<Environment>;
+  /** See `namedFolders`. */
+  readonly named: Readonly<Environment>;
+  readonly gatewayHome: string;
+  /** Whether sessions receive the settings in the gateway's home. */
+  readonly inherits: boolean;
+  /** Folders of entries that sessions write to. */
+  readonly shared: readonly string[];
+  readonly isolation: Isolation | undefined;
+  /** The gateway's environment. */
+  readonly env: Readonly<NodeJS.ProcessEnv>;
+}
+
+/** The hooks, plugins, skills and commands that accompany a user's settings into a private home. */
+export interface UserSetup {
+  /** See `PrivateHome.readable`. */
+  readonly readable: readonly string[];
+  /** Originals of folders, by their path in the home. It has a link to each of their entries. */
+  readonly folders: ReadonlyMap<string, string>;
+  /** Folders of the home to which hooks write. */
+  readonly outputs: readonly string[];
+  /** Targets of further links, by their path in the home. */
+  readonly links: ReadonlyMap<string, string>;
+  /** Texts to replace in the copy of a settings file, by its path. */
+  readonly replacements: ReadonlyMap<string, readonly (readonly [from: string, to: string])[]>;
+  /** Variables without which the agent would skip hooks. */
+  readonly environment: Readonly<Environment>;
+  readonly needs: readonly HookNeed[];
+}
+
+export const NO_SETUP: UserSetup = {
+  readable: [],
+  folders: new Map(),
+  outputs: [],
+  links: new Map(),
+  replacements: new Map(),
+  environment: {},
+  needs: [],
+};
+
+/**
+ * Finds the set-up of each agent whose settings a session receives, and what its hooks need.
+ *
+ * @throws what `parseSettings` throws
+ */
+export async function findUserSetup(situation: SetupSituation): Promise<UserSetup> {
+  const { entry, workspace, home, named, gatewayHome, inherits, isolation } = situation;
+  const builder = builderFor(situation);
+  const replacements = new Map<string, [string, string][]>();
+  const environment: Environment = {};
+  for (const facts of homeFactsOf(entry)) {
+    const { setup } = facts;
+    const sourceOf = (path: string) => operatorFile(facts, path, named, inherits ? gatewayHome : undefined);
+    if (facts.settings.every((path) => sourceOf(path) === undefined)) continue;
+    const originalOf = (path: string) => sourceOf(path) ?? { folder: home, path };
+    for (const path of setup.folders) {
+      const original = pathOf(originalOf(path));
+      if (original !== pathInSession(situation, facts, path)) builder.addFolder(path, original);
+    }
+    const { hooks, sources } = await HookFinder.find({
+      facts: setup,
+      workspace,
+      showsManaged: inherits,
+      originalOf,
+      trusted: builder.trusted,
+    });
+    for (const path of sources) builder.show(path);
+    for (const hook of hooks) await builder.addHook(hook);
+    if (setup.trustFile !== undefined) {
+      const folder = dirname(setup.trustFile);
+      replacements.set(setup.trustFile, movedPaths(situation, facts, pathOf(originalOf(folder)), pathInSession(situation, facts, folder)));
+    }
+    if (isolation === undefined) continue;
+    builder.needs.push(...(await unreachableHosts(hooks, isolation, situation)));
+    if (hooks.length > 0) Object.assign(environment, setup.hookEnvironment);
+  }
+  const { readable, folders, outputs, links } = builder;
+  const needs = [...new Map(builder.needs.toReversed().map((need) => [`${need.test} ${need.value}`, need])).values()].toReversed();
+  const userHome = named["HOME"] ?? gatewayHome;
+  const shortened = (name: string) =>
+    isAbsolute(name) && isWithin(userHome, name) ? `~/${relative(userHome, name)}` : name.replace(/^\$HOME\b/, "~");
+  const ofSandbox = { readable: [...readable], needs: needs.map((need) => ({ ...need, name: shortened(need.name) })) };
+  return { ...NO_SETUP, folders, outputs: [...outputs], links, replacements, environment, ...(isolation !== undefined && ofSandbox) };
+}
+
+function builderFor({ entry, workspace, home, environment, named, gatewayHome, shared, isolation, env }: SetupSituation): SetupBuilder {
+  const homes = [gatewayHome, named["HOME"] ?? gatewayHome];
+  const closed = [...homes, ...homes.flatMap((one) => STATE_FOLDERS.map((folder) => join(one, folder))), ...Object.values(named)];
+  const withReal = (paths: readonly string[]) => [...paths, ...resolveAll(paths).map(({ real }) => real)];
+  const visible = [...(isolation?.read ?? []), ...(env["PATH"] ?? "").split(delimiter).filter((folder) => isAbsolute(folder))];
+  return new SetupBuilder({
+    workspace,
+    home,
+    machine: { ...env, HOME: gatewayHome, ...entry.env, ...named },
+    session: { ...minimalEnvironment(env, entry.passEnv), ...entry.env, ...environment },
+    folders: environment,
+    closed: withReal(closed),
+    data: homeFactsOf(entry).flatMap(({ data }) => data.map((folder) => join(home, folder))),
+    isReadable: (path) => isolation === undefined || visible.some((folder) => isWithin(folder, resolve(path))),
+    writable: withReal(isolation === undefined ? [home] : [home, ...shared]),
+  });
+}
+
+function pathOf({ folder, path }: HomeFile["source"]): string {
+  return join(folder, path);
+}
+
+function pathInSession({ environment, home }: SetupSituation, facts: HomeFacts, path: string): string {
+  return pathOf(operatorFile(facts, path, environment, home) ?? { folder: home, path });
+}
+
+/** Returns the replacements for the keys of trusted hooks, which start with the path of their file. A named folder is there without links. */
+function movedPaths({ environment, home }: SetupSituation, { variable }: HomeFacts, original: string, copy: string): [string, string][] {
+  const moved = variable in environment && isWithin(home, copy) ? join(realpathSync(home), relative(home, copy)) : copy;
+  const originals = [original, ...resolveAll([original]).map(({ real }) => real)];
+  return ["hooks.json", "config.toml"].flatMap((name) =>
+    originals.map((folder): [string, string] => [`${join(folder, name)}:`, `${join(moved, name)}:`]),
+  );
+}
+
+/** Returns a need for each URL of a hook that the sandbox rejects. */
+async function unreachableHosts(hooks: readonly Hook[], isolation: Isolation, { entry, env }: SetupSituation): Promise<HookNeed[]> {
+  const needs: HookNeed[] = [];
+  const policy = new NetworkPolicy({ ...isolation, named: namedEndpoints(entry, env), servers: [], proxySources: [env] });
+  for (const { name, references, isTrusted, isGuard } of isolation.sharesNetwork ? [] : hooks) {
+    for (const { word } of references.filter(({ role }) => role === "url" && (isTrusted || isGuard))) {
+      const url = URL.parse(word.startsWith("http") ? word : `http://${word}`);
+      if (url === null || url.host.includes("$")) continue;
+      const endpoint = endpointOf(url);
+      // The session shows other hosts when its proxy rejects them, so that those of a workspace need no look-up here.
+      if (!endpoint || !(isTrusted || isLoopbackHost(endpoint.host))) continue;
+      const error = await policy.route(endpoint, url.protocol === "http:" ? "http" : "https").catch((thrown: unknown) => thrown);
+      if (error instanceof HostRejectedError)
+        needs.push({ hook: name, name: url.host, test: "host", value: error.notice.description ?? "" });
+    }
+  }
+  return needs;
+}
