@@ -13,8 +13,6 @@ import { expandWord, type Reference, shellReferences, variablesIn } from "./shel
 const SCRIPT_BYTES = 64 * 1024;
 /** Maximum number of scripts that are examined. */
 const MAX_SCRIPTS = 200;
-/** Levels of a folder of the set-up whose links are followed. They often lead to a repository of settings. */
-const LINK_DEPTH = 2;
 /** Variables that shells, commands and agents set while they run. */
 const RUNTIME_VARIABLE = /^(CLAUDE|CODEX|GEMINI|PLUGIN|BASH)_|^[^A-Z]/;
 const PROJECT_VARIABLES = ["PWD", "CLAUDE_PROJECT_DIR", "GEMINI_PROJECT_DIR", "GEMINI_CWD", "workspacePath"];
@@ -78,8 +76,7 @@ export class SetupBuilder {
     if (this.trusted(original) === null) return;
     this.folders.set(path, original);
     this.show(original);
-    // Links in plugins are not the user's own.
-    if (!/plugins\//.test(path)) this.#showLinks(original, /extensions$/.test(path) ? 1 : LINK_DEPTH);
+    this.#showLinks(original);
   }
 
   /** Makes a file or a folder readable at its path on the machine. */
@@ -87,7 +84,7 @@ export class SetupBuilder {
     const found = this.trusted(path);
     if (found === null || this.#isWide(found.real)) return;
     const isCovered = this.#isInWhole(found.real);
-    if (!isCovered || found.links.some(({ target }) => !this.#isInWhole(target) && !this.#passed.has(target))) this.readable.add(path);
+    if (!isCovered || found.links.some(({ target }) => !this.#isInWhole(target) && !this.#passed.has(target))) this.readable.add(resolve(path));
     for (const { target } of found.links) this.#passed.add(target);
     if (!isCovered && found.stats.isDirectory()) this.#whole.push(found.real);
   }
@@ -225,11 +222,15 @@ export class SetupBuilder {
     if (!isState && (this.#around.isReadable(place.original) || this.#isInWhole(real))) this.#link(place);
   }
 
-  #showLinks(folder: string, depth: number): void {
-    for (const name of namesIn(folder)) {
-      const path = join(folder, name);
-      this.show(path);
-      if (depth > 1 && !name.startsWith(".")) this.#showLinks(path, depth - 1);
+  /** Entries often lead to a repository of settings. A skill may be a stranger's, so its own links show only texts and scripts. */
+  #showLinks(folder: string): void {
+    for (const entry of namesIn(folder).map((name) => join(folder, name))) {
+      this.show(entry);
+      if (!this.#isInWhole(this.trusted(entry)?.real ?? "/")) continue;
+      for (const path of namesIn(entry).map((name) => join(entry, name))) {
+        const found = this.trusted(path);
+        if (found !== null && (isSoftware(found) || found.real.endsWith(".md"))) this.show(path);
+      }
     }
   }
 

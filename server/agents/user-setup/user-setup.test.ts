@@ -40,7 +40,7 @@ test.each<[string, string[]]>([
   ["cd ~/tools && uv run guard.py", ["program cd", "input $HOME/tools", "program uv", "script $HOME/tools/guard.py"]],
   [`bash -c 'source ~/.profile; "$(git rev-parse --show-toplevel)/x"'`, ["program bash", "script $HOME/.profile", "program $PWD/x"]],
   ["jq -r .path | grep -q ~/.ssh/id_rsa || grep -qf ~/patterns", ["program jq", "program grep", "program grep", "input $HOME/patterns"]],
-  ['DIR=$(dirname "$0"); "$DIR/x"; curl -d @- localhost:1/a', ["program curl", "url localhost:1/a", "program dirname"]],
+  ['DIR=$(dirname "$0"); "$DIR/x"; curl -d @- localhost:1/a', ["program curl", "url localhost:1/a", "program dirname", "input $0"]],
 ])("the command %s names its needs", (command, expected) => {
   expect(shellReferences(command).map(({ role, word }) => `${role} ${word}`)).toEqual(expected);
 });
@@ -63,7 +63,7 @@ test.each<[string, Record<string, string | object>, string[]]>([
   ["a missing program of another event", claude("play", "Stop"), []],
   ["a program that the machine has", { ...claude("play || true", "Stop"), "path/play": "#!" }, ["play"]],
   ["a script of the project", claude({ command: "node", args: [`\${CLAUDE_PROJECT_DIR}/a b.js`] }), ["node", "./a b.js"]],
-  ["a program of a script", { ...claude("sh ~/a.sh || true"), "a.sh": "X=(\n~/key\n)\njq .", "path/jq": "#!", key: "" }, ["~/a.sh", "jq"]],
+  ["a program of a script", { ...claude("sh ~/a.sh || true"), "a.sh": "X=(\n~/.ssh/key\n)\njq .", "path/jq": "#!", ".ssh/key": "" }, ["~/a.sh", "jq"]],
   ["a rejected host", claude({ type: "http", url: "http://localhost:1/" }), [expect.stringContaining("SANDBOX_HOSTS=localhost:1")]],
   [
     "a sub-agent",
