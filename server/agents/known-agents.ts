@@ -275,7 +275,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       variableFolder: ".local/share",
       keyVariables: ["OPENCODE_API_KEY", "OPENROUTER_API_KEY"],
       signIn: [".local/share/opencode/auth.json"],
-      settings: [...OPENCODE_FILES, ".config/opencode/AGENTS.md"],
+      settings: [...OPENCODE_FILES, ...["AGENTS.md", "package.json", "package-lock.json"].map((name) => `.config/opencode/${name}`)],
       setup: OPENCODE_SETUP,
       data: [".local/share/opencode"],
     },

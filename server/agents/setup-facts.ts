@@ -12,6 +12,8 @@ export interface SetupFacts {
   readonly plugins?: "marketplaces" | "versions" | "modules";
   /** Setting that switches all hooks off. */
   readonly hooksOff?: { readonly field: readonly string[]; readonly value: boolean };
+  /** Event of guards that it does not fire over the Agent Client Protocol. */
+  readonly skippedEvent?: string;
   /** Settings file that lists the hooks that the user trusts, by the path of the file that declares them. It skips all others. */
   readonly trustFile?: string;
   /** Environment variables without which it skips hooks in a new workspace. */
@@ -48,7 +50,8 @@ export const CODEX_SETUP: SetupFacts = {
 export const OPENCODE_FILES = below(".config/opencode", ["config.json", "opencode.json", "opencode.jsonc"]);
 
 export const OPENCODE_SETUP: SetupFacts = {
-  folders: below(".config/opencode", ["plugin", "plugins"]),
+  // Without the packages, it would wait for the registry before it loads a plugin.
+  folders: below(".config/opencode", ["plugin", "plugins", "node_modules"]),
   hookFiles: [...OPENCODE_FILES, ...below("/etc/opencode", ["opencode.json", "opencode.jsonc"])],
   projectHookFiles: [],
   pluginPaths: below(".config/opencode", ["plugin/*", "plugins/*"]),
@@ -61,5 +64,6 @@ export const GEMINI_SETUP: SetupFacts = {
   projectHookFiles: [".gemini/settings.json"],
   pluginPaths: [".gemini/extensions/*"],
   hooksOff: { field: ["hooksConfig", "enabled"], value: false },
+  skippedEvent: "BeforeTool",
   hookEnvironment: { GEMINI_CLI_TRUST_WORKSPACE: "true" },
 };

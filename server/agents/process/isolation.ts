@@ -59,8 +59,8 @@ export interface HookNeed {
   readonly hook: string;
   /** The needed thing as the hook names it. */
   readonly name: string;
-  /** An `output` needs a writable folder. A `host` is known to be rejected. */
-  readonly test: "program" | "file" | "output" | "host";
+  /** An `output` needs a writable folder. A `host` is known to be rejected, and an `event` never occurs. */
+  readonly test: "program" | "file" | "output" | "host" | "event";
   /** Path in the sandbox, or name of a program on `PATH`. For a host, the remedy. */
   readonly value: string;
 }

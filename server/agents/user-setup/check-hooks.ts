@@ -46,6 +46,7 @@ export async function checkHooks(
 
 function causeOf({ name, test, value }: HookNeed, advice: string): string {
   if (test === "host") return `It connects to ${name}, which the sandbox rejects. ${value}`;
+  if (test === "event") return `The agent skips ${name} hooks over ACP. Remove the hook, or give the agent's entry other settings.`;
   if (test === "output") return `It writes to ${name}, which is not writable there. Let it write to a path that starts with ~/.`;
   const state = test === "program" ? "missing or not executable" : "missing";
   return `It needs ${name}, which is ${state} there. Correct or remove the hook, or provide what it needs. ${advice}`;

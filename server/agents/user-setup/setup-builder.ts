@@ -84,7 +84,8 @@ export class SetupBuilder {
     const found = this.trusted(path);
     if (found === null || this.#isWide(found.real)) return;
     const isCovered = this.#isInWhole(found.real);
-    if (!isCovered || found.links.some(({ target }) => !this.#isInWhole(target) && !this.#passed.has(target))) this.readable.add(resolve(path));
+    if (!isCovered || found.links.some(({ target }) => !this.#isInWhole(target) && !this.#passed.has(target)))
+      this.readable.add(resolve(path));
     for (const { target } of found.links) this.#passed.add(target);
     if (!isCovered && found.stats.isDirectory()) this.#whole.push(found.real);
   }

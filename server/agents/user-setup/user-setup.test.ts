@@ -63,7 +63,11 @@ test.each<[string, Record<string, string | object>, string[]]>([
   ["a missing program of another event", claude("play", "Stop"), []],
   ["a program that the machine has", { ...claude("play || true", "Stop"), "path/play": "#!" }, ["play"]],
   ["a script of the project", claude({ command: "node", args: [`\${CLAUDE_PROJECT_DIR}/a b.js`] }), ["node", "./a b.js"]],
-  ["a program of a script", { ...claude("sh ~/a.sh || true"), "a.sh": "X=(\n~/.ssh/key\n)\njq .", "path/jq": "#!", ".ssh/key": "" }, ["~/a.sh", "jq"]],
+  [
+    "a program of a script",
+    { ...claude("sh ~/a.sh || true"), "a.sh": "X=(\n~/.ssh/key\n)\njq .", "path/jq": "#!", ".ssh/key": "" },
+    ["~/a.sh", "jq"],
+  ],
   ["a rejected host", claude({ type: "http", url: "http://localhost:1/" }), [expect.stringContaining("SANDBOX_HOSTS=localhost:1")]],
   [
     "a sub-agent",
@@ -118,6 +122,11 @@ test.each<[string, Record<string, string | object>, string[], string[]]>([
   ],
 ])("the plugins of %s are shown and checked", async (command, files, readable, needs) => {
   expect(await (await machineWith(files, command)).find()).toMatchObject({ readable, needs });
+});
+
+test("a guard that Gemini CLI skips is a need that nothing meets", async () => {
+  const { find } = await machineWith({ ".gemini/settings.json": hooks("true || true", "BeforeTool") }, "gemini");
+  expect((await find()).setup.needs).toMatchObject([{ test: "event", hook: "BeforeTool in ~/.gemini/settings.json" }]);
 });
 
 test("hooks that a session can write show nothing of the machine, and no variable", async () => {

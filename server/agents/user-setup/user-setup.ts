@@ -5,7 +5,7 @@ import { endpointOf } from "../../../packages/network/endpoint.ts";
 import { isLoopbackHost } from "../../../packages/network/public-address.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { operatorFile } from "../home/home-plan.ts";
-import { type HomeFacts, homeFactsOf } from "../known-agents.ts";
+import { type HomeFacts, homeFactsOf, knownAgentOf } from "../known-agents.ts";
 import type { HomeFile, HookNeed, Isolation } from "../process/isolation.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
 import { resolveAll } from "../sandbox/mounts/resolve-path.ts";
@@ -95,7 +95,7 @@ export async function findUserSetup(situation: SetupSituation): Promise<UserSetu
       replacements.set(setup.trustFile, movedPaths(situation, facts, pathOf(originalOf(folder)), pathInSession(situation, facts, folder)));
     }
     if (isolation === undefined) continue;
-    builder.needs.push(...(await unreachableHosts(hooks, isolation, situation)));
+    builder.needs.push(...skippedGuards(hooks, entry), ...(await unreachableHosts(hooks, isolation, situation)));
     if (hooks.length > 0) Object.assign(environment, setup.hookEnvironment);
   }
   const { readable, folders, outputs, links } = builder;
@@ -140,6 +140,14 @@ function movedPaths({ environment, home }: SetupSituation, { variable }: HomeFac
   return ["hooks.json", "config.toml"].flatMap((name) =>
     originals.map((folder): [string, string] => [`${join(folder, name)}:`, `${join(moved, name)}:`]),
   );
+}
+
+/** Returns a need for each guard of the user that the agent would never start. Pure. */
+function skippedGuards(hooks: readonly Hook[], entry: AcpAgent): HookNeed[] {
+  const event = knownAgentOf(entry)?.home.setup.skippedEvent;
+  if (event === undefined) return [];
+  const skipped = hooks.filter(({ name, isTrusted }) => isTrusted && name.startsWith(`${event} `));
+  return skipped.map(({ name }) => ({ hook: name, name: event, test: "event", value: event }));
 }
 
 /** Returns a need for each URL of a hook that the sandbox rejects. */
