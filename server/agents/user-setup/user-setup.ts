@@ -96,7 +96,9 @@ export async function findUserSetup(situation: SetupSituation): Promise<UserSetu
     }
     if (isolation === undefined) continue;
     builder.needs.push(...skippedGuards(hooks, entry), ...(await unreachableHosts(hooks, isolation, situation)));
-    if (hooks.length > 0) Object.assign(environment, setup.hookEnvironment);
+    // A workspace must not make itself trusted, and the entry's own value has priority.
+    const variables = hooks.some(({ isTrusted }) => isTrusted) ? Object.entries(setup.hookEnvironment ?? {}) : [];
+    for (const [name, value] of variables) environment[name] = entry.env?.[name] ?? value;
   }
   const { readable, folders, outputs, links } = builder;
   const needs = [...new Map(builder.needs.toReversed().map((need) => [`${need.test} ${need.value}`, need])).values()].toReversed();
