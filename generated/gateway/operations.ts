@@ -891,11 +891,12 @@ export interface SessionChangesListInput {
   cursor?: Cursor;
   /**
    * State that the files are compared with.
-   * - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+   * - `branch`: the merge base with the branch that the session began from. These are the changes of the session.
+   * - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
    * - `uncommitted`: HEAD.
    * - `turn`: the start of the turn `turnId` is compared with its end.
    */
-  scope: "branch" | "uncommitted" | "turn";
+  scope: "branch" | "push" | "uncommitted" | "turn";
   /** The turn. Required for the scope `turn`, and rejected for others. */
   turnId?: TurnId;
 }
@@ -934,7 +935,7 @@ export interface SessionCommitsCreateInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
-  body: NewCommit;
+  body: WithDefaults<NewCommit, "omitPersonal">;
 }
 
 export type SessionCommitsCreateResult = { status: 200; body: CommitReceipt };

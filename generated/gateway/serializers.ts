@@ -363,6 +363,7 @@ import type {
   TurnStarted,
   TurnStopped,
   TurnUsage,
+  UnpushedCommits,
   UnreadableSecret,
   Upload,
   UploadedFile,
@@ -775,6 +776,7 @@ export function serializeRepository(value: Repository): string {
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   if (value.defaultBranch !== undefined) json += ",\"defaultBranch\":" + JSON.stringify(value.defaultBranch);
   if (value.uncommittedFiles !== undefined) json += ",\"uncommittedFiles\":" + jsonNumber(value.uncommittedFiles);
+  if (value.uncommittedPaths !== undefined) json += ",\"uncommittedPaths\":" + (JSON.stringify(value.uncommittedPaths) ?? "null");
   return json + "}";
 }
 
@@ -789,6 +791,9 @@ export function serializeFolderPage(value: FolderPage): string {
 export function serializeChangedFilePage(value: ChangedFilePage): string {
   let json = "{\"items\":" + `[${value.items.map(serializeChangedFile).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"totals\":" + serializeChangeTotals(value.totals) + ",\"checkpoint\":" + JSON.stringify(value.checkpoint) + ",\"head\":" + (value.head === null ? "null" : JSON.stringify(value.head)) + ",\"hasUncommitted\":" + value.hasUncommitted + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]`;
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  if (value.onlyPersonalUncommitted !== undefined) json += ",\"onlyPersonalUncommitted\":" + value.onlyPersonalUncommitted;
+  if (value.committedPersonal !== undefined) json += ",\"committedPersonal\":" + (JSON.stringify(value.committedPersonal) ?? "null");
+  if (value.unpushed !== undefined) json += ",\"unpushed\":" + serializeUnpushedCommits(value.unpushed);
   if (value.skipped !== undefined) json += ",\"skipped\":" + `[${value.skipped.map(serializeSkippedPath).join(",")}]`;
   if (value.warning !== undefined) json += ",\"warning\":" + JSON.stringify(value.warning);
   return json + "}";
@@ -805,6 +810,7 @@ export function serializeFileDiff(value: FileDiff): string {
 export function serializeCommitReceipt(value: CommitReceipt): string {
   let json = "{\"commit\":" + JSON.stringify(value.commit) + ",\"tree\":" + JSON.stringify(value.tree);
   if (value.expectedTree !== undefined) json += ",\"expectedTree\":" + JSON.stringify(value.expectedTree);
+  if (value.omitted !== undefined) json += ",\"omitted\":" + (JSON.stringify(value.omitted) ?? "null");
   return json + "}";
 }
 
@@ -1795,7 +1801,12 @@ export function serializeChangedFile(value: ChangedFile): string {
   if (value.oldMode !== undefined) json += ",\"oldMode\":\"" + value.oldMode + "\"";
   if (value.uncommitted !== undefined) json += ",\"uncommitted\":" + value.uncommitted;
   if (value.hook !== undefined) json += ",\"hook\":" + value.hook;
+  if (value.personal !== undefined) json += ",\"personal\":\"" + value.personal + "\"";
   return json + "}";
+}
+
+export function serializeUnpushedCommits(value: UnpushedCommits): string {
+  return "{\"count\":" + jsonNumber(value.count) + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]` + ",\"paths\":" + (JSON.stringify(value.paths) ?? "null") + "}";
 }
 
 export function serializeDiffHunk(value: DiffHunk): string {

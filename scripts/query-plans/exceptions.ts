@@ -113,6 +113,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/billing/usage-report.ts: FROM usage",
       "server/sessions/forking/agent-change.ts: FROM events",
       "server/sessions/changes/checkpoint-history.ts: AS moment",
+      "server/sessions/changes/checkpoint-history.ts: 'commit.created'",
       "server/sessions/changes/checkpoint-history.ts: 'commit.delivered'",
       "server/sessions/history/history.ts: SELECT count(*) AS messages",
       "server/sessions/history/history.ts: WHERE type = 'session_rewound'",

@@ -82,6 +82,9 @@ model Repository {
   /** Number of files of a folder that differ from its HEAD or are untracked. Only present when a single repository is read. */
   uncommittedFiles?: Count;
 
+  /** Paths of the first 100 of `uncommittedFiles`. */
+  uncommittedPaths?: string[];
+
   /** User who registered the repository. */
   createdBy: UserId;
 

@@ -36,6 +36,14 @@ model ChangedFile {
 
   /** True if the file is a git hook or configures hooks, and so may run on the machine of whoever checks it out. Absent otherwise. */
   hook?: boolean;
+
+  /**
+   * Present if the change is not, or not only, the work of the session. Absent for a turn, and once a user has committed the file.
+   * - `included`: the session began with this uncommitted change of a user.
+   * - `edited`: the same, and the session has changed the file further.
+   * - `settings`: the file has an agent's local settings, such as `.claude/settings.local.json`.
+   */
+  personal?: "included" | "edited" | "settings";
 }
 
 /** A commit of a session. */
@@ -44,6 +52,18 @@ model CommitSummary {
 
   /** First line of its message. */
   subject: string;
+}
+
+/** Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. */
+model UnpushedCommits {
+  /** Number of the commits. */
+  count: Count;
+
+  /** The newest of them, at most 100. */
+  commits: CommitSummary[];
+
+  /** Files that they change, at most 100. The scope `push` has all of them. */
+  paths: WorkspacePath[];
 }
 
 /** A page of the files that differ between two trees, sorted by path. */
@@ -70,6 +90,18 @@ model ChangedFilePage {
 
   /** Whether its working files differ from `head`. */
   hasUncommitted: boolean;
+
+  /** True if all uncommitted changes are `personal`, and none is `edited`: the session's own work is committed. Absent otherwise. */
+  onlyPersonalUncommitted?: boolean;
+
+  /**
+   * Files whose uncommitted changes the session began with, and that its agent has put into commits of the scope, at most 100. Commits
+   * that were pushed do not count. Absent if there are none.
+   */
+  committedPersonal?: WorkspacePath[];
+
+  /** Present on the first page of the scopes `branch` and `push` if a push would publish commits of the folder. */
+  unpushed?: UnpushedCommits;
 
   /** Commits up to `head` that belong to the scope, newest first, at most 100. */
   commits: CommitSummary[];
@@ -127,10 +159,13 @@ model NewCommit {
   /** Tree of the working files that was reviewed: `to` of the changes. */
   tree: GitObjectId;
 
-  /** Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths. */
+  /** Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths. */
   @minItems(1)
   @maxItems(10000)
   paths?: WorkspacePath[];
+
+  /** If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`. */
+  omitPersonal?: boolean = false;
 }
 
 /** Result of committing. */
@@ -142,6 +177,9 @@ model CommitReceipt {
 
   /** Tree that was to be committed. Present if a hook has changed the commit: review the difference before delivering it. */
   expectedTree?: GitObjectId;
+
+  /** The `personal` files that a commit without `paths` has left uncommitted, at most 100. Absent if there are none. */
+  omitted?: WorkspacePath[];
 }
 
 /** Request body for bringing work into the folder of a repository. */
@@ -185,11 +223,12 @@ interface SessionChanges {
 
     /**
      * State that the files are compared with.
-     * - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+     * - `branch`: the merge base with the branch that the session began from. These are the changes of the session.
+     * - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
      * - `uncommitted`: HEAD.
      * - `turn`: the start of the turn `turnId` is compared with its end.
      */
-    @query scope?: "branch" | "uncommitted" | "turn" = "branch",
+    @query scope?: "branch" | "push" | "uncommitted" | "turn" = "branch",
 
     /** The turn. Required for the scope `turn`, and rejected for others. */
     @query turnId?: TurnId,

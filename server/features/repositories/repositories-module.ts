@@ -13,6 +13,7 @@ import { FoldersOperations } from "./folders/folders-operations.ts";
 import { createOriginParts } from "./origins/origin-parts.ts";
 import type { OriginsOptions } from "./origins/origins.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
+import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
@@ -26,7 +27,7 @@ export function repositoriesModule(
 ) {
   const { config, now } = context;
   const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credential);
-  const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors));
+  const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors, config.devMode ? unpushedCommits : null));
   const pullRequests = pullRequestParts(context, parts, { github: integrations.github, origins, remotes, branches });
   const commits = new CommitsOperations(context, parts, origins);
   const registration = new Registration(folders, config.integrationNetworks);

@@ -12,9 +12,10 @@ import { checkPreconditions, created, found, rejectFixedFields, retryOnConflict,
 import { isoTime } from "../../core/util/iso-time.ts";
 import { PathSearch } from "../../files/workspace/path-search.ts";
 import { reportingGitErrors } from "../../sessions/changes/comparisons.ts";
+import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { presentCloneSettings, storedCloneSettings } from "./clone-settings.ts";
-import { countUncommitted } from "./origins/folder-git.ts";
+import { listUncommitted } from "./origins/folder-git.ts";
 import { isSameRepository } from "./origins/git-address.ts";
 import { branchesOf } from "./origins/mirror-git.ts";
 import type { MirrorRemoval } from "./origins/mirror-removal.ts";
@@ -173,7 +174,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   /** Returns the state of a folder as it is now, rather than at the last refresh. */
-  async #statusOfFolder(origin: Origin): Promise<MirrorStatus & Pick<Repository, "uncommittedFiles">> {
+  async #statusOfFolder(origin: Origin): Promise<MirrorStatus & Pick<Repository, "uncommittedFiles" | "uncommittedPaths">> {
     const { origins, mirrors } = this.#options;
     try {
       await origins.checked(origin);
@@ -182,11 +183,12 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       throw error;
     }
     const isMirrored = (await mirrors.defaultBranch(origin)) !== null;
-    const [uncommittedFiles] = await Promise.all([
-      countUncommitted(origin.location, AbortSignal.timeout(WAIT_MS)).catch(() => null),
+    const [paths] = await Promise.all([
+      listUncommitted(origin.location, AbortSignal.timeout(WAIT_MS)).catch(() => null),
       isMirrored && waitAtMost(mirrors.refresh(origin).catch(ignore), WAIT_MS),
     ]);
-    return { ...(await this.#statusOf(origin)), ...(uncommittedFiles !== null && { uncommittedFiles }) };
+    const uncommitted = paths && { uncommittedFiles: paths.length, uncommittedPaths: paths.slice(0, MAX_NAMED_PATHS) };
+    return { ...(await this.#statusOf(origin)), ...uncommitted };
   }
 
   /** Also continues a mirror that a restart has interrupted, or waits for the gateway that creates it. */

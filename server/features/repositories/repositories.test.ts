@@ -28,7 +28,14 @@ test("a folder is mirrored and read without a change to it, and none of its prog
   const before = contentOf(folder);
   const { id } = await registerRepository(gateway, { kind: "folder", location: `${folder}/` });
   expect(await call("GET", `repositories/${id}/branches`)).toMatchObject({ items: [{ name: "main" }] });
-  const expected = { name: "project", location: folder, state: "ready", defaultBranch: "main", uncommittedFiles: 1 };
+  const expected = {
+    name: "project",
+    location: folder,
+    state: "ready",
+    defaultBranch: "main",
+    uncommittedFiles: 1,
+    uncommittedPaths: [expect.any(String)],
+  };
   expect(await call("GET", `repositories/${id}`)).toMatchObject(expected);
   expect(contentOf(folder).equals(before)).toBe(true);
   expect(await call("POST", "repositories", { kind: "folder", location: folder })).toMatchObject({ code: "CONFLICT" });

@@ -19,6 +19,13 @@ export interface BaseOrigins {
   refresh(tenantId: string, record: SessionRecord): Promise<void>;
   /** Returns `core.hooksPath` of the session's folder, relative to it; null if there is none. */
   hooksPath(tenantId: string, record: SessionRecord): Promise<string | null>;
+  /**
+   * Counts the commits up to one of a store that the remote of the session's folder lacks.
+   *
+   * @returns also their parents that the remote has; null if there are none, or the session cannot push to a folder's remote
+   * @throws GitError
+   */
+  unpushed(tenantId: string, record: SessionRecord, store: string, commit: string): Promise<{ count: number; pushed: string[] } | null>;
 }
 
 /** The commit that the work of a session is compared with. */

@@ -17,7 +17,8 @@ import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { type Comparison, type Comparisons, noRepository, reportingGitErrors } from "./comparisons.ts";
 import { diffPaths, pathDiff } from "./file-diff.ts";
 import { isHook } from "./hook-paths.ts";
-import { commitsBetween, resolveRevisions } from "./store-queries.ts";
+import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
+import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions } from "./store-queries.ts";
 import { changedFiles, changedPaths, patchOf, totalsOf } from "./tree-diff.ts";
 
 export interface ChangesOperationsOptions {
@@ -51,19 +52,20 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const position = cursor === undefined ? null : decodePosition(cursor, scope);
     const { session, membership } = call;
     const { tenantId } = membership;
-    const { tracker } = this.#options;
+    const { tracker, comparisons } = this.#options;
     const isCounted = scope === "branch" && position === null;
     const review = async () => {
       const [comparison, hooksPath] = await Promise.all([
         position === null ? this.#compare(scope, turnId, call) : this.#resume(position, call),
         this.#options.origins.hooksPath(tenantId, session.record),
       ]);
-      const { store, from, checkpoint, since } = comparison;
+      const { store, from, checkpoint, since, unpushed } = comparison;
       const { id, tree, head, branch, skipped } = checkpoint;
-      const [files, commits, uncommitted] = await Promise.all([
+      const [files, commits, uncommitted, personal] = await Promise.all([
         this.#filesOf(store, from, tree, limit),
         commitsBetween(store.git, since, head),
         changedPaths(store.git, head ?? EMPTY_TREE, tree),
+        scope === "turn" ? NO_PERSONAL_FILES : comparisons.personalFiles(session, comparison),
       ]);
       const totals = totalsOf(files);
       if (isCounted) await tracker.report(tenantId, session, checkpoint, totals);
@@ -73,8 +75,9 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
       );
       const dirty = new Set(scope === "turn" ? [] : uncommitted.map(({ path }) => path));
       const warning = comparison.warnings.filter((text) => text !== undefined).join(" ");
+      const isWork = ({ path }: { path: string }) => (personal.uncommitted.get(path) ?? "edited") === "edited";
       const body: ChangedFilePage = {
-        items: items.map((file) => withFlags(file, dirty, hooksPath)),
+        items: items.map((file) => withFlags(file, dirty, hooksPath, personal)),
         nextCursor,
         from,
         to: tree,
@@ -84,6 +87,9 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
         hasUncommitted: uncommitted.length > 0,
         commits,
         ...omitUndefined({
+          onlyPersonalUncommitted: (uncommitted.length > 0 && !uncommitted.some(isWork)) || undefined,
+          committedPersonal: personal.committed.size === 0 ? undefined : [...personal.committed.keys()].slice(0, MAX_NAMED_PATHS),
+          unpushed,
           branch: branch ?? undefined,
           skipped: skipped.length === 0 ? undefined : [...skipped],
           warning: warning === "" ? undefined : safeMessage(warning),
@@ -111,7 +117,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const { comparisons } = this.#options;
     if (turnId !== undefined) return comparisons.ofTurn(membership.tenantId, session, turnId);
     if (scope === "uncommitted") return comparisons.ofUncommitted(membership.tenantId, session);
-    return comparisons.ofBranch(membership.tenantId, session);
+    return comparisons.ofBranch(membership.tenantId, session, scope === "push" ? scope : "branch");
   }
 
   /** Returns the comparison of an earlier page. */
@@ -146,10 +152,12 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
   }
 }
 
-function withFlags(file: ChangedFile, uncommitted: ReadonlySet<string>, hooksPath: string | null): ChangedFile {
+function withFlags(file: ChangedFile, uncommitted: ReadonlySet<string>, hooksPath: string | null, personal: PersonalFiles): ChangedFile {
   const paths = file.oldPath === undefined ? [file.path] : [file.path, file.oldPath];
+  const [kind] = paths.flatMap((path) => personal.uncommitted.get(path) ?? personal.committed.get(path) ?? []);
   return {
     ...file,
+    ...(kind === undefined ? {} : { personal: kind }),
     ...(paths.some((path) => uncommitted.has(path)) ? { uncommitted: true } : {}),
     ...(paths.some((path) => isHook(path, hooksPath)) ? { hook: true } : {}),
   };

@@ -4,8 +4,12 @@ import { upToDateQuery } from "../history/session-query.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 
 const FIRST = `SELECT json ->> '$.checkpoint' AS checkpoint FROM events WHERE type = 'checkpoint.created' ORDER BY seq LIMIT 1`;
+const OPENING = `
+  SELECT json ->> '$.moment' AS moment, json ->> '$.checkpoint' AS checkpoint FROM events
+  WHERE type IN ('checkpoint.created', 'turn_started') ORDER BY seq LIMIT 2`;
 const NEWEST = `SELECT json ->> '$.checkpoint' AS checkpoint FROM events WHERE type = 'checkpoint.created' ORDER BY seq DESC LIMIT 1`;
 const TREES = `SELECT json ->> '$.checkpoint' AS checkpoint, json ->> '$.tree' AS tree FROM events WHERE type = 'checkpoint.created' ORDER BY seq`;
+const COMMITTED = `SELECT json ->> '$.commit' AS id FROM events WHERE type = 'commit.created'`;
 const DELIVERED = `SELECT json ->> '$.commit' AS id FROM events WHERE type = 'commit.delivered' AND json ->> '$.how' = ? ORDER BY seq DESC`;
 /** Reads the log and not the conversation, which lacks rewound turns. */
 const MARKS = `
@@ -44,6 +48,14 @@ export class CheckpointHistory {
     return (await this.#query<{ checkpoint: string }>(session, FIRST, []))[0]?.checkpoint ?? null;
   }
 
+  /** Returns the checkpoint whose uncommitted files are a user's; null if there is none. A new clone has only those that it was given. */
+  async beforeWork(session: SessionRuntime): Promise<string | null> {
+    const { source, repository } = session.record;
+    if (source !== null || repository !== null) return source?.includeUncommitted ? this.first(session) : null;
+    const [first, second] = await this.#query<Pick<Mark, "moment" | "checkpoint">>(session, OPENING, []);
+    return first?.checkpoint ?? (second?.moment === "before_turn" ? second.checkpoint : null);
+  }
+
   async newest(session: SessionRuntime): Promise<string | null> {
     return (await this.#query<{ checkpoint: string }>(session, NEWEST, []))[0]?.checkpoint ?? null;
   }
@@ -52,6 +64,11 @@ export class CheckpointHistory {
   async hasChangedSince(session: SessionRuntime, id: string): Promise<boolean> {
     const rows = await this.#query<{ checkpoint: string; tree: string }>(session, TREES, []);
     return rows.some(({ checkpoint, tree }) => checkpoint === id && tree !== rows.at(-1)?.tree);
+  }
+
+  /** Returns the commits that users have made. */
+  async committed(session: SessionRuntime): Promise<string[]> {
+    return (await this.#query<{ id: string }>(session, COMMITTED, [])).map(({ id }) => id);
   }
 
   /** Returns the commits that were delivered in one way, newest first. */

@@ -1,3 +1,4 @@
+import type { UnpushedCommits } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
@@ -5,9 +6,11 @@ import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
-import type { BranchBases } from "./branch-bases.ts";
+import type { BaseOrigins, BranchBases } from "./branch-bases.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
-import { treeOf } from "./store-queries.ts";
+import { findPersonalFiles, type PersonalFiles } from "./personal-files.ts";
+import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf } from "./store-queries.ts";
+import { changedPaths } from "./tree-diff.ts";
 
 /** The two sides of a review. */
 export interface Comparison {
@@ -19,12 +22,14 @@ export interface Comparison {
   /** The commits that this one contains are outside of the scope; null if none is. */
   readonly since: string | null;
   readonly warnings: readonly (string | undefined)[];
+  readonly unpushed?: UnpushedCommits;
 }
 
 export interface ComparisonsOptions {
   readonly checkpoints: Checkpoints;
   readonly history: CheckpointHistory;
   readonly bases: BranchBases;
+  readonly origins: Pick<BaseOrigins, "unpushed">;
 }
 
 /** Chooses the trees that each scope of a review compares. All methods throw a GatewayError INVALID_STATE if there is no repository. */
@@ -35,11 +40,31 @@ export class Comparisons {
     this.#options = options;
   }
 
-  async ofBranch(tenantId: string, session: SessionRuntime): Promise<Comparison> {
+  /** @param scope `push` begins before the unpushed commits of a folder */
+  async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch"): Promise<Comparison> {
     const reading = this.#current(tenantId, session);
     const { commit, tip, warning } = await this.#options.bases.fetchAndFind(tenantId, session, reading);
     const { store, checkpoint, warnings } = await reading;
-    return { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning] };
+    const comparison = { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning] };
+    if (commit === null) return comparison;
+    const found = await this.#options.origins.unpushed(tenantId, session.record, store.path, commit).catch(returnGitError);
+    if (found === null) return comparison;
+    if (found instanceof GitError) {
+      return { ...comparison, warnings: [...comparison.warnings, `A push may also publish commits of the folder. ${found.message}`] };
+    }
+    const since = found.pushed.length === 0 ? null : await mergeBase(store.git, commit, ...found.pushed);
+    const from = await treeOf(store.git, since);
+    const [commits, changes] = await Promise.all([
+      commitsBetween(store.git, null, commit, found.pushed),
+      changedPaths(store.git, from, comparison.from),
+    ]);
+    const unpushed = { count: found.count, commits, paths: changes.slice(0, MAX_NAMED_PATHS).map(({ path }) => path) };
+    return { ...comparison, unpushed, ...(scope === "push" && { from, since }) };
+  }
+
+  /** Returns the files of a comparison that are not the work of its session. */
+  personalFiles(session: SessionRuntime, comparison: Comparison): Promise<PersonalFiles> {
+    return findPersonalFiles(this.#options.history, session, comparison);
   }
 
   async ofUncommitted(tenantId: string, session: SessionRuntime): Promise<Comparison> {
@@ -70,10 +95,7 @@ export class Comparisons {
   async #current(tenantId: string, session: SessionRuntime): Promise<Pick<Comparison, "store" | "checkpoint" | "warnings">> {
     const { checkpoints, history } = this.#options;
     expectCloned(session);
-    const taken = await checkpoints.take(tenantId, session).catch((error: unknown) => {
-      if (error instanceof GitError) return error;
-      throw error;
-    });
+    const taken = await checkpoints.take(tenantId, session).catch(returnGitError);
     if (taken === null) throw noRepository();
     const store = await checkpoints.storeOf(tenantId, session.record);
     if (!(taken instanceof GitError)) return { store, checkpoint: taken, warnings: [] };
@@ -82,6 +104,11 @@ export class Comparisons {
     if (checkpoint === null) throw taken;
     return { store, checkpoint, warnings: [`These are the changes of an earlier checkpoint. ${taken.message}`] };
   }
+}
+
+function returnGitError(error: unknown): GitError {
+  if (error instanceof GitError) return error;
+  throw error;
 }
 
 /** @throws GatewayError INVALID_STATE if the clone of a session is not complete */

@@ -13,7 +13,7 @@ export function createChanges({ storage, log }: Pick<ModuleContext, "storage" | 
   const bases = new BranchBases({ layout: storage.layout, origins, history, log });
   const tracker = new ChangeTracker({ git, bases, log });
   checkpoints.onTaken((tenantId, session, checkpoint) => tracker.follow(tenantId, session, checkpoint));
-  const comparisons = new Comparisons({ checkpoints, history, bases });
+  const comparisons = new Comparisons({ checkpoints, history, bases, origins });
   const operations = new ChangesOperations({ checkpoints, comparisons, history, tracker, origins });
   return { operations, comparisons, stop: () => tracker.stop() };
 }

@@ -5,6 +5,8 @@ import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import { expectSuccess, type Git } from "../git/git.ts";
 
 const MAX_COMMITS = 100;
+/** Maximum number of paths in a summary. */
+export const MAX_NAMED_PATHS = 100;
 const MAX_SUBJECT_LENGTH = 500;
 
 /** Returns the object that each revision names; null for one that does not exist. */
@@ -44,10 +46,15 @@ export async function isSessionCommit({ git }: CheckpointStore, commit: string):
   return (await git.text(["rev-list", "--max-count=1", "--stdin"], { input })) === "";
 }
 
-/** Returns the newest commits that `head` contains and `base` does not. */
-export async function commitsBetween(git: Git, base: string | null, head: string | null): Promise<CommitSummary[]> {
+/** Returns the newest commits that `head` contains and neither `base` nor `others` do. */
+export async function commitsBetween(
+  git: Git,
+  base: string | null,
+  head: string | null,
+  others: readonly string[] = [],
+): Promise<CommitSummary[]> {
   if (head === null || head === base) return [];
-  const range = base === null ? [head] : [head, `^${base}`];
+  const range = [head, ...(base === null ? others : [base, ...others]).map((commit) => `^${commit}`)];
   const output = await git.text(["log", "-z", "--topo-order", `--max-count=${MAX_COMMITS}`, "--format=%H%B", ...range, "--"]);
   const records = output.split("\0").filter((record) => /^[0-9a-f]{40}/.test(record));
   return records.map((record) => ({ commit: record.slice(0, 40), subject: subjectOf(record.slice(40)) }));

@@ -807,11 +807,12 @@ export interface SessionChangesListParams {
   readonly cursor?: Cursor;
   /**
    * State that the files are compared with.
-   * - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+   * - `branch`: the merge base with the branch that the session began from. These are the changes of the session.
+   * - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
    * - `uncommitted`: HEAD.
    * - `turn`: the start of the turn `turnId` is compared with its end.
    */
-  readonly scope?: "branch" | "uncommitted" | "turn";
+  readonly scope?: "branch" | "push" | "uncommitted" | "turn";
   /** The turn. Required for the scope `turn`, and rejected for others. */
   readonly turnId?: TurnId;
 }

@@ -1103,6 +1103,13 @@ export interface ChangedFile {
   uncommitted?: boolean;
   /** True if the file is a git hook or configures hooks, and so may run on the machine of whoever checks it out. Absent otherwise. */
   hook?: boolean;
+  /**
+   * Present if the change is not, or not only, the work of the session. Absent for a turn, and once a user has committed the file.
+   * - `included`: the session began with this uncommitted change of a user.
+   * - `edited`: the same, and the session has changed the file further.
+   * - `settings`: the file has an agent's local settings, such as `.claude/settings.local.json`.
+   */
+  personal?: "included" | "edited" | "settings";
 }
 
 /** A page of the files that differ between two trees, sorted by path. */
@@ -1125,6 +1132,15 @@ export interface ChangedFilePage {
   branch?: string;
   /** Whether its working files differ from `head`. */
   hasUncommitted: boolean;
+  /** True if all uncommitted changes are `personal`, and none is `edited`: the session's own work is committed. Absent otherwise. */
+  onlyPersonalUncommitted?: boolean;
+  /**
+   * Files whose uncommitted changes the session began with, and that its agent has put into commits of the scope, at most 100. Commits
+   * that were pushed do not count. Absent if there are none.
+   */
+  committedPersonal?: WorkspacePath[];
+  /** Present on the first page of the scopes `branch` and `push` if a push would publish commits of the folder. */
+  unpushed?: UnpushedCommits;
   /** Commits up to `head` that belong to the scope, newest first, at most 100. */
   commits: CommitSummary[];
   /** Paths that the checkpoint does not contain. Absent if there are none. */
@@ -1260,6 +1276,8 @@ export interface CommitReceipt {
   tree: GitObjectId;
   /** Tree that was to be committed. Present if a hook has changed the commit: review the difference before delivering it. */
   expectedTree?: GitObjectId;
+  /** The `personal` files that a commit without `paths` has left uncommitted, at most 100. Absent if there are none. */
+  omitted?: WorkspacePath[];
 }
 
 /** A commit of a session. */
@@ -4395,8 +4413,10 @@ export interface NewCommit {
   message: string;
   /** Tree of the working files that was reviewed: `to` of the changes. */
   tree: GitObjectId;
-  /** Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths. */
+  /** Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths. */
   paths?: WorkspacePath[];
+  /** If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`. */
+  omitPersonal?: boolean;
 }
 
 /** Request body for starting a comparison. */
@@ -5556,6 +5576,8 @@ export interface Repository {
   defaultBranch?: string;
   /** Number of files of a folder that differ from its HEAD or are untracked. Only present when a single repository is read. */
   uncommittedFiles?: Count;
+  /** Paths of the first 100 of `uncommittedFiles`. */
+  uncommittedPaths?: string[];
   /** User who registered the repository. */
   createdBy: UserId;
   /** Time of the registration. */
@@ -8075,6 +8097,16 @@ export interface UnarchiveSession {
 
 /** Unix time in milliseconds. */
 export type UnixMillis = number;
+
+/** Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them. */
+export interface UnpushedCommits {
+  /** Number of the commits. */
+  count: Count;
+  /** The newest of them, at most 100. */
+  commits: CommitSummary[];
+  /** Files that they change, at most 100. The scope `push` has all of them. */
+  paths: WorkspacePath[];
+}
 
 /** A stored secret that cannot be decrypted. */
 export interface UnreadableSecret {

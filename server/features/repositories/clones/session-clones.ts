@@ -37,6 +37,11 @@ export interface SessionClonesOptions {
   readonly log: Logger;
 }
 
+/** Instruction for the agent of a session that began with uncommitted files. */
+const INCLUDED_FILES =
+  "The repository began with the user's own uncommitted changes, some of which may be staged. Unless the user asks for it, keep them out " +
+  "of commits: name your files, as in `git commit -- PATH`, and do not use `git add -A` or `git commit -a`.";
+
 /** Gives sessions their clones, and their agents access to the origin. */
 export class SessionClones implements SessionRepositories {
   readonly find: SessionRepositories["find"];
@@ -108,7 +113,8 @@ export class SessionClones implements SessionRepositories {
     const home = await this.#homeWithMirror(starting, earlier);
     if ((starting.session.source ?? starting.session.repository) === null) return {};
     if (starting.isTerminal) return { home };
-    return { home, instructions: await this.#options.setups.run(starting, { ...earlier, home }) };
+    const report = await this.#options.setups.run(starting, { ...earlier, home });
+    return { home, instructions: starting.session.source?.includeUncommitted ? `${INCLUDED_FILES}\n\n${report}`.trim() : report };
   };
 
   /** Stops all clones and set-up commands. They continue after the next start. */

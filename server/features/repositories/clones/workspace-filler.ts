@@ -3,8 +3,10 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readMember } from "../../../identity/people/members/member-store.ts";
+import { LOCAL_SETTINGS } from "../../../sessions/changes/personal-files.ts";
 import type { GitPlace, GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
 import { baseOf } from "../../../sessions/git/session-base.ts";
@@ -110,6 +112,7 @@ export class WorkspaceFiller {
           else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref);
           await writeConfig(root, settings);
           if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
+          if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
           if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited)));
           if (folder !== null) await copyHooksPath(folder, root);

@@ -1,21 +1,34 @@
 import { projectOf } from "../../../files/workspace/project-folder.ts";
 import type { BaseOrigins } from "../../../sessions/changes/branch-bases.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { Mirrors } from "../origins/mirrors.ts";
 import type { Origins } from "../origins/origins.ts";
 import { folderHooksPath } from "../origins/user-git.ts";
 
-/** Gives reviews access to the origins of sessions. */
-export function baseOrigins(origins: Pick<Origins, "ofSession">, mirrors: Pick<Mirrors, "refresh">): BaseOrigins {
+type FolderReader = (folder: string, branch: string, store: string, commit: string) => ReturnType<BaseOrigins["unpushed"]>;
+
+/** Gives reviews access to the origins of sessions. @param unpushedIn reads a folder; null if the gateway does not push from folders */
+export function baseOrigins(
+  origins: Pick<Origins, "ofSession">,
+  mirrors: Pick<Mirrors, "refresh">,
+  unpushedIn: FolderReader | null,
+): BaseOrigins {
+  // A review does not depend on the folder. `refresh` reports if it is gone.
+  const folderOf = async (tenantId: string, record: SessionRecord) =>
+    record.source?.kind === "folder" ? (await origins.ofSession(tenantId, record).catch(() => null))?.location : undefined;
   return {
     async refresh(tenantId, record) {
       const origin = await origins.ofSession(tenantId, record);
       if (origin !== null) await mirrors.refresh(origin, { maxAgeMs: 0 });
     },
     async hooksPath(tenantId, record) {
-      // A review does not depend on the folder. `refresh` reports if it is gone.
-      const origin = record.source?.kind === "folder" ? await origins.ofSession(tenantId, record).catch(() => null) : null;
-      const folder = projectOf(record) ?? origin?.location;
+      const folder = projectOf(record) ?? (await folderOf(tenantId, record));
       return folder === undefined ? null : folderHooksPath(folder).catch(() => null);
+    },
+    async unpushed(tenantId, record, store, commit) {
+      if (unpushedIn === null) return null;
+      const folder = await folderOf(tenantId, record);
+      return folder === undefined ? null : unpushedIn(folder, record.source?.ref ?? "", store, commit);
     },
   };
 }

@@ -26,7 +26,7 @@ function startOperations(folder: string, { devMode = true, email = "ada@acme.exa
   return {
     session,
     ofSession,
-    commit: (message = "Work") => operations.create({ body: { message, tree: COMMIT } } as never, call),
+    commit: (message = "Work", given: object = {}) => operations.create({ body: { message, tree: COMMIT, ...given } } as never, call),
     deliver: (given: object = {}) => operations.deliver({ body: { commit: COMMIT, ...given } } as never, call),
   };
 }
@@ -34,6 +34,9 @@ function startOperations(folder: string, { devMode = true, email = "ada@acme.exa
 test("a commit needs a message and a clone, and only a branch can replace commits", async () => {
   const { commit, deliver, session } = startOperations("site", { devMode: false }, { source: { ...SOURCE, state: "cloning" } });
   for (const message of [" \n", "a\0"]) await expect(commit(message)).rejects.toMatchObject({ data: { details: [{ path: "/message" }] } });
+  await expect(commit("Work", { paths: ["a"], omitPersonal: true })).rejects.toMatchObject({
+    data: { details: [{ path: "/omitPersonal" }] },
+  });
   for (const how of ["merge", "apply"]) {
     await expect(deliver({ how, replaces: COMMIT })).rejects.toMatchObject({ data: { details: [{ path: "/replaces" }] } });
   }
@@ -82,7 +85,7 @@ test("a review refreshes the mirror at once, and finds hooks only in a folder or
   const folder = await createRepository();
   await git(folder, "config", "core.hooksPath", "hooks");
   const [ofSession, refresh] = [vi.fn().mockResolvedValueOnce(null).mockResolvedValue(originOf(folder)), vi.fn()];
-  const bases = baseOrigins({ ofSession }, { refresh });
+  const bases = baseOrigins({ ofSession }, { refresh }, null);
   for (let times = 0; times < 2; times++) await bases.refresh("acme", recordOf("a"));
   expect(refresh.mock.calls).toEqual([[originOf(folder), { maxAgeMs: 0 }]]);
   expect(await bases.hooksPath("acme", recordOf("a", { source: { ...SOURCE, kind: "git" } }))).toBeNull();

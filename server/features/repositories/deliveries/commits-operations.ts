@@ -3,6 +3,7 @@ import type { CommitReceipt } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { projectOf } from "../../../files/workspace/project-folder.ts";
+import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/comparisons.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
@@ -23,7 +24,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     parts: SessionParts,
     origins: Pick<Origins, "ofSession">,
   ) {
-    this.#committer = new Committer(parts);
+    this.#committer = new Committer(parts, new CheckpointHistory(storage));
     this.#deliveries = new Deliveries(storage, parts.git.checkpoints, gateways.queue("deliveries"));
     this.#origins = origins;
     this.#devMode = config.devMode;
@@ -32,6 +33,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
   async create({ body }: rest.SessionCommitsCreateInput, call: SessionCall) {
     if (body.message.trim() === "" || body.message.includes("\0"))
       throw invalidField("/message", "must contain text, and no NUL character");
+    if (body.omitPersonal && body.paths !== undefined) throw invalidField("/omitPersonal", "is not allowed with paths");
     const { session } = call;
     await session.scope.admit(call);
     let receipt!: CommitReceipt;

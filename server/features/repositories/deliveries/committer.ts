@@ -2,30 +2,43 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { CommitReceipt, NewCommit } from "../../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../core/security/error-message.ts";
 import { normalizePath } from "../../../files/workspace/workspace-path.ts";
+import type { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
 import { expectCloned, noRepository } from "../../../sessions/changes/comparisons.ts";
-import { commitsBetween, subjectOf, treeOf } from "../../../sessions/changes/store-queries.ts";
+import { findPersonalFiles, type PersonalFiles } from "../../../sessions/changes/personal-files.ts";
+import { commitsBetween, MAX_NAMED_PATHS, subjectOf, treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
+import { someOf } from "../clones/git-data.ts";
 import type { Author } from "../origins/user-git.ts";
 import { overlayTree } from "./overlay-tree.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 
 type Parts = Pick<SessionParts, "git" | "catalogue" | "sandboxPolicy">;
 
+/** The files of a commit: `paths`, or else all but `omitted`. */
+interface Selection {
+  readonly paths: readonly string[] | undefined;
+  readonly omitted: ReadonlySet<string>;
+  readonly personal: PersonalFiles["uncommitted"];
+}
+
 /** Commits the reviewed files of sessions. */
 export class Committer {
   readonly #parts: Parts;
+  readonly #history: CheckpointHistory;
 
-  constructor(parts: Parts) {
+  constructor(parts: Parts, history: CheckpointHistory) {
+    this.#history = history;
     this.#parts = parts;
   }
 
   /** Call it between turns. Appends `commit.created`. @throws GatewayError CONFLICT, INVALID_STATE; GitError */
-  async commit({ message, tree, paths }: NewCommit, author: Author, call: SessionCall): Promise<CommitReceipt> {
+  async commit({ message, tree, paths, omitPersonal }: NewCommit, author: Author, call: SessionCall): Promise<CommitReceipt> {
     const { checkpoints, sandboxes } = this.#parts.git;
     const { session } = call;
     const { tenantId, userId } = call.membership;
@@ -38,7 +51,10 @@ export class Committer {
     const catalogue = await this.#parts.catalogue.of(tenantId, agentType);
     // Without isolation, a hook would let an agent that may only write files run commands with the gateway's rights.
     const runsHooks = this.#parts.sandboxPolicy.isolationOf(agentType) !== undefined || catalogue.runsCommands(agentType);
-    const plan = { ...(await planTrees(store, before, paths)), store: store.git, head: before.head, message, author, runsHooks };
+    const { uncommitted: personal } = await findPersonalFiles(this.#history, session, { store, checkpoint: before, since: before.head });
+    const omitted = paths === undefined ? [...personal.keys()].filter((path) => omitPersonal || personal.get(path) === "settings") : [];
+    const trees = await planTrees(store, before, { paths, omitted: new Set(omitted), personal });
+    const plan = { ...trees, store: store.git, head: before.head, message, author, runsHooks };
     const committing = sandboxes.use(tenantId, session.record, {}, (place) => commitInWorkspace(place, plan));
     const [outcome] = await Promise.allSettled([committing]);
     // Hooks may have changed files, also if they have rejected the commit.
@@ -50,7 +66,12 @@ export class Committer {
       throw outcome.status === "rejected" ? outcome.reason : new GatewayError("INVALID_STATE", "A hook has undone the commit.");
     }
     const [committed, [summary]] = await Promise.all([treeOf(store.git, commit), commitsBetween(store.git, before.head, commit)]);
-    const receipt = { commit, tree: committed, ...(committed === plan.tree ? {} : { expectedTree: plan.tree }) };
+    const receipt = {
+      commit,
+      tree: committed,
+      ...(committed === plan.tree ? {} : { expectedTree: plan.tree }),
+      ...(omitted.length > 0 && { omitted: omitted.slice(0, MAX_NAMED_PATHS) }),
+    };
     session.append([{ type: "commit.created", commit, subject: summary?.subject ?? subjectOf(message), userId }]);
     session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));
     return receipt;
@@ -61,24 +82,31 @@ export class Committer {
 async function planTrees(
   { git, path: storePath }: CheckpointStore,
   checkpoint: Checkpoint,
-  paths: readonly string[] | undefined,
-): Promise<Pick<PlannedCommit, "headTree" | "tree" | "index" | "isPartial">> {
+  { paths, omitted, personal }: Selection,
+): Promise<Pick<PlannedCommit, "headTree" | "tree" | "index" | "isPartial" | "omitsWork">> {
   const headTree = await treeOf(git, checkpoint.head);
-  const all = { headTree, tree: checkpoint.tree, index: checkpoint.tree, isPartial: false };
-  if (paths === undefined) return all;
+  const all = { headTree, tree: checkpoint.tree, index: checkpoint.tree, isPartial: false, omitsWork: false };
+  if (paths === undefined && omitted.size === 0) return all;
   const changes = new Map((await changedPaths(git, headTree, checkpoint.tree)).map((change) => [change.path, change]));
-  const chosen = paths.map((path, index) => {
+  const named = paths?.map((path, index) => {
     const change = changes.get(normalizePath(path));
     if (change === undefined) throw invalidField(`/paths/${index}`, "must be a file with uncommitted changes");
     return change;
   });
-  if (new Set(chosen).size === changes.size) return all;
+  const chosen = named ?? [...changes.values()].filter(({ path }) => !omitted.has(path));
+  for (const { path } of chosen) changes.delete(path);
+  if (changes.size === 0) return all;
+  if (chosen.length === 0 && checkpoint.merging === undefined) {
+    const summary = `There is nothing to commit but personal files: ${someOf([...omitted])}. Choose those that you want to commit.`;
+    throw new GatewayError("INVALID_STATE", safeMessage(summary));
+  }
+  const omitsWork = [...changes.keys()].some((path) => !personal.has(path));
   const file = join(storePath, "commit-index");
   // A gateway that was killed may have left the lock.
   await rm(`${file}.lock`, { force: true });
   try {
     const tree = await overlayTree(git, file, headTree, chosen);
-    return { headTree, tree, index: await overlayTree(git, file, checkpoint.index, chosen), isPartial: true };
+    return { headTree, tree, index: await overlayTree(git, file, checkpoint.index, chosen), isPartial: true, omitsWork };
   } finally {
     await rm(file, { force: true });
   }

@@ -74,6 +74,29 @@ test("apply adds to uncommitted files, can be repeated, and neither overwrites n
   expect(await fingerprint(join(folder, ".git"))).toEqual(before);
 });
 
+test("personal files are marked and stay out of commits until chosen, and the review has the commits that a push publishes", async () => {
+  const folder = await createRepository({ a: "1\n", b: "1\n", "CLAUDE.local.md": "" });
+  await sh(
+    folder,
+    `git remote add origin ../server; git update-ref refs/remotes/origin/main HEAD; touch trial; git add trial; git commit -qm Trial
+    echo mine > a; echo mine too > b; echo notes > notes; echo swept > swept`,
+  );
+  const { call, changes, reviewed, work } = await startDeliveries(folder, { includeUncommitted: true });
+  await work(`echo more >> b; mv notes moved; echo x > CLAUDE.local.md; mkdir .claude; touch .claude/settings.local.json work
+    git add swept; git commit -qm Swept`);
+  const { items, to: tree, ...page } = await changes("scope=push");
+  expect(items.map(({ path, personal = "" }) => `${path}:${personal}`).join(" ")).toBe(
+    "CLAUDE.local.md:settings a:included b:edited moved:edited swept:included trial: work:",
+  );
+  expect(page).toMatchObject({ committedPersonal: ["swept"], unpushed: { count: 1, commits: [{ subject: "Trial" }], paths: ["trial"] } });
+  const commit = (fields: object) => call<CommitReceipt>("POST", "/commits", { message: "Work", tree, ...fields });
+  expect((await commit({ omitPersonal: true })).omitted?.sort()).toEqual(["CLAUDE.local.md", "a", "b", "moved"]);
+  expect(await commit({ omitPersonal: true })).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("personal files") });
+  expect(await commit({})).toMatchObject({ omitted: ["CLAUDE.local.md"] });
+  expect(await changes()).toMatchObject({ onlyPersonalUncommitted: true, committedPersonal: ["swept"] });
+  expect((await reviewed("echo later >> a")).items.map(({ personal }) => personal)).toEqual(["settings", undefined]);
+});
+
 test("the first commit of an empty repository is reviewed and merged", async () => {
   const folder = await createRepository();
   await sh(folder, "rm -rf .git README.md; git init -qb main");

@@ -16,11 +16,11 @@ async function startCommit() {
   const author = { name: "Grace", email: "grace@example.com" };
   const plan = { store: Git.outside(workspace), message: " Work \n\n", author, head, headTree, tree, index: tree };
   const commit = (fields: Partial<PlannedCommit> = {}) =>
-    commitInWorkspace(place, { ...plan, isPartial: false, runsHooks: false, ...fields });
+    commitInWorkspace(place, { ...plan, isPartial: false, omitsWork: false, runsHooks: false, ...fields });
   return { workspace, head, headTree, commit };
 }
 
-test("a commit is rejected after a checkout and during a rebase, and completes a merge only with all files", async () => {
+test("a commit is rejected after a checkout and during a rebase, and completes a merge only with all work", async () => {
   const { workspace, head, headTree, commit } = await startCommit();
   await expect(commit({ head: null })).rejects.toMatchObject({ code: "CONFLICT" });
   for (const name of ["rebase-merge", "rebase-apply"]) {
@@ -29,8 +29,8 @@ test("a commit is rejected after a checkout and during a rebase, and completes a
     await rm(join(workspace, ".git", name), { recursive: true });
   }
   const other = await sh(workspace, `git commit-tree -m Other ${headTree} > .git/MERGE_HEAD; cat .git/MERGE_HEAD`);
-  await expect(commit({ isPartial: true })).rejects.toThrow("A merge is in progress");
-  await commit({ tree: headTree });
+  await expect(commit({ isPartial: true, omitsWork: true })).rejects.toThrow("A merge is in progress");
+  await commit({ tree: headTree, isPartial: true });
   expect(await sh(workspace, "test ! -e .git/MERGE_HEAD; git log -1 --format='%P %an [%B]'; git status -s")).toBe(
     `${head} ${other} Grace [Work\n]\nA  a`,
   );
@@ -54,11 +54,14 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
   const commit = (code: "CONFLICT" | "INVALID_STATE", isolation?: object) => {
     const take = vi.fn().mockResolvedValueOnce({ head: null, tree: headTree }).mockResolvedValue({ head });
     const checkpoints = { take, storeOf: async () => ({ git: Git.outside(workspace) }) };
-    const committer = new Committer({
-      git: { checkpoints, sandboxes: { use: () => Promise.reject(new GatewayError(code, "Failed.")) } },
-      catalogue: { of: async () => ({ runsCommands: () => false }) },
-      sandboxPolicy: { isolationOf: () => isolation },
-    } as never);
+    const committer = new Committer(
+      {
+        git: { checkpoints, sandboxes: { use: () => Promise.reject(new GatewayError(code, "Failed.")) } },
+        catalogue: { of: async () => ({ runsCommands: () => false }) },
+        sandboxPolicy: { isolationOf: () => isolation },
+      } as never,
+      { beforeWork: async () => null } as never,
+    );
     const session = { record: {}, filesPlaced, append: vi.fn(), log: { keepAnswer } };
     const call = { session, membership: {}, keptAnswer: (kept: object) => kept };
     return committer.commit({ message: "Work", tree: headTree }, { name: "Ada", email: "ada" }, call as never);

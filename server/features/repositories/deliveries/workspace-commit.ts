@@ -22,6 +22,8 @@ export interface PlannedCommit {
   readonly index: string;
   /** Whether some changed files stay uncommitted. */
   readonly isPartial: boolean;
+  /** Whether some of those are not personal files. */
+  readonly omitsWork: boolean;
   /** If false, no program runs that the workspace names. */
   readonly runsHooks: boolean;
 }
@@ -92,8 +94,11 @@ async function checkState(git: Git, workspace: string, plan: PlannedCommit, sign
   if ((await git.bytes(["ls-files", "--unmerged"], { signal })).length > 0) {
     throw new GatewayError("INVALID_STATE", "Some files have unresolved conflicts. Ask the agent to resolve and stage them.");
   }
-  if (merged !== null && plan.isPartial) {
-    throw new GatewayError("INVALID_STATE", "A merge is in progress, and its commit must contain all files. Commit without paths.");
+  if (merged !== null && plan.omitsWork) {
+    throw new GatewayError(
+      "INVALID_STATE",
+      "A merge is in progress, and its commit must contain all files but personal ones. Commit without paths.",
+    );
   }
   if (merged === null && plan.tree === plan.headTree) throw new GatewayError("INVALID_STATE", "There is nothing to commit.");
   return merged;

@@ -2,6 +2,7 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "../../../agents/process/process-group.ts";
 import { Git, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
+import { decodePath, splitBytes } from "../../../sessions/git/git-text.ts";
 
 type Setting = readonly [key: string, value: string];
 
@@ -39,13 +40,13 @@ export function folderGit(folder: string): Git {
   return new Git({ start }, folder, { GIT_NO_LAZY_FETCH: "1" });
 }
 
-/** Counts the files of a folder that differ from its HEAD or are untracked; null if it has no working files. */
-export async function countUncommitted(folder: string, signal: AbortSignal): Promise<number | null> {
+/** Returns the paths of the files of a folder that differ from its HEAD or are untracked; null if it has no working files. */
+export async function listUncommitted(folder: string, signal: AbortSignal): Promise<string[] | null> {
   const args = ["status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignore-submodules=dirty"];
   const { exitCode, output } = await folderGit(folder).run(args, { signal });
   // A file that was removed only from the index is listed twice.
-  const paths = output.toString("latin1").split("\0").slice(0, -1);
-  return exitCode === 0 ? new Set(paths.map((entry) => entry.slice(3))).size : null;
+  const paths = splitBytes(output, "\0").map(decodePath);
+  return exitCode === 0 ? [...new Set(paths.map((entry) => entry.slice(3)))] : null;
 }
 
 async function settingsOf(folder: string): Promise<Setting[]> {

@@ -13,7 +13,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { NotInstalledError } from "../../integrations/github/app/app-errors.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
 import { checkRepositoryFolder } from "./folder-check.ts";
-import { countUncommitted } from "./folder-git.ts";
+import { listUncommitted } from "./folder-git.ts";
 import type { Origin } from "./origin.ts";
 import { committedPaths } from "./origin-paths.ts";
 import { Origins } from "./origins.ts";
@@ -115,7 +115,8 @@ test("each uncommitted file counts once, except those that the user ignores, and
   await writeFile(join(home, "rules"), "*.swp\n");
   await sh(folder, "git tag main; git mv b c; git commit -qm c; git rm -q --cached a; git mv c d; mkdir new; touch new/1 new/2 x.swp");
   const { signal } = new AbortController();
-  expect([await countUncommitted(folder, signal), await countUncommitted(join(folder, ".git"), signal)]).toEqual([5, null]);
+  expect(await listUncommitted(folder, signal)).toEqual(["a", "c", "d", "new/1", "new/2"]);
+  expect(await listUncommitted(join(folder, ".git"), signal)).toBeNull();
   expect(await committedPaths(origin, "main")).toEqual(["a", "c"]);
   await writeFile(join(folder, ".git/HEAD"), "ref: refs/heads/unborn\n");
   expect(await committedPaths(origin, undefined)).toEqual([]);

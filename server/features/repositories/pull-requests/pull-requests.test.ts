@@ -277,15 +277,20 @@ test("a watch refreshes a session only for a change, ends with the pull request,
   ]);
 });
 
-test("an automation commits only uncommitted changes, and proposes a commit only once", async () => {
+test("an automation commits only uncommitted work, publishes none of a user, and proposes a commit only once", async () => {
   const { service, storage, session, statements, push } = prepared();
   let tree = "";
   const create = vi.fn(async (..._given: unknown[]) => ({ body: { commit: NEW } }));
-  const store = { git: { text: async () => "committed" } };
+  const store = { git: { text: async () => "committed", bytes: async () => Buffer.from(":100644 100644 1 2 M\0a\0") } };
+  const personal = { uncommitted: new Map<string, string>(), committed: new Map<string, string>() };
+  let unpushed: object | undefined;
   const { commit, propose } = unattendedProposals(
     stub({
       owners: { define: (_name: string, operation: (...given: unknown[]) => unknown) => (work: unknown) => operation(session, work) },
-      comparisons: { ofBranch: async () => ({ store, from: "base", checkpoint: { tree, head: OLD } }) },
+      comparisons: {
+        ofBranch: async () => ({ store, from: "base", checkpoint: { tree, head: OLD }, unpushed }),
+        personalFiles: async () => personal,
+      },
       ...{ commits: { create }, pullRequests: service, storage, memberOf: async () => memberWithout() },
     }),
   );
@@ -293,7 +298,16 @@ test("an automation commits only uncommitted changes, and proposes a commit only
   const commits: unknown[] = [];
   for (tree of ["base", "committed", "changed"]) commits.push(await commit(stub(work)));
   expect(commits).toEqual([null, OLD, NEW]);
-  expect(create.mock.calls.map(([input]) => input)).toEqual([{ sessionId: "id", body: { message: "Fix", tree: "changed" } }]);
+  expect(create.mock.calls.map(([input]) => input)).toEqual([
+    { sessionId: "id", body: { message: "Fix", tree: "changed", omitPersonal: true } },
+  ]);
+  personal.uncommitted.set("a", "included");
+  expect(await commit(stub(work))).toBe(OLD);
+  unpushed = {};
+  await expect(commit(stub(work))).rejects.toThrow("not pushed");
+  personal.uncommitted.set("a", "edited");
+  personal.committed.set("b", "included");
+  await expect(commit(stub(work))).rejects.toThrow("uncommitted changes of the folder: b, a.");
   expect([await propose(stub(work)), await propose(stub(work)), push.mock.calls.length]).toEqual(["url", "url", 1]);
   expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed" });
   await propose(stub({ ...work, commit: OLD }));

@@ -2,13 +2,16 @@ import type { Logger } from "../../../core/observability/logger.ts";
 import { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
+import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { type Comparisons, reportingGitErrors } from "../../../sessions/changes/comparisons.ts";
 import { treeOf } from "../../../sessions/changes/store-queries.ts";
+import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
 import type { OwnerCalls, SessionKey, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { sessionMadePrivate } from "../../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
+import { someOf } from "../clones/git-data.ts";
 import type { CommitsOperations } from "../deliveries/commits-operations.ts";
 import type { PullRequests } from "./pull-requests.ts";
 import { recordProposal } from "./pull-requests-operations.ts";
@@ -16,7 +19,7 @@ import { recordProposal } from "./pull-requests-operations.ts";
 /** Parts from the module of repositories. */
 export interface ProposalParts {
   readonly owners: Pick<OwnerCalls, "define">;
-  readonly comparisons: Pick<Comparisons, "ofBranch">;
+  readonly comparisons: Pick<Comparisons, "ofBranch" | "personalFiles">;
   readonly commits: Pick<CommitsOperations, "create">;
   readonly pullRequests: Pick<PullRequests, "propose">;
 }
@@ -38,10 +41,17 @@ interface Work {
 
 /** Turns the work of sessions into pull requests for members who are not connected. Both operations can be repeated. */
 export interface UnattendedProposals {
-  /** Commits what the agent has not. Returns the latest commit; null if the files are those of the base. */
+  /**
+   * Commits what the agent has not, without personal files. Returns the latest commit; null if the session has changed no files. Fails with
+   * `INVALID_STATE` if a push would publish a user's own work, because nobody reviews it.
+   */
   readonly commit: SessionOperation<Work, string | null>;
   /** Pushes a commit. Returns the URL of its pull request. */
   readonly propose: SessionOperation<Work & { readonly commit: string; readonly body: string }, string>;
+}
+
+function needsReview(cause: string): GatewayError {
+  return new GatewayError("INVALID_STATE", safeMessage(`${cause} Review the changes of the session, and push them yourself.`));
 }
 
 export function unattendedProposals({ owners, comparisons, commits, pullRequests, storage, memberOf, log }: Options): UnattendedProposals {
@@ -54,11 +64,19 @@ export function unattendedProposals({ owners, comparisons, commits, pullRequests
     commit: owners.define("session.commit_work", (session, work) =>
       reportingGitErrors(async () => {
         if (session.record.visibility === "private") throw sessionMadePrivate();
-        const { store, from, checkpoint } = await comparisons.ofBranch(work.tenantId, session);
+        const comparison = await comparisons.ofBranch(work.tenantId, session);
+        const { store, from, checkpoint, unpushed } = comparison;
         const { tree, head } = checkpoint;
         if (tree === from) return null;
-        if (tree === (await treeOf(store.git, head))) return head;
-        const input = { sessionId: work.sessionId, body: { message: work.title, tree } };
+        const { uncommitted, committed } = await comparisons.personalFiles(session, comparison);
+        const headTree = await treeOf(store.git, head);
+        const mixed = [...committed.keys(), ...[...uncommitted.keys()].filter((path) => uncommitted.get(path) === "edited")];
+        if (mixed.length > 0) throw needsReview(`The work contains uncommitted changes of the folder: ${someOf(mixed)}.`);
+        const isCommitted = (await changedPaths(store.git, headTree, tree)).every(({ path }) => uncommitted.has(path));
+        if (isCommitted && headTree === from) return null;
+        if (unpushed !== undefined) throw needsReview("The work builds on commits of the folder that are not pushed.");
+        if (isCommitted) return head;
+        const input = { sessionId: work.sessionId, body: { message: work.title, tree, omitPersonal: true } };
         return (await commits.create(input, await callFor(session, work))).body.commit;
       }),
     ),

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { networkVariables } from "../../../../../packages/network/variables.ts";
 import { minimalEnvironment } from "../../../../agents/process/process-environment.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import type { BaseOrigins } from "../../../../sessions/changes/branch-bases.ts";
 import { configVariables, Git, NO_HOOKS, OUTSIDE } from "../../../../sessions/git/git.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
@@ -34,14 +35,29 @@ function gitWithUserLogins(cwd: string, variables: Readonly<Record<string, strin
  * @throws GatewayError INVALID_STATE if the folder has no such remote
  */
 export async function folderRemoteUrl(folder: string, branch: string): Promise<string> {
+  const remote = await pushRemoteOf(folder, branch);
+  if (remote !== null) return remote.url;
+  throw new GatewayError("INVALID_STATE", "The folder has no remote `origin`. Add one, or bring the commit into the folder as a branch.");
+}
+
+/** Implements `BaseOrigins.unpushed` by the remote-tracking branches of a folder. @throws GitError */
+export async function unpushedCommits(folder: string, branch: string, store: string, commit: string): ReturnType<BaseOrigins["unpushed"]> {
+  const remote = await pushRemoteOf(folder, branch);
+  if (remote === null) return null;
+  const { git } = folderRemote(folder, remote.url, store);
+  const lines = (await git.text(["rev-list", "--boundary", commit, "--not", `--remotes=${remote.name}/*`, "--"])).split("\n");
+  const pushed = lines.filter((line) => line.startsWith("-")).map((line) => line.slice(1));
+  return lines[0] === "" ? null : { count: lines.length - pushed.length, pushed };
+}
+
+async function pushRemoteOf(folder: string, branch: string): Promise<{ name: string; url: string } | null> {
   const entries = (await gitWithUserLogins(folder).text(["config", "--list", "-z"])).split("\0");
   const settings = new Map(entries.map((entry) => [entry.split("\n", 1)[0] ?? "", entry.slice(entry.indexOf("\n") + 1)]));
   const names = [...settings.keys()].flatMap((key) => /^remote\.(.+)\.url$/.exec(key)?.[1] ?? []);
   const preferred = [`branch.${branch}.pushremote`, "remote.pushdefault", `branch.${branch}.remote`].map((key) => settings.get(key));
   const name = [...preferred, "origin", names.length === 1 ? names[0] : undefined].find((each) => names.includes(each ?? ""));
   const url = name && (settings.get(`remote.${name}.pushurl`) ?? settings.get(`remote.${name}.url`));
-  if (url) return url;
-  throw new GatewayError("INVALID_STATE", "The folder has no remote `origin`. Add one, or bring the commit into the folder as a branch.");
+  return name && url ? { name, url } : null;
 }
 
 /** Returns a URL after the user's `insteadOf` rules. */

@@ -3111,7 +3111,7 @@ class SessionChangesOperations:
         session_id: SessionId,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
-        scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
+        scope: Optional[Literal["branch", "push", "uncommitted", "turn"]] = None,
         turn_id: Optional[TurnId] = None,
     ) -> ChangedFilePage:
         """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
@@ -3123,7 +3123,8 @@ class SessionChangesOperations:
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
         - scope: State that the files are compared with.
-          - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+          - `branch`: the merge base with the branch that the session began from. These are the changes of the session.
+          - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
           - `uncommitted`: HEAD.
           - `turn`: the start of the turn `turnId` is compared with its end.
         - turn_id: The turn. Required for the scope `turn`, and rejected for others.
@@ -3153,7 +3154,7 @@ class SessionChangesOperations:
         *,
         session_id: SessionId,
         limit: Optional[int] = None,
-        scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
+        scope: Optional[Literal["branch", "push", "uncommitted", "turn"]] = None,
         turn_id: Optional[TurnId] = None,
     ) -> AsyncIterator[ChangedFile]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
@@ -3257,6 +3258,7 @@ class SessionCommitsOperations:
         tree: GitObjectId,
         idempotency_key: Optional[str] = None,
         paths: Optional[Sequence[WorkspacePath]] = None,
+        omit_personal: Optional[bool] = None,
     ) -> CommitReceipt:
         """Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
         the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
@@ -3271,7 +3273,8 @@ class SessionCommitsOperations:
           different request, or if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
-        - paths: Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths.
+        - paths: Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths.
+        - omit_personal: If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`.
         """
         request = Request(
             "POST",
@@ -3293,6 +3296,7 @@ class SessionCommitsOperations:
                 },
                 {
                     "paths": paths,
+                    "omitPersonal": omit_personal,
                 },
             ),
         )

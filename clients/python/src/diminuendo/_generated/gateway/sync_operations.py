@@ -3110,7 +3110,7 @@ class SyncSessionChangesOperations:
         session_id: SessionId,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
-        scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
+        scope: Optional[Literal["branch", "push", "uncommitted", "turn"]] = None,
         turn_id: Optional[TurnId] = None,
     ) -> ChangedFilePage:
         """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
@@ -3122,7 +3122,8 @@ class SyncSessionChangesOperations:
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
         - scope: State that the files are compared with.
-          - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+          - `branch`: the merge base with the branch that the session began from. These are the changes of the session.
+          - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
           - `uncommitted`: HEAD.
           - `turn`: the start of the turn `turnId` is compared with its end.
         - turn_id: The turn. Required for the scope `turn`, and rejected for others.
@@ -3152,7 +3153,7 @@ class SyncSessionChangesOperations:
         *,
         session_id: SessionId,
         limit: Optional[int] = None,
-        scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
+        scope: Optional[Literal["branch", "push", "uncommitted", "turn"]] = None,
         turn_id: Optional[TurnId] = None,
     ) -> Generator[ChangedFile, None, None]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
@@ -3256,6 +3257,7 @@ class SyncSessionCommitsOperations:
         tree: GitObjectId,
         idempotency_key: Optional[str] = None,
         paths: Optional[Sequence[WorkspacePath]] = None,
+        omit_personal: Optional[bool] = None,
     ) -> CommitReceipt:
         """Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
         the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
@@ -3270,7 +3272,8 @@ class SyncSessionCommitsOperations:
           different request, or if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
-        - paths: Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths.
+        - paths: Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths.
+        - omit_personal: If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`.
         """
         request = Request(
             "POST",
@@ -3292,6 +3295,7 @@ class SyncSessionCommitsOperations:
                 },
                 {
                     "paths": paths,
+                    "omitPersonal": omit_personal,
                 },
             ),
         )

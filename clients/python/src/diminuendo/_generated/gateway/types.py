@@ -2499,6 +2499,12 @@ class ChangedFile(TypedDict):
     """True if the working file differs from HEAD, so that a pull request would lack that part. Absent otherwise, and for a turn."""
     hook: NotRequired[bool]
     """True if the file is a git hook or configures hooks, and so may run on the machine of whoever checks it out. Absent otherwise."""
+    personal: NotRequired[Literal["included", "edited", "settings"]]
+    """Present if the change is not, or not only, the work of the session. Absent for a turn, and once a user has committed the file.
+    - `included`: the session began with this uncommitted change of a user.
+    - `edited`: the same, and the session has changed the file further.
+    - `settings`: the file has an agent's local settings, such as `.claude/settings.local.json`.
+    """
 
 
 class CommitSummary(TypedDict):
@@ -2507,6 +2513,17 @@ class CommitSummary(TypedDict):
     commit: GitObjectId
     subject: str
     """First line of its message."""
+
+
+class UnpushedCommits(TypedDict):
+    """Commits of a folder that a session builds on, and that the folder's remote lacked when it was last fetched. A push publishes them."""
+
+    count: Count
+    """Number of the commits."""
+    commits: list[CommitSummary]
+    """The newest of them, at most 100."""
+    paths: list[WorkspacePath]
+    """Files that they change, at most 100. The scope `push` has all of them."""
 
 
 class SkippedPath(TypedDict):
@@ -2531,6 +2548,9 @@ ChangedFilePage = TypedDict(
         "head": Optional[GitObjectId],
         "branch": NotRequired[str],
         "hasUncommitted": bool,
+        "onlyPersonalUncommitted": NotRequired[bool],
+        "committedPersonal": NotRequired[list[WorkspacePath]],
+        "unpushed": NotRequired[UnpushedCommits],
         "commits": list[CommitSummary],
         "skipped": NotRequired[list[SkippedPath]],
         "warning": NotRequired[ErrorMessage],
@@ -2674,6 +2694,8 @@ class CommitReceipt(TypedDict):
     """Tree of the commit."""
     expectedTree: NotRequired[GitObjectId]
     """Tree that was to be committed. Present if a hook has changed the commit: review the difference before delivering it."""
+    omitted: NotRequired[list[WorkspacePath]]
+    """The `personal` files that a commit without `paths` has left uncommitted, at most 100. Absent if there are none."""
 
 
 CompanyName: TypeAlias = str
@@ -5969,7 +5991,9 @@ class NewCommit(TypedDict):
     tree: GitObjectId
     """Tree of the working files that was reviewed: `to` of the changes."""
     paths: NotRequired[list[WorkspacePath]]
-    """Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths."""
+    """Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths."""
+    omitPersonal: NotRequired[bool]
+    """If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`."""
 
 
 class NewComparison(TypedDict):
@@ -7010,6 +7034,8 @@ class Repository(TypedDict):
     """Branch that sessions begin from by default. Absent while it is unknown."""
     uncommittedFiles: NotRequired[Count]
     """Number of files of a folder that differ from its HEAD or are untracked. Only present when a single repository is read."""
+    uncommittedPaths: NotRequired[list[str]]
+    """Paths of the first 100 of `uncommittedFiles`."""
     createdBy: UserId
     """User who registered the repository."""
     createdAt: Instant
