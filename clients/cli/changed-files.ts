@@ -2,16 +2,23 @@ import type { ChangedFile, ChangeTotals, FileDiff } from "#sdk";
 import { columns, printable } from "./output.ts";
 import { harmless, type Style } from "./style.ts";
 
+const PERSONAL = { included: "yours", edited: "yours, edited in the session", settings: "local settings" };
+
 /** Quotes a path that has control characters. */
 export function formatPath(path: string): string {
   return harmless(/\p{Cc}/u.test(path) ? JSON.stringify(path) : path);
 }
 
+/** Names some files in a sentence. Pure. */
+export function formatPaths(paths: readonly string[]): string {
+  return paths.map(formatPath).join(", ");
+}
+
 /** Formats changed files as a table. Pure. */
 export function formatChangedFiles(files: readonly ChangedFile[]): string {
-  const rowOf = ({ change, path, oldPath, additions, deletions, binary, mode, oldMode, uncommitted, hook }: ChangedFile) => {
+  const rowOf = ({ change, path, oldPath, additions, deletions, binary, mode, oldMode, uncommitted, hook, personal }: ChangedFile) => {
     const kind = oldMode === undefined ? mode !== "file" && mode : `${oldMode} to ${mode}`;
-    const notes = [kind, uncommitted && "uncommitted", hook && "hook"].filter(Boolean);
+    const notes = [kind, uncommitted && "uncommitted", hook && "hook", personal && PERSONAL[personal]].filter(Boolean);
     const name = oldPath === undefined ? formatPath(path) : `${formatPath(oldPath)} -> ${formatPath(path)}`;
     return [change, binary ? "binary" : `+${additions} -${deletions}`, notes.length === 0 ? name : `${name} (${notes.join(", ")})`];
   };

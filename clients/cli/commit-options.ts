@@ -1,5 +1,6 @@
 import type { ChangedFilePage, RestClient } from "#sdk";
 import { UsageError } from "./arguments.ts";
+import { formatPaths } from "./changed-files.ts";
 import { CommandError } from "./command.ts";
 
 /** Values of `--commit` and `--replaces`: `HEAD`, a hash, or its first digits. */
@@ -32,15 +33,24 @@ export function changesOf(rest: RestClient, sessionId: string): () => Promise<Ch
   };
 }
 
-/** Returns HEAD of a session, and a warning if it lacks some of the work. Pure. @throws CommandError if it has none of it */
+/**
+ * Returns HEAD of a session, and a warning if it lacks some of the work or has more than that. Pure.
+ *
+ * @throws CommandError if it has none of the work, or a push would publish files that the user has not chosen
+ */
 export function committedWork(
   sessionId: string,
-  { head, commits, hasUncommitted }: ChangedFilePage,
+  { head, commits, hasUncommitted, onlyPersonalUncommitted, committedPersonal, unpushed }: ChangedFilePage,
   action: "delivered" | "pushed",
 ): { commit: string; warning?: string } {
   const advice = `Commit them with: diminuendo sessions commit ${sessionId} --message TEXT`;
-  if (head === null || (commits.length === 0 && hasUncommitted)) throw new CommandError(`The changes are not committed. ${advice}`);
-  return { commit: head, ...(hasUncommitted ? { warning: `Uncommitted changes were not ${action}. ${advice}` } : {}) };
+  const hasWork = hasUncommitted && !onlyPersonalUncommitted;
+  if (head === null || (commits.length === 0 && hasWork)) throw new CommandError(`The changes are not committed. ${advice}`);
+  const personal = committedPersonal && `The agent has committed your own uncommitted files: ${formatPaths(committedPersonal)}.`;
+  if (personal && action === "pushed") throw new CommandError(`${personal} Ask it to remove them, or publish them with --commit HEAD.`);
+  const published = action === "pushed" && unpushed && `The push includes unpushed commits of your folder: ${unpushed.count}.`;
+  const warning = [hasWork && `Uncommitted changes were not ${action}. ${advice}`, personal, published].filter(Boolean).join("\n");
+  return { commit: head, ...(warning === "" ? {} : { warning }) };
 }
 
 /** Sends a request with the full hashes that the options stand for. @throws UsageError, CommandError */

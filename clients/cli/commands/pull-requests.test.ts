@@ -23,3 +23,18 @@ test("without a title, the open pull request keeps its title and its commit, and
   expect(await markReady("open")).toEqual({ commit, title: "Fix", draft: false });
   await expect(markReady("merged")).rejects.toThrow("--title is missing.");
 });
+
+test("a push publishes the user's own files that the agent has committed only with --commit, and reports unpushed commits", async () => {
+  const push = (changes: object, options: object = {}) => {
+    const rest = {
+      sessionChanges: { list: async () => ({ body: { head: commit, commits: [{ commit }], ...changes } }) },
+      sessionPullRequests: { push: async () => ({ body: { commit, branch: "work" } }) },
+    };
+    return COMMANDS.find(({ name }) => name === "sessions push")?.run?.({ args: ["s"], options, rest } as never);
+  };
+  await expect(push({ committedPersonal: ["notes"] })).rejects.toThrow("files: notes.");
+  expect(await push({ committedPersonal: ["notes"] }, { commit: "HEAD" })).toMatchObject({ json: { commit } });
+  expect(await push({ hasUncommitted: true, onlyPersonalUncommitted: true, unpushed: { count: 2 } })).toMatchObject({
+    warning: "The push includes unpushed commits of your folder: 2.",
+  });
+});

@@ -26,7 +26,9 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
 
   const { items } = (await (await gateway.request("GET", "/api/v1/repositories")).json()) as { items: { id: string }[] };
   await page.goto(`${gateway.url}/?repository=${items[0]?.id}`);
-  expect(await page.getByLabel("Include my 1 uncommitted file").isChecked()).toBe(true);
+  expect(await page.getByLabel("Include my 1 uncommitted file").isChecked()).toBe(false);
+  await page.getByLabel("Include my 1 uncommitted file").check();
+  await page.getByText("The agent gets notes.md.").waitFor();
   await page.getByLabel("Agent", { exact: true }).selectOption("shell");
   const task = "sed -i 's/+= price/+= price * 2/' cart.js; chmod +x deploy.sh; mv old*.md new.md; mkdir .husky; echo ls > .husky/pre-push";
   await page.getByRole("textbox").fill(task);
@@ -38,7 +40,7 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await page.getByRole("link", { name: /^Changes \d/ }).click();
   await page.locator(".diff-cell.added", { hasText: "price * 2" }).waitFor();
   const review = await page.locator(".changes").innerText();
-  for (const fact of ["5 changed files", "notes.md", "file → executable", "renamed from old name.md", "git hook"])
+  for (const fact of ["5 changed files", "your own change", "file → executable", "renamed from old name.md", "git hook"])
     expect(review).toContain(fact);
   expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
@@ -59,7 +61,7 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   const branch = (await dialog.getByText(/^git switch /).innerText()).replace("git switch ", "");
   expect(branch).toMatch(/^diminuendo\/sed-i-s-price-price-[0-9a-f]{8}$/);
   expect(await git(folder, "log", "--format=%s", branch)).toBe("Count quantities\nFirst commit");
-  expect(await git(folder, "ls-tree", "--name-only", branch)).toBe("cart.js\ndeploy.sh\nnew.md\nnotes.md");
+  expect(await git(folder, "ls-tree", "--name-only", branch)).toBe("cart.js\ndeploy.sh\nnew.md");
   expect(await git(folder, "status", "--short", "--branch")).toBe("## main\n?? notes.md");
   expect(await readFile(join(folder, "cart.js"), "utf8")).toBe(CART);
   await button("Done").click();

@@ -4,6 +4,7 @@ import ShieldCheck from "lucide/dist/esm/icons/shield-check.mjs";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Repository } from "#sdk";
+import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { chosenRepository, hasGithub, repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
@@ -22,6 +23,9 @@ export { sourceOfTask } from "./source-choice.ts";
 
 const GithubDialog = later(async () => (await import("./github-dialog.tsx")).GithubDialog, true);
 const RegistrationDialog = later(async () => (await import("./registration-dialog.tsx")).RegistrationDialog, true);
+
+/** Maximum number of uncommitted files that are named below the choice. */
+const MAX_NAMED = 10;
 
 interface SourceBarProps {
   /** Name of the draft of the task. */
@@ -116,7 +120,7 @@ export function WorkplaceNote({ isSandboxed }: { isSandboxed: boolean }): JSX.El
 }
 
 function Details({ repository }: { repository: Repository }): JSX.Element {
-  const { id: repositoryId, state, defaultBranch, setupCommand } = repository;
+  const { id: repositoryId, state, defaultBranch, setupCommand, uncommittedPaths = [] } = repository;
   const { ref, includeUncommitted } = choice.value;
   const { value: branches } = useLoaded(
     async () => (state === "ready" ? all(rest.repositories.branches({ repositoryId, limit: PAGE })) : []),
@@ -126,6 +130,7 @@ function Details({ repository }: { repository: Repository }): JSX.Element {
     ...(ref === undefined ? [] : [ref]),
     ...(branches ?? []).map(({ name }) => name).filter((name) => name !== defaultBranch),
   ]);
+  const named = visibleText(text.someFiles(uncommittedPaths.slice(0, MAX_NAMED), uncommittedFiles.value));
   return (
     <>
       <ChipSelect
@@ -138,7 +143,7 @@ function Details({ repository }: { repository: Repository }): JSX.Element {
         <span class="cut">{ref ?? defaultBranch ?? text.defaultBranch}</span>
       </ChipSelect>
       {uncommittedFiles.value > 0 && (
-        <label class="check">
+        <label class="check" title={uncommittedPaths.join("\n")}>
           <input
             type="checkbox"
             checked={includeUncommitted}
@@ -152,6 +157,7 @@ function Details({ repository }: { repository: Repository }): JSX.Element {
           <Icon name="tool" size={14} /> {text.setup} <code>{setupCommand}</code>
         </span>
       )}
+      {includeUncommitted && uncommittedFiles.value > 0 && <p class="soft">{named}</p>}
       <MirrorState repository={repository} />
     </>
   );

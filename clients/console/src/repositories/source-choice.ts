@@ -20,7 +20,7 @@ interface Choice {
   readonly includeUncommitted: boolean;
 }
 
-/** The choice for the next new task. It is remembered in this browser. */
+/** The choice for the next new task. This browser remembers the repository and the branch. */
 export const choice = signal<Choice>(remembered());
 /** The registered repositories; null until they are loaded. The chosen one has `uncommittedFiles`. */
 export const offered = signal<readonly Repository[] | null>(null);
@@ -43,7 +43,7 @@ let named: string | null = null;
 export function choose(changes: Partial<Choice>): void {
   choice.value = { ...choice.value, ...changes };
   try {
-    localStorage.setItem(KEY, JSON.stringify(choice.value));
+    localStorage.setItem(KEY, JSON.stringify(choice.value, ["repositoryId", "ref"]));
   } catch {
     // Without storage the choice lasts until the page is closed.
   }
@@ -53,7 +53,7 @@ export function choose(changes: Partial<Choice>): void {
 export function chooseRepository(repositoryId: string | null, ref?: string): void {
   named = null;
   chosenRepository.value = null;
-  choose({ repositoryId, ref });
+  choose({ repositoryId, ref, includeUncommitted: false });
   void reloadOffered();
 }
 
@@ -102,20 +102,20 @@ function takeFromAddress(): void {
   const repositoryId = address.searchParams.get(PARAMETER);
   if (repositoryId === null) return;
   named = repositoryId;
-  choose({ repositoryId, ref: undefined });
+  choose({ repositoryId, ref: undefined, includeUncommitted: false });
   address.searchParams.delete(PARAMETER);
   history.replaceState(null, "", address);
 }
 
 function remembered(): Choice {
   try {
-    const { repositoryId, ref, includeUncommitted } = Object(JSON.parse(localStorage.getItem(KEY) ?? "{}")) as Partial<Choice>;
+    const { repositoryId, ref } = Object(JSON.parse(localStorage.getItem(KEY) ?? "{}")) as Partial<Choice>;
     return {
       repositoryId: typeof repositoryId === "string" ? repositoryId : null,
       ref: typeof ref === "string" ? ref : undefined,
-      includeUncommitted: includeUncommitted !== false,
+      includeUncommitted: false,
     };
   } catch {
-    return { repositoryId: null, includeUncommitted: true };
+    return { repositoryId: null, includeUncommitted: false };
   }
 }

@@ -15,7 +15,7 @@ import { suggestedTitle } from "./session-origin.ts";
 import { readChanges } from "./use-changes.ts";
 import { withDetails } from "./with-details.ts";
 
-/** Maximum number of files that are listed. With more, all of them are committed. */
+/** Maximum number of files that are listed. With more, all but the personal ones are committed. */
 const MAX_LISTED = 1000;
 
 interface CommitDialogProps {
@@ -33,19 +33,26 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
   const { id: sessionId } = session;
   const draft = draftOf(`commit ${sessionId}`);
   const { value: changes, problem } = useLoaded(() => readChanges(sessionId, "uncommitted", MAX_LISTED), []);
-  const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
+  // Null for the preset choice, which leaves out all personal files, also those beyond the list.
+  const [unticked, setUnticked] = useState<ReadonlySet<string> | null>(null);
   const files = changes?.items ?? [];
+  const personal = files.filter((file) => file.personal !== undefined);
+  const excluded = unticked ?? new Set(personal.map(({ path }) => path));
+  const edited = personal.filter((file) => file.personal === "edited" && excluded.has(file.path));
   const total = changes?.totals.files ?? 0;
   const isComplete = files.length === total;
   const toggle = (path: string) =>
-    setExcluded(new Set(excluded.has(path) ? [...excluded].filter((other) => other !== path) : [...excluded, path]));
+    setUnticked(new Set(excluded.has(path) ? [...excluded].filter((other) => other !== path) : [...excluded, path]));
   const commit = async ({ message = "" }: Readonly<Record<string, string>>) => {
     const paths = files
       .filter(({ path }) => !excluded.has(path))
       .flatMap(({ path, oldPath }) => (oldPath === undefined ? [path] : [oldPath, path]));
-    if (excluded.size > 0 && paths.length === 0) throw new Error(text.chooseFiles);
+    if (unticked !== null && paths.length === 0) throw new Error(text.chooseFiles);
     try {
-      const { body } = await rest.sessionCommits.create({ sessionId, body: { message, tree, ...(excluded.size === 0 ? {} : { paths }) } });
+      const { body } = await rest.sessionCommits.create({
+        sessionId,
+        body: { message, tree, ...(unticked === null ? { omitPersonal: true } : { paths }) },
+      });
       draft.value = "";
       onDone(body);
     } catch (error) {
@@ -79,6 +86,11 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
         </label>
         <Problem message={problem?.message ?? null} />
         {changes === null && problem === null && <Skeleton lines={2} />}
+        {personal.length > 0 && (
+          <p class={edited.length > 0 ? "warning" : "soft"}>
+            {text.personalLeftOut} {edited.length > 0 && text.editedLeftOut(edited.length)}
+          </p>
+        )}
         {changes !== null && (
           <fieldset class="field" disabled={!isComplete}>
             <legend>{text.filesToCommit(total - excluded.size, total)}</legend>

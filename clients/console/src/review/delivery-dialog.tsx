@@ -7,6 +7,7 @@ import { rest } from "../gateway/rest.ts";
 import { reviewText as text } from "../texts/review.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { AlsoPublished } from "./also-published.tsx";
 import { askAgent } from "./ask-agent.ts";
 import { switchCommand } from "./offered-ways.ts";
 import { useReplacement } from "./replacement.ts";
@@ -19,13 +20,15 @@ interface DeliveryDialogProps {
   readonly session: Session;
   readonly how: How;
   readonly reviewed: ChangedFilePage;
+  /** The changes of the whole branch. */
+  readonly branch: ChangedFilePage;
   /** Opens the dialog for a commit. */
   readonly onCommit: () => void;
   readonly onClose: () => void;
 }
 
 /** Pushes the work of a session, or brings it to the folder of its repository. */
-export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: DeliveryDialogProps): JSX.Element {
+export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClose }: DeliveryDialogProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const replacement = useReplacement();
   const [outcome, setOutcome] = useState<{ readonly branch?: string; readonly unchanged?: boolean } | null>(null);
@@ -71,7 +74,8 @@ export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: De
           <DeliveryOutcome session={session} how={how} branch={outcome.branch} />
         )}
       </div>
-      {outcome === null && how !== "apply" && reviewed.hasUncommitted && <LeftOut onCommit={onCommit} />}
+      {outcome === null && how !== "apply" && <LeftOut reviewed={reviewed} onCommit={onCommit} />}
+      {outcome === null && how === "push" && <AlsoPublished changes={branch} />}
       {outcome === null && replacement.isNeeded && <ReplaceWarning />}
       <Problem message={problem} />
       <div class="dialog-actions">
@@ -114,8 +118,9 @@ export function DeliveryOutcome({ session, how, branch = "" }: { session: Sessio
   );
 }
 
-/** Warns that only commits are delivered. */
-export function LeftOut({ onCommit }: { onCommit: () => void }): JSX.Element {
+/** Warns if some of the session's work is not committed, because only commits are delivered. */
+export function LeftOut({ reviewed, onCommit }: { reviewed: ChangedFilePage; onCommit: () => void }): JSX.Element | null {
+  if (!reviewed.hasUncommitted || reviewed.onlyPersonalUncommitted) return null;
   return (
     <p class="warning">
       {text.leftOut}{" "}

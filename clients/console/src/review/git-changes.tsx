@@ -13,12 +13,13 @@ import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { PAGE } from "../ui/use-lists.ts";
+import { AlsoPublished, CommitList } from "./also-published.tsx";
 import { ChangedFileCard } from "./changed-file.tsx";
 import { ChangesFrame } from "./changes-frame.tsx";
 import { OtherComments } from "./comment-card.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { PullRequestCard } from "./pull-request.tsx";
-import { originOf, shortHash } from "./session-origin.ts";
+import { originOf } from "./session-origin.ts";
 import { type Scope, useChanges } from "./use-changes.ts";
 import { WayBack } from "./way-back.tsx";
 
@@ -33,7 +34,7 @@ interface GitChangesProps extends TabProps {
 /** The changes of a session's repository, and their way back. */
 export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: GitChangesProps): JSX.Element {
   const { id: sessionId } = session;
-  const [wanted, setWanted] = useState<"branch" | "uncommitted">("branch");
+  const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted">("branch");
   const [count, setCount] = useState(PAGE);
   const turnId = "turnId" in route ? route.turnId : undefined;
   const turn = view.turns.find(({ id }) => id === turnId);
@@ -44,7 +45,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   if (scope === "branch" && problem instanceof GatewayError && problem.code === "INVALID_STATE") return withoutGit(failure);
   const shown = value?.scope === scope ? value.shown : null;
   const choose = (chosen: string) => {
-    const isTurn = chosen !== "branch" && chosen !== "uncommitted";
+    const isTurn = chosen !== "branch" && chosen !== "push" && chosen !== "uncommitted";
     if (!isTurn) setWanted(chosen);
     setCount(PAGE);
     open(isTurn ? { page: "changes", sessionId, turnId: chosen.slice("turn ".length) } : { page: "changes", sessionId }, true);
@@ -54,6 +55,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const choice = (
     <select class="agent-choice" aria-label={text.whichChanges} value={scope} onChange={({ currentTarget }) => choose(currentTarget.value)}>
       <option value="branch">{text.scopeBranch(base)}</option>
+      {(value?.branch.unpushed !== undefined || wanted === "push") && <option value="push">{text.scopePush}</option>}
       <option value="uncommitted">{text.scopeUncommitted}</option>
       <optgroup label={text.turns}>
         {view.turns.toReversed().map(({ id, start }) => (
@@ -90,7 +92,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
               session={session}
               view={view}
               shown={value.shown}
-              reviewed={value.scope === "uncommitted" ? value.shown : value.branch}
+              reviewed={value.scope.startsWith("turn ") ? value.branch : value.shown}
               branch={value.branch}
               isBehind={isBehind}
               isInHeader={isPaneOpen}
@@ -102,6 +104,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         {shown === null && problem === null && <Skeleton lines={6} />}
         {scope === wanted && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
         {session.inPlace && shown !== null && shown.totals.files > 0 && <p class="soft">{text.inPlaceChanges}</p>}
+        {shown !== null && <AlsoPublished changes={shown} onShow={scope === "branch" ? () => choose("push") : undefined} />}
         {shown !== null && <Remarks changes={shown} />}
         {shown?.totals.files === 0 && <p class="empty">{scope === "uncommitted" ? text.nothingUncommitted : text.noChanges}</p>}
       </div>
@@ -151,13 +154,7 @@ function Remarks({ changes: { commits, warning, skipped } }: { changes: ChangedF
             <h3>{text.commitCount(commits.length)}</h3>
             <Icon name="open" size={14} />
           </summary>
-          <ul class="looks">
-            {commits.map(({ commit, subject }) => (
-              <li key={commit}>
-                <code class="soft">{shortHash(commit)}</code> {visibleText(subject)}
-              </li>
-            ))}
-          </ul>
+          <CommitList commits={commits} class="looks" />
         </details>
       )}
     </>

@@ -11,6 +11,12 @@ const COMMITTED = { kind: "folder", mayChange: true, isDevMode: false, changes, 
 
 test.each([
   ["uncommitted work", { changes: { ...changes, hasUncommitted: true } }, "commit", ["branch", "merge", "apply", "patch"]],
+  [
+    "only personal files",
+    { kind: "git", changes: { ...changes, hasUncommitted: true, onlyPersonalUncommitted: true } },
+    "push",
+    ["commit", "patch"],
+  ],
   ["a commit for a folder", {}, "branch", ["merge", "apply", "patch"]],
   ["a delivered commit", { isDelivered: true }, undefined, ["branch", "merge", "apply", "patch"]],
   ["a folder in development mode", { isDevMode: true }, "branch", ["merge", "apply", "push", "pullRequest", "patch"]],

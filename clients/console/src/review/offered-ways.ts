@@ -10,7 +10,7 @@ interface Situation {
   /** Only in development mode does the gateway push to the remote of a folder. */
   readonly isDevMode: boolean;
   /** The changes of the whole branch. */
-  readonly changes: Pick<ChangedFilePage, "head" | "hasUncommitted" | "commits" | "totals">;
+  readonly changes: Pick<ChangedFilePage, "head" | "hasUncommitted" | "onlyPersonalUncommitted" | "commits" | "totals">;
   readonly pullRequest: Pick<SessionPullRequest, "state" | "commit"> | undefined;
   /** Whether HEAD was pushed, or brought to the folder. */
   readonly isDelivered: boolean;
@@ -29,16 +29,17 @@ export function offeredWays({ kind, mayChange, isDevMode, changes, pullRequest, 
   next: Way | undefined;
   others: Way[];
 } {
-  const { head, hasUncommitted, commits, totals } = changes;
+  const { head, hasUncommitted, onlyPersonalUncommitted, commits, totals } = changes;
   const patch: Way[] = totals.files > 0 || hasUncommitted ? ["patch"] : [];
   if (!mayChange) return { next: undefined, others: patch };
   const ofCommits = commits.length > 0 ? (WAYS_OF_COMMITS[kind ?? ""] ?? []) : [];
   const byRemote: Way[] = commits.length > 0 && kind === "folder" && isDevMode ? ["push", "pullRequest"] : [];
   const first = pullRequest?.state === "open" && byRemote.length > 0 ? "pullRequest" : ofCommits[0];
   const isDone = first === "pullRequest" ? pullRequest?.commit === head && pullRequest.state !== "closed" : isDelivered;
-  const next = hasUncommitted ? "commit" : isDone ? undefined : first;
+  const next = hasUncommitted && !onlyPersonalUncommitted ? "commit" : isDone ? undefined : first;
   const apply: Way[] = kind === "folder" && patch.length > 0 ? ["apply"] : [];
-  return { next, others: [...ofCommits, ...apply, ...byRemote, ...patch].filter((way) => way !== next) };
+  const commit: Way[] = hasUncommitted ? ["commit"] : [];
+  return { next, others: [...commit, ...ofCommits, ...apply, ...byRemote, ...patch].filter((way) => way !== next) };
 }
 
 /** Returns the command that checks out a branch, quoted for a POSIX shell. Pure. */

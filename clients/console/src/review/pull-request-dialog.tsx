@@ -6,6 +6,7 @@ import { addressOf } from "../page/router.ts";
 import { reviewText as text } from "../texts/review.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
+import { AlsoPublished } from "./also-published.tsx";
 import { LeftOut, ReplaceWarning } from "./delivery-dialog.tsx";
 import { HostLink } from "./pull-request.tsx";
 import { useReplacement } from "./replacement.ts";
@@ -15,13 +16,15 @@ import { withDetails } from "./with-details.ts";
 interface PullRequestDialogProps {
   readonly session: Session;
   readonly reviewed: ChangedFilePage;
+  /** The changes of the whole branch. */
+  readonly branch: ChangedFilePage;
   /** Opens the dialog for a commit. */
   readonly onCommit: () => void;
   readonly onClose: () => void;
 }
 
 /** Pushes the reviewed commit of a session, and creates or updates its pull request. */
-export function PullRequestDialog({ session, reviewed, onCommit, onClose }: PullRequestDialogProps): JSX.Element {
+export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose }: PullRequestDialogProps): JSX.Element {
   const { id: sessionId, pullRequest } = session;
   const [existing] = useState(pullRequest?.state === "open" ? pullRequest : undefined);
   const [result, setResult] = useState<SessionPullRequest | null>(null);
@@ -55,7 +58,8 @@ export function PullRequestDialog({ session, reviewed, onCommit, onClose }: Pull
   const action = existing === undefined ? text.ways.pullRequest : text.updatePullRequest;
   return (
     <Dialog title={action} class="large review-dialog" isForm onClose={onClose}>
-      {reviewed.hasUncommitted && <LeftOut onCommit={onCommit} />}
+      <LeftOut reviewed={reviewed} onCommit={onCommit} />
+      <AlsoPublished changes={branch} />
       <Form action={replacement.isNeeded ? text.replace : action} onSubmit={propose}>
         <Field
           label={text.title}

@@ -6,7 +6,7 @@ import { PAGE } from "../ui/use-lists.ts";
 import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
 
 /** The files that are compared. A turn is named by `turn` and its ID. */
-export type Scope = "branch" | "uncommitted" | `turn ${string}`;
+export type Scope = "branch" | "push" | "uncommitted" | `turn ${string}`;
 
 interface Review {
   readonly scope: Scope;
@@ -24,7 +24,9 @@ interface Changes extends Loaded<Review> {
 /** Reads the changes of a session with at least `count` files, if it has that many. @throws GatewayError */
 export async function readChanges(sessionId: string, scope: Scope, count: number): Promise<ChangedFilePage> {
   const compared =
-    scope === "branch" || scope === "uncommitted" ? { scope } : { scope: "turn" as const, turnId: scope.slice("turn ".length) };
+    scope === "branch" || scope === "push" || scope === "uncommitted"
+      ? { scope }
+      : { scope: "turn" as const, turnId: scope.slice("turn ".length) };
   const query = { sessionId, ...compared, limit: Math.min(count, PAGE) };
   let { body: changes } = await rest.sessionChanges.list(query);
   while (changes.nextCursor !== null && changes.items.length < count) {

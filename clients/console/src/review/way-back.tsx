@@ -76,7 +76,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
     onChange();
   };
   const mustWait = next === "commit" && view.activeTurn !== null;
-  const common = { session, onClose: close, onCommit: () => begin("commit") };
+  const common = { session, branch, onClose: close, onCommit: () => begin("commit") };
   const slot = isInHeader ? waysSlot.value : null;
   const actions = (
     <>

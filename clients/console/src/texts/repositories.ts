@@ -81,6 +81,8 @@ export const repositoriesText = {
   branch: "Branch",
   defaultBranch: "Default branch",
   includeUncommitted: (files: number) => `Include my ${count(files, "uncommitted file", "uncommitted files")}`,
+  someFiles: (paths: readonly string[], all: number) =>
+    `The agent gets ${paths.join(", ")}${all > paths.length ? ` and ${all - paths.length} more` : ""}. You choose later whether to commit them.`,
   startingTask: "Starting the task…",
   notRegistered: "This repository is not registered. Choose another one.",
 } as const;
