@@ -11,7 +11,7 @@ type Kind = NonNullable<ChangedFile["personal"]>;
 
 /** The files of a checkpoint that are not the work of its session. */
 export interface PersonalFiles {
-  /** Those with uncommitted changes, by path. */
+  /** Files with uncommitted changes, by path. */
   readonly uncommitted: ReadonlyMap<string, Kind>;
   /** Included files in commits that the agent has made, and that nobody has pushed yet. */
   readonly committed: ReadonlyMap<string, Kind>;
