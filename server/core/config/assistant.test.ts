@@ -58,7 +58,7 @@ test.each([
   [{ ANTHROPIC_API_KEY: "", OPENAI_API_KEY: "", OLLAMA_HOST: "[" }, "ollama", undefined],
 ])("beside a file, %j after the provider %s gives %s", (env, offered, provider) => {
   const result = read({ AGENTS_FILE: "agents.json", ANTHROPIC_API_KEY: "a", OPENAI_API_KEY: "o", ...env }, offered);
-  expect([result.provider, result.problems]).toEqual([provider, []]);
+  expect({ provider: undefined, ...result }).toMatchObject({ provider, problems: [] });
 });
 
 test.each([
