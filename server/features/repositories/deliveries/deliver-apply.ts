@@ -32,7 +32,7 @@ const TEMPORARY_INDEX = ["core.splitIndex", "core.sparseCheckout", "core.ignoreS
 export async function deliverApply(staging: Staging, states: States): Promise<boolean> {
   const { bare, scratch } = staging;
   const { bases, target } = await withSharedCommits(staging, states);
-  const candidates = await candidatesOf(bare, bases, target);
+  const candidates = await withoutIgnored(await candidatesOf(bare, bases, target), new FolderFiles(staging.workspace));
   const submodules = candidates.filter(({ after, versions }) => [after, ...versions].some((file) => file?.mode === SUBMODULE));
   if (submodules.length > 0) {
     const paths = submodules.map(({ path }) => path);
@@ -74,6 +74,12 @@ async function candidatesOf(git: Git, bases: readonly string[], target: string):
     const versions = differences.map((difference) => (difference.get(path) ?? { before: after }).before);
     return { path, bytes, after, versions };
   });
+}
+
+/** A checkpoint also lacks files that the session has begun to ignore, or that have grown too large. The folder keeps those. */
+async function withoutIgnored(candidates: readonly Candidate[], workspace: FolderFiles): Promise<Candidate[]> {
+  const isKept = await Promise.all(candidates.map(({ bytes, after }) => after === null && workspace.hasFile(bytes)));
+  return candidates.filter((_, index) => !isKept[index]);
 }
 
 /** Returns a tree with the folder's files at these paths, as the user's git would stage them. */

@@ -57,7 +57,7 @@ test("a branch changes nothing else in the folder, and replaces commits only if 
 
 test("apply adds to uncommitted files, can be repeated, and neither overwrites nor follows anything", async () => {
   const folder = await createRepository({ a: LINES, gone: "", "d/x": "", ".gitignore": "ignored\n" });
-  await sh(folder, "sed -i s/5/five/ a; git add a; mkdir ../outside");
+  await sh(folder, "sed -i s/5/five/ a; git add a; echo mine > secret; mkdir ../outside");
   const { deliver, rejected, reviewed } = await startDeliveries(folder, { includeUncommitted: true });
   const one = await reviewed("sed -i s/1/one/ a; rm -r gone d; echo file > d; mkdir out; echo x > out/x; echo new > new; chmod +x new");
   await sh(folder, "sed -i s/9/nine/ a; ln -s ../outside out; echo mine > new; touch d/ignored");
@@ -67,10 +67,10 @@ test("apply adds to uncommitted files, can be repeated, and neither overwrites n
   const before = await fingerprint(join(folder, ".git"));
   expect(await deliver("apply", one.checkpoint)).toEqual({ how: "apply" });
   expect(await deliver("apply", one.checkpoint)).toEqual({ how: "apply", unchanged: true });
-  expect(await sh(folder, "test -x new; ls; cat d; xargs < a")).toBe("a\nd\nnew\nout\nfile\none 2 3 4 five 6 7 8 nine");
-  const two = await reviewed("sed -i s/one/first/ a; rm -r out; echo newer > new");
+  expect(await sh(folder, "test -x new; ls; cat d; xargs < a")).toBe("a\nd\nnew\nout\nsecret\nfile\none 2 3 4 five 6 7 8 nine");
+  const two = await reviewed("sed -i s/one/first/ a; rm -r out; echo newer > new; echo secret >> .gitignore");
   expect(await deliver("apply", two.checkpoint)).toEqual({ how: "apply" });
-  expect(await sh(folder, "ls; cat new; xargs < a")).toBe("a\nd\nnew\nnewer\nfirst 2 3 4 five 6 7 8 nine");
+  expect(await sh(folder, "ls; cat new; xargs < a")).toBe("a\nd\nnew\nsecret\nnewer\nfirst 2 3 4 five 6 7 8 nine");
   expect(await fingerprint(join(folder, ".git"))).toEqual(before);
 });
 

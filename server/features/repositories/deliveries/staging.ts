@@ -13,7 +13,7 @@ export interface Staging {
   /** The folder's `.git`, and that of its main worktree. */
   readonly gitDir: string;
   readonly commonDir: string;
-  /** The session's workspace. Only the content of LFS files is read from it. */
+  /** The session's workspace. Only the content of LFS files, and whether files exist, are read from it. */
   readonly workspace: string;
   /** The temporary repository, which also takes temporary files. */
   readonly scratch: string;
