@@ -1,5 +1,5 @@
 import type { Mutant } from "./mutant.ts";
-import { onHttp, onServerFrame } from "./tamper.ts";
+import { onHttp, onServerFrame, replacedInBody, withoutField } from "./tamper.ts";
 
 const JSON_TYPE = { "content-type": "application/json" };
 const ACCEPTED = { status: 202, headers: JSON_TYPE, body: { turnId: "e4a1f6b2-8c3d-4e5f-9a0b-1c2d3e4f5a6b" } };
@@ -21,6 +21,18 @@ export const BILLING_MUTANTS: readonly Mutant[] = [
         method === "POST" && answer.status === 402 && codeOf(answer.body) === "BUDGET_EXCEEDED" ? ACCEPTED : answer,
     }),
   ),
+  onHttp({ name: "budget-seems-complete", rule: "REST-BILLING-3", about: "Names no uncovered agents." }, () => ({
+    answer: (_request, answer) => withoutField(answer, "uncoveredAgents"),
+  })),
+  onHttp({ name: "prices-erased", rule: "REST-BILLING-4", about: "Removes the prices if a request omits them." }, () => ({
+    request: (request) =>
+      request.path.endsWith("/budget") && !request.body.includes('"prices"')
+        ? replacedInBody(request, /^\{(?=")/, '{"prices":{},')
+        : request,
+  })),
+  onHttp({ name: "uncovered-agent-runs", rule: "REST-BILLING-5", about: "Ignores `rejectUncovered`." }, () => ({
+    request: (request) => replacedInBody(request, '"rejectUncovered":true', '"rejectUncovered":false'),
+  })),
 ];
 
 function codeOf(body: unknown): unknown {

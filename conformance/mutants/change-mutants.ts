@@ -1,5 +1,5 @@
 import type { Mutant } from "./mutant.ts";
-import { onHttp } from "./tamper.ts";
+import { onHttp, replacedInBody, withoutField } from "./tamper.ts";
 
 const JSON_TYPE = { "content-type": "application/json" };
 
@@ -16,5 +16,12 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
       method === "POST" && /\/sessions\/[^/]+\/commits$/.test(path) && JSON.stringify(answer.body).includes('"CONFLICT"')
         ? { status: 200, headers: JSON_TYPE, body: { commit: "0".repeat(40), tree: "0".repeat(40) } }
         : answer,
+  })),
+  onHttp({ name: "settings-unmarked", rule: "REST-CHANGES-3", about: "Shows local settings as the work of the session." }, () => ({
+    answer: (_request, answer) => withoutField(answer, "personal"),
+  })),
+  onHttp({ name: "settings-committed", rule: "REST-CHANGES-4", about: "Commits local settings that nobody has named." }, () => ({
+    request: (request) =>
+      request.path.endsWith("/commits") ? replacedInBody(request, "{", '{"paths":["CLAUDE.local.md","notes"],') : request,
   })),
 ];

@@ -1,4 +1,5 @@
-import type { Mutant } from "./mutant.ts";
+import { isObject } from "../trace/match.ts";
+import type { Mutant, PassedAnswer } from "./mutant.ts";
 import { onHttp, replacedInBody } from "./tamper.ts";
 
 /** Servers that violate the requirements for comparisons. */
@@ -22,4 +23,23 @@ export const COMPARISON_MUTANTS: readonly Mutant[] = [
       body: JSON.parse(JSON.stringify(answer.body).replaceAll('"provenFailures":[]', '"provenFailures":["base"]')),
     }),
   })),
+  onHttp({ name: "attempts-stay-readable", rule: "REST-PRIVATE-2", about: "Lets those who have read an attempt continue to." }, () => {
+    const read = new Map<string, PassedAnswer>();
+    return {
+      answer({ method, path }, answer) {
+        if (method !== "GET") return answer;
+        if (isObject(answer.body) && "attemptOf" in answer.body) read.set(path, answer);
+        return read.get(path) ?? answer;
+      },
+    };
+  }),
+  onHttp(
+    { name: "attempt-shared-alone", rule: "REST-PRIVATE-3", about: "Reports an invitation to an attempt of a hidden session." },
+    () => ({
+      request: (request) =>
+        request.method === "PUT" && /\/sessions\/[^/]+\/members\//.test(request.path)
+          ? { ...request, method: "GET", path: request.path.replace(/\/members\/.*/, "") }
+          : request,
+    }),
+  ),
 ];

@@ -269,4 +269,14 @@ export const CONCORDANCE_MUTANTS: readonly Mutant[] = [
     () => ({ answer: (request, answer) => (request.path === "/api/v1/ready" ? { ...answer, status: 200, body: { ok: true } } : answer) }),
     "concordance",
   ),
+  onHttp(
+    { name: "backup-without-leader", rule: "CC-SNAPSHOT-2", about: "A node without a leader serves a backup." },
+    () => ({
+      answer: ({ path }, answer) =>
+        path === "/api/v1/snapshot" && answer.status === 503
+          ? { status: 200, headers: { "content-type": "application/vnd.sqlite3" }, body: "SQLite format 3\0" }
+          : answer,
+    }),
+    "concordance",
+  ),
 ];

@@ -17,4 +17,8 @@ export const IDENTITY_MUTANTS: readonly Mutant[] = [
         ? { status: 200, headers: { "content-type": "application/json" }, body: { scimUrl: "/scim/v2/main.acme", token: "scim_1" } }
         : answer,
   })),
+  confusingIdentities(
+    { name: "any-address-confirmed", rule: "REST-MEMBER-3", about: "Ignores `email_verified`." },
+    { unconfirmed: "newcomer" },
+  ),
 ];

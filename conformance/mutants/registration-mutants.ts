@@ -6,4 +6,7 @@ export const REGISTRATION_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "repository-with-password", rule: "REST-REPOSITORY-1", about: "Accepts a URL with a password." }, () => ({
     request: (request) => replacedInBody(request, /(?<=https:\/\/)[^/"@]+@/, ""),
   })),
+  onHttp({ name: "repository-stays", rule: "REST-REPOSITORY-3", about: "Ignores a new location." }, () => ({
+    request: (request) => (request.method === "PATCH" ? replacedInBody(request, /"location":"[^"]*"/, "") : request),
+  })),
 ];

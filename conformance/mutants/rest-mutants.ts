@@ -1,6 +1,6 @@
 import { isObject } from "../trace/match.ts";
 import type { Mutant } from "./mutant.ts";
-import { confusingIdentities, onHttp, withoutHeader, withoutParameter } from "./tamper.ts";
+import { confusingIdentities, onHttp, replacedInBody, withoutHeader, withoutParameter } from "./tamper.ts";
 
 /** Servers that violate the requirements of the REST API. */
 export const REST_MUTANTS: readonly Mutant[] = [
@@ -94,5 +94,8 @@ export const REST_MUTANTS: readonly Mutant[] = [
       const kept = Object.fromEntries(Object.entries(preferences ?? {}).filter(([, value]) => value !== null));
       return { ...request, body: Buffer.from(JSON.stringify({ ...rest, preferences: kept })) };
     },
+  })),
+  onHttp({ name: "fixed-field-ignored", rule: "REST-PATCH-1", about: "Ignores `archived` in a patch." }, () => ({
+    request: (request) => (request.method === "PATCH" ? replacedInBody(request, ',"archived":true', "") : request),
   })),
 ];

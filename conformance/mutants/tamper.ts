@@ -1,5 +1,5 @@
 import type { JsonObject } from "../trace/format.ts";
-import type { FrameHandlers, Frames, Mutant, MutantRun, PassedRequest, TamperedWire } from "./mutant.ts";
+import type { FrameHandlers, Frames, Mutant, MutantRun, PassedAnswer, PassedRequest, TamperedWire } from "./mutant.ts";
 
 /** Description of a mutant. */
 type MutantDescription = Pick<Mutant, "name" | "rule" | "about">;
@@ -60,4 +60,9 @@ export function withoutParameter(request: PassedRequest, name: string): PassedRe
 /** Replaces a part of the body of a request. */
 export function replacedInBody(request: PassedRequest, part: RegExp | string, replacement: string): PassedRequest {
   return { ...request, body: Buffer.from(request.body.toString().replace(part, replacement)) };
+}
+
+/** Removes a field from the JSON body of a response, at any depth. */
+export function withoutField(answer: PassedAnswer, name: string): PassedAnswer {
+  return { ...answer, body: JSON.parse(JSON.stringify(answer.body, (key, value) => (key === name ? undefined : value))) };
 }

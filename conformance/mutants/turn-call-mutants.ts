@@ -1,7 +1,7 @@
 import type { JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import type { Mutant } from "./mutant.ts";
-import { onHttp } from "./tamper.ts";
+import { onHttp, replacedInBody } from "./tamper.ts";
 
 /** Creates a mutant that changes the responses of `POST /api/v1/turns` that have a status. */
 function onResult(about: Pick<Mutant, "name" | "rule" | "about">, status: number, change: (body: JsonObject) => JsonObject): Mutant {
@@ -24,5 +24,11 @@ export const TURN_CALL_MUTANTS: readonly Mutant[] = [
   onResult({ name: "call-starts-again", rule: "REST-TURN-CALL-3", about: "Names a new turn for each repeated request." }, 202, (body) => ({
     ...body,
     turnId: crypto.randomUUID(),
+  })),
+  onHttp({ name: "misspelt-constraint-ignored", rule: "REST-TURN-CALL-4", about: "Ignores a misspelt constraint of a schema." }, () => ({
+    request: (request) => replacedInBody(request, '"requierd"', '"x-requierd"'),
+  })),
+  onHttp({ name: "empty-schema-ignored", rule: "REST-TURN-CALL-5", about: "Takes the schema `{}` for none." }, () => ({
+    request: (request) => replacedInBody(request, ',"outputSchema":{}', ""),
   })),
 ];

@@ -12,6 +12,8 @@ export interface TokenOf {
   issuer?: string;
   /** Signed with a key that is not published. */
   isForged?: boolean;
+  /** Reports the user's address as unverified. */
+  isUnverified?: boolean;
 }
 
 const ALGORITHM = "ES256";
@@ -44,9 +46,9 @@ export class Issuer {
     return new Issuer(server, own.privateKey, forged.privateKey);
   }
 
-  token({ user, tenant, expiresIn = HOUR_S, issuer = this.url, isForged = false }: TokenOf): Promise<string> {
+  token({ user, tenant, expiresIn = HOUR_S, issuer = this.url, isForged = false, isUnverified = false }: TokenOf): Promise<string> {
     const now = Math.floor(Date.now() / 1000);
-    const token = new SignJWT({ tenant_id: tenant, email: `${user}@example.com` })
+    const token = new SignJWT({ tenant_id: tenant, email: `${user}@example.com`, ...(isUnverified && { email_verified: false }) })
       .setProtectedHeader({ alg: ALGORITHM, kid: KEY_ID })
       .setSubject(user)
       .setIssuer(issuer)

@@ -11,6 +11,8 @@ export interface StartedServersOptions {
   cluster: Lazy<ConcordanceCluster>;
   issuer: Issuer;
   tenant: string;
+  /** Folder below which the shared gateway permits repositories. */
+  repositoryRoot: string;
   localAddress: string | undefined;
   /** @param isRestarted whether the check has left the gateway newly started, and has not handled its process itself */
   end(isRestarted: boolean): Promise<void>;
@@ -33,7 +35,7 @@ export class StartedServers implements TargetServers {
   constructor(options: StartedServersOptions) {
     this.#options = options;
     this.localAddress = options.localAddress;
-    this.names = { tenant: options.tenant };
+    this.names = { tenant: options.tenant, repositoryRoot: options.repositoryRoot };
   }
 
   async url(service: ServiceName, node: NodeChoice = 1): Promise<string> {
@@ -77,6 +79,8 @@ export class StartedServers implements TargetServers {
       ...Object.fromEntries(ROLES.map((role) => [role, { user: role, tenant }])),
       /** A user who is not a member. */
       newcomer: { user: "newcomer", tenant },
+      /** The same user, with an address that the issuer has not verified. */
+      unconfirmed: { user: "newcomer", tenant, isUnverified: true },
       /** Owner of another tenant, with the same user id. */
       stranger: { user: "owner", tenant: `${tenant}-2` },
       /** Operator of a gateway whose `OPERATORS` is `operator`, from a tenant that nobody else uses. */

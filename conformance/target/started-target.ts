@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { agentsFile } from "./agents-file.ts";
 import { ConcordanceCluster, KEYS } from "./concordance-cluster.ts";
@@ -54,11 +54,12 @@ export class StartedTarget implements Target {
     this.#model = model;
     this.#folder = folder;
     this.#cluster = new Lazy(() => this.#startCluster(1));
-    this.#gateway = new Lazy(() => this.#startGateway({}, this.#cluster));
+    this.#gateway = new Lazy(() => this.#startGateway({ REPOSITORY_ROOTS: `*=${repositoriesIn(folder)}` }, this.#cluster));
   }
 
   static async start(options: StartedOptions): Promise<StartedTarget> {
     const folder = await TemporaryFolder.make("agents");
+    await mkdir(repositoriesIn(folder));
     const model = await startLimitedModel();
     await writeFile(agentsIn(folder), JSON.stringify(agentsFile(model.url, options.agent)));
     return new StartedTarget(options, await Issuer.start(), model, folder);
@@ -75,6 +76,7 @@ export class StartedTarget implements Target {
       cluster,
       issuer: this.#issuer,
       tenant: `t${number}-${randomBytes(4).toString("hex")}`,
+      repositoryRoot: repositoriesIn(this.#folder),
       // Only Linux accepts connections on the whole loopback network without configuration.
       localAddress: process.platform === "linux" ? addressOf(number) : undefined,
       end: async (isRestarted) => {
@@ -110,4 +112,9 @@ export class StartedTarget implements Target {
 /** Path of the agent catalogue. */
 function agentsIn(folder: TemporaryFolder): string {
   return join(folder.path, "agents.json");
+}
+
+/** Path of the folder below which the tenants of the shared gateway may register repositories. */
+function repositoriesIn(folder: TemporaryFolder): string {
+  return join(folder.path, "repositories");
 }

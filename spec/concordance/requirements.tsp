@@ -184,3 +184,10 @@ enum HttpRules {
   /** A request that offers an upgrade to another protocol than WebSocket, such as `h2c`, is answered as if it did not. */
   `CC-HTTP-2`,
 }
+
+/** Backups. */
+@requirements("concordance-v3")
+enum BackupRules {
+  /** GET `/snapshot` fails with 503 `NO_LEADER` unless a leader confirms the state of the node. */
+  `CC-SNAPSHOT-2`,
+}

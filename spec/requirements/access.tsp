@@ -65,3 +65,16 @@ enum AccessRules {
    */
   `REST-LIMIT-1`,
 }
+
+/** Agents to which the operator has given no price. */
+@requirements("rest-v3")
+enum UncoveredAgentRules {
+  /** `uncoveredAgents` of a budget lists the agents that have no price, except for demonstrations. */
+  `REST-BILLING-3`,
+
+  /** A price in `prices` of a budget makes the agent's turns count against its limits. A request without `prices` keeps the stored ones. */
+  `REST-BILLING-4`,
+
+  /** With `rejectUncovered`, a turn of an uncovered agent fails with `BUDGET_EXCEEDED` if a limit applies to the member. */
+  `REST-BILLING-5`,
+}

@@ -126,3 +126,13 @@ enum RestResourceRules {
   /** GET `/api/v1/openapi.json` is the OpenAPI document of this very interface. */
   `REST-OPENAPI-1`,
 }
+
+/** Fields that a `PATCH` cannot change. */
+@requirements("rest-v3")
+enum FixedFieldRules {
+  /**
+   * A `PATCH` with a new value for a field that is chosen at creation or by another endpoint, such as `agentType` or `archived` of a session,
+   * fails with `INVALID_MESSAGE` and changes nothing. The current value is accepted.
+   */
+  `REST-PATCH-1`,
+}

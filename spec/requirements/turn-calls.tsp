@@ -20,3 +20,16 @@ enum TurnCallRules {
    */
   `REST-TURN-CALL-3`,
 }
+
+/** Schemas that would not check an answer. */
+@requirements("rest-v3")
+enum OutputSchemaRules {
+  /**
+   * An `outputSchema` with a misspelt constraint, or with unknown keywords and no constraint but `type`, fails with `INVALID_MESSAGE`.
+   * Keywords that begin with `x-` are annotations.
+   */
+  `REST-TURN-CALL-4`,
+
+  /** The `outputSchema` `{}` accepts every answer that is JSON, and returns it as `output`. */
+  `REST-TURN-CALL-5`,
+}

@@ -185,3 +185,13 @@ enum MemberResourceRules {
   /** `GET /api/v1/me` answers a member whose role has no permissions. */
   `REST-MEMBER-2`,
 }
+
+/** Addresses that nobody has confirmed. */
+@requirements("rest-v3")
+enum UnconfirmedAddressRules {
+  /**
+   * A member whose token reports their address as unverified has `emailUnverified`. Until the address is confirmed, a request that names
+   * them by it fails with `CONFLICT`.
+   */
+  `REST-MEMBER-3`,
+}

@@ -298,3 +298,10 @@ enum RepositoryRules {
   /** Creating a session fails with `NOT_FOUND` if its `source` is not registered, and with `INVALID_MESSAGE` if it also has a `repository`. */
   `REST-SOURCE-1`,
 }
+
+/** Repositories that move. */
+@requirements("rest-v3")
+enum RepositoryLocationRules {
+  /** A `PATCH` of `location` moves a repository. It fails with `CONFLICT` if another repository has that location. */
+  `REST-REPOSITORY-3`,
+}

@@ -323,3 +323,13 @@ enum SessionChangeRules {
   /** A commit that names another tree than that of the working files fails with `CONFLICT`. */
   `REST-CHANGES-2`,
 }
+
+/** Files that are not the work of a session. */
+@requirements("rest-v3")
+enum PersonalFileRules {
+  /** In the changes of a session, an uncommitted file with an agent's local settings has `personal` set to `settings`. */
+  `REST-CHANGES-3`,
+
+  /** An agent's local settings are committed only if `paths` names them. A commit without `paths` lists them in `omitted`. */
+  `REST-CHANGES-4`,
+}

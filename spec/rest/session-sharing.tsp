@@ -86,3 +86,13 @@ enum PrivateSessionRules {
    */
   `REST-PRIVATE-1`,
 }
+
+/** Readers of the attempts of comparisons. */
+@requirements("rest-v3")
+enum AttemptAccessRules {
+  /** An attempt names its session in `attemptOf`. It gains and loses readers with that session, unless it was restricted separately. */
+  `REST-PRIVATE-2`,
+
+  /** Sharing an attempt with somebody who cannot see its `attemptOf` fails with `INVALID_STATE`. */
+  `REST-PRIVATE-3`,
+}

@@ -1,10 +1,11 @@
 import { execFile } from "node:child_process";
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, realpath, writeFile } from "node:fs/promises";
 import { devNull, tmpdir } from "node:os";
 import { promisify } from "node:util";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verifyMatch } from "../../runner/connection.ts";
+import { LACKS } from "../../target/running/lacks.ts";
 import { MissingPrerequisite } from "../../target/target.ts";
 import { TemporaryFolder } from "../../target/temporary-folder.ts";
 import type { JsonObject } from "../../trace/format.ts";
@@ -12,6 +13,7 @@ import { createSession, endOf, join, runTurn, TURN_MS } from "../gateway/session
 
 const FORK = "REST-FORK-4";
 const FAILURES = "REST-COMPARISON-5";
+const MOVE = "REST-REPOSITORY-3";
 
 /** Checks that need a git repository on the gateway's machine. */
 export const REPOSITORY_CHECKS: readonly Check[] = [
@@ -32,7 +34,32 @@ export const REPOSITORY_CHECKS: readonly Check[] = [
       }
     },
   },
+  {
+    id: "rest-v3/repositories/move",
+    covers: [MOVE],
+    about: "A repository moves to another folder, but not to that of another repository.",
+    needs: {},
+    async run(context) {
+      const [first, second] = [await createFolder(context), await createFolder(context)];
+      const moveTo = (id: string, location: string) =>
+        context.request({ method: "PATCH", path: `/api/v1/repositories/${id}`, body: { location } });
+      const id = await create(context, "repositories", { kind: "folder", location: first }, MOVE);
+      verifyMatch({ id, location: second }, (await moveTo(id, second)).body, MOVE);
+      await create(context, "repositories", { kind: "folder", location: first }, MOVE);
+      verifyMatch({ code: "CONFLICT" }, (await moveTo(id, first)).body, MOVE);
+      verifyMatch({ location: second }, (await context.request({ method: "GET", path: `/api/v1/repositories/${id}` })).body, MOVE);
+    },
+  },
 ];
+
+/** Creates a repository that the shared gateway permits, and returns its path. It is removed with the target. @throws MissingPrerequisite */
+async function createFolder({ servers }: CheckContext): Promise<string> {
+  const root = servers.names["repositoryRoot"];
+  if (root === undefined) throw new MissingPrerequisite(LACKS.ownServer);
+  const path = await realpath(await mkdtemp(`${root}/`));
+  await createRepository(path);
+  return path;
+}
 
 /** Returns the ID of the fork. */
 async function forkWithSource(context: CheckContext, repositoryId: string): Promise<string> {
