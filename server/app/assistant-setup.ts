@@ -14,8 +14,10 @@ export async function offerAssistant(core: Core, closing: AbortSignal): Promise<
   const record = async (offered: OfferedAssistant): Promise<void> => {
     if (isDeepStrictEqual(offered, recorded)) return;
     recorded = offered;
-    // A gateway also starts on a full disk.
-    await recordOfferedAssistant(storage.layout, offered).catch((error: unknown) => log.warn({ error }, "recording the assistant failed"));
+    // A gateway also starts on a full disk. In a cluster, another one may write the same record at the same time.
+    await recordOfferedAssistant(storage.layout, offered).catch(async (error: unknown) => {
+      if (!isDeepStrictEqual(offered, await readOfferedAssistant(storage.layout))) log.warn({ error }, "recording the assistant failed");
+    });
   };
   if (catalogue.entries.has(ASSISTANT)) return record(recorded ?? { provider: null });
   const earlier = recorded ?? { provider: await unrecordedProvider(core) };
