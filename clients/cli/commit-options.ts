@@ -43,11 +43,12 @@ export function committedWork(
   { head, commits, hasUncommitted, onlyPersonalUncommitted, committedPersonal, unpushed }: ChangedFilePage,
   action: "delivered" | "pushed",
 ): { commit: string; warning?: string } {
-  const advice = `Commit them with: diminuendo sessions commit ${sessionId} --message TEXT`;
+  const advice = `Commit them with: diminuendo sessions commit ${sessionId} --message TEXT, with --path for a file that you had changed too`;
   const hasWork = hasUncommitted && !onlyPersonalUncommitted;
   if (head === null || (commits.length === 0 && hasWork)) throw new CommandError(`The changes are not committed. ${advice}`);
   const personal = committedPersonal && `The agent has committed your own uncommitted files: ${formatPaths(committedPersonal)}.`;
-  if (personal && action === "pushed") throw new CommandError(`${personal} Ask it to remove them, or publish them with --commit HEAD.`);
+  if (personal && action === "pushed")
+    throw new CommandError(`${personal} Ask it to rewrite those commits without them, or publish them with --commit HEAD.`);
   const published = action === "pushed" && unpushed && `The push includes unpushed commits of your folder: ${unpushed.count}.`;
   const warning = [hasWork && `Uncommitted changes were not ${action}. ${advice}`, personal, published].filter(Boolean).join("\n");
   return { commit: head, ...(warning === "" ? {} : { warning }) };

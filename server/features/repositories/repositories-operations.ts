@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { lstat } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Repository, RepositoryPatch } from "../../../generated/gateway/types.ts";
@@ -195,7 +196,8 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   async #statusOf(origin: Origin): Promise<MirrorStatus> {
     const { origins, mirrors } = this.#options;
     const status = await mirrors.status(origin);
-    if (status.state !== "mirroring") return status;
+    const isGone = origin.kind === "folder" && (await lstat(origin.location).catch(() => null)) === null;
+    if (status.state !== "mirroring" && !isGone) return status;
     try {
       mirrors.ready(await origins.checked(origin)).catch(ignore);
       return status;

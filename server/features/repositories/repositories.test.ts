@@ -42,6 +42,7 @@ test("a folder is mirrored and read without a change to it, and none of its prog
 
   await rename(folder, `${folder}-moved`);
   expect(await call("GET", `repositories/${id}`)).toMatchObject({ state: "failed", message: expect.stringContaining("does not exist") });
+  expect(await call("GET", "repositories")).toMatchObject({ items: [{ state: "failed" }] });
   expect(await call("PATCH", `repositories/${id}`, { kind: "folder", location: folder, name: "Shop" })).toMatchObject({ name: "Shop" });
   await rename(`${folder}-moved`, folder);
   await git(folder, "branch", "-m", "größe");

@@ -97,7 +97,7 @@ async function planTrees(
   for (const { path } of chosen) changes.delete(path);
   if (changes.size === 0) return all;
   if (chosen.length === 0 && checkpoint.merging === undefined) {
-    const summary = `There is nothing to commit but personal files: ${someOf([...omitted])}. Choose those that you want to commit.`;
+    const summary = `There is nothing to commit but personal files: ${someOf([...omitted])}. To commit one, name its path.`;
     throw new GatewayError("INVALID_STATE", safeMessage(summary));
   }
   const omitsWork = [...changes.keys()].some((path) => !personal.has(path));
