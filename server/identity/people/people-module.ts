@@ -171,6 +171,7 @@ export function peopleModule(
     directoryAnswers: directory.answers,
     claimAnswers: claimAnswers({
       ...{ storage, platform, modules, log, now, members, sessions, tenantsOf },
+      invitedAddress: (token) => invitations.addressOf(token),
       invitingTenant: (email, grounds, held) => invitations.invitingTenant(email, grounds, held),
       async deleteKeysOf(tenantId, userId) {
         const ids = (await keys.store.ofUser(tenantId, userId)).map(({ id }) => id);

@@ -5,18 +5,23 @@ import type { Accounts } from "./store/account-store.ts";
 
 /* Accounts whose address is only claimed. Anybody can type an address at sign-up, and only the gateway knows who was invited by it. */
 
-/**
- * Takes an address from the account that only claims it, if the gateway permits that to a newcomer. The account keeps its memberships.
- *
- * @param signedInAs ID of the account to which the newcomer's browser is signed in
- */
+/** A person who wants a new account, with the IDs of the accounts that their browser names. */
+interface Newcomer {
+  readonly email: string;
+  /** Account to which they are signed in. */
+  readonly signedInAs: unknown;
+  /** Account of which they have said that it is not theirs. */
+  readonly disclaimed: unknown;
+}
+
+/** Takes an address from a disclaimed account that has not confirmed it, if the gateway permits that. Its memberships stay. */
 export async function freeAddress(
   accounts: Accounts,
   gateway: Pick<GatewayLink, "ask">,
-  { email, signedInAs, ...grounds }: Grounds & { readonly email: string; readonly signedInAs?: unknown },
+  { email, signedInAs, disclaimed, ...grounds }: Grounds & Newcomer,
 ): Promise<void> {
   const [holder] = await accounts.query<{ id: string }>('SELECT id FROM "user" WHERE email = ? AND NOT "emailVerified"', email);
-  if (holder === undefined || holder.id === signedInAs) return;
+  if (holder === undefined || holder.id === signedInAs || holder.id !== disclaimed) return;
   if (await gateway.ask("take-address", { ...grounds, email, userId: holder.id })) await releaseAddress(accounts, email, holder.id);
 }
 

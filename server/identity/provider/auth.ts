@@ -18,7 +18,7 @@ import type { SignInEvents } from "./sign-in-events.ts";
 import { signInRecorder } from "./sign-in-recorder.ts";
 import { SocialAccounts } from "./social/social-accounts.ts";
 import { socialSignIn } from "./social/social-sign-in.ts";
-import { allowUserResolution, noteSignedInAccount, SsoAccounts } from "./sso-accounts.ts";
+import { allowUserResolution, noteAccounts, SsoAccounts } from "./sso-accounts.ts";
 import { ssoFailureLog } from "./sso-failure-log.ts";
 import { isSsoSignIn, type SsoRegistry } from "./sso-registry.ts";
 import { WrongPasswords } from "./wrong-passwords.ts";
@@ -206,7 +206,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
         if (weakness !== null) throw new APIError("BAD_REQUEST", { code: "PASSWORD_WEAK", message: weakness });
         if (field !== undefined && hasAllowedLength(String(body?.[field] ?? ""))) await prepareAccount(context, email);
         if (path === "/sign-in/sso") {
-          await noteSignedInAccount(context);
+          await noteAccounts(context);
           return { context: { body: await origins.askProvider(context) } };
         }
         // Somebody else may know the old password.

@@ -3,13 +3,20 @@
 /** Grounds for a new account: the token of an invitation, or the single sign-on provider that has verified the address. */
 export type Grounds = { readonly invitation: string } | { readonly provider: string };
 
+/** Returns the address that an account gets when it loses its own. */
+export function placeholderOf(userId: string): string {
+  return `${userId.toLowerCase()}@released.invalid`;
+}
+
 /** Questions of the process; see `IdentityQuestions`. */
 export interface ClaimQuestions {
   /** Reports that a person has confirmed their address by email. */
   readonly confirmed: { readonly question: { readonly userId: string; readonly email: string }; readonly answer: true };
   /** Reports all accounts that have not confirmed their address. */
   readonly unconfirmed: { readonly question: { readonly userIds: readonly string[] }; readonly answer: true };
-  /** Whether a newcomer gets the address of the account `userId`, which has not confirmed it. */
+  /** Address that an open invitation is for; null if it is for anybody. */
+  readonly "invited-address": { readonly question: { readonly invitation: string }; readonly answer: string | null };
+  /** Whether a newcomer gets the address of the account `userId`, which has not confirmed it. If so, its member gets the placeholder. */
   readonly "take-address": { readonly question: Grounds & { readonly userId: string; readonly email: string }; readonly answer: boolean };
   /**
    * Deletes the API keys and personal data of a person in the tenants in which their address is unconfirmed. The answer is false if there is
@@ -26,6 +33,7 @@ export type ClaimAnswers = {
 export const WITHOUT_CLAIMS: ClaimAnswers = {
   confirmed: async () => true,
   unconfirmed: async () => true,
+  "invited-address": async () => null,
   "take-address": async () => false,
   disown: async () => false,
 };

@@ -50,6 +50,7 @@ const ADDS_FACTOR = new Set(["/two-factor/enable", "/passkey/generate-register-o
 
 const TOO_OLD = { code: "SIGN_IN_TOO_OLD", message: "Your sign-in is older than this tenant allows. Sign in again." };
 const INVITATION_COOKIE = "invitation";
+const DISCLAIMED_COOKIE = "disclaimed";
 const INVITATION_S = 3600;
 const tokenRequest = z.object({ tenantId: z.string().max(64), refreshToken: z.string().max(200).optional() });
 const tenantsRequest = z.object({ refreshToken: z.string().max(200).optional() });
@@ -59,7 +60,8 @@ const endRequest = z.object({
   others: z.literal(true).optional(),
   refreshToken: z.string().max(200).optional(),
 });
-const invitationRequest = z.object({ token: z.string().min(1).max(500) });
+/** With `isNotMine`, a new account may take the invited address from its present one. */
+const invitationRequest = z.object({ token: z.string().min(1).max(500), isNotMine: z.boolean().optional() });
 
 /** The gateway's own endpoints: access tokens, sessions, and joining a tenant by invitation. */
 export function endpoints({ gateway, services, socialAccounts, database, refreshTokens, companies, signing }: EndpointsOptions) {
@@ -147,7 +149,10 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         const { name, attributes } = context.context.createAuthCookie(INVITATION_COOKIE, { maxAge: INVITATION_S });
         if (!(await asked(() => gateway.ask("may-join", { email: null, invitation: context.body.token })))) throw invalidInvitation();
         await context.setSignedCookie(name, context.body.token, context.context.secret, attributes);
-        return context.json({ success: true });
+        const email = await asked(() => gateway.ask("invited-address", { invitation: context.body.token }));
+        const holder = email === null ? undefined : (await context.context.internalAdapter.findUserByEmail(email))?.user;
+        await noteDisclaimed(context, context.body.isNotMine ? holder?.id : undefined);
+        return context.json({ success: true, ...(holder === undefined ? {} : { account: holder.email }) });
       }),
       accept: createAuthEndpoint("/accept", { method: "POST", body: z.object({}) }, async (context) => {
         const { user, session } = await signedIn(context);
@@ -189,7 +194,7 @@ export async function mayJoin(gateway: GatewayLink, context: GenericEndpointCont
   return invitation !== null && (await asked(() => gateway.ask("may-join", { email, invitation })));
 }
 
-/** Frees an address for a new account, if the person has opened an invitation for it and its present account only claims it. */
+/** Frees an address for a new account, if the person has opened an invitation for it and disclaimed its present account. */
 export async function freeInvitedAddress(
   accounts: Accounts,
   gateway: GatewayLink,
@@ -199,7 +204,21 @@ export async function freeInvitedAddress(
   const invitation = await invitationOf(context);
   if (invitation === null) return;
   const signedInAs = (await getSessionFromCtx(context))?.user.id;
-  await asked(() => freeAddress(accounts, gateway, { email, invitation, signedInAs }));
+  const disclaimed = await disclaimedAccount(context);
+  await asked(() => freeAddress(accounts, gateway, { email, invitation, signedInAs, disclaimed }));
+}
+
+/** Returns the ID of the account of which the person has said that it is not theirs; null if there is none. */
+export async function disclaimedAccount(context: GenericEndpointContext): Promise<string | null> {
+  const { name } = context.context.createAuthCookie(DISCLAIMED_COOKIE);
+  return (await context.getSignedCookie(name, context.context.secret)) || null;
+}
+
+/** Notes in the browser that an account is not the person's. Without an ID, withdraws that. */
+async function noteDisclaimed(context: GenericEndpointContext, userId: string | undefined): Promise<void> {
+  const { name, attributes } = context.context.createAuthCookie(DISCLAIMED_COOKIE, { maxAge: INVITATION_S });
+  if (userId !== undefined) await context.setSignedCookie(name, userId, context.context.secret, attributes);
+  else if (context.getCookie(name)) context.setCookie(name, "", { ...attributes, maxAge: 0 });
 }
 
 /**

@@ -5,6 +5,7 @@ import { creating, linking, SOCIAL_LINK } from "./account-links.ts";
 import { endEmailedResets } from "./account-recovery.ts";
 import { freeAddress } from "./address-claims.ts";
 import { arrive } from "./directory-sign-ins.ts";
+import { disclaimedAccount } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import type { SessionOrigins } from "./session-origins.ts";
 import { isUnhostedAtGoogle, isWithinAge, readAddress, readName, readReportedSignIn } from "./sso-claims.ts";
@@ -34,10 +35,11 @@ export const allowUserResolution = {
   },
 } satisfies BetterAuthPlugin;
 
-/** Notes, in the state of a single sign-on that begins, the account to which its browser is signed in by other means. */
-export async function noteSignedInAccount(context: GenericEndpointContext): Promise<void> {
+/** Notes in the state of a new single sign-on which account its browser is signed in to by other means, and which it has disclaimed. */
+export async function noteAccounts(context: GenericEndpointContext): Promise<void> {
   const current = await getSessionFromCtx(context);
-  if (current !== null && !current.session["provider"]) await addOAuthServerContext({ signedInAs: current.user.id });
+  const signedInAs = current === null || current.session["provider"] ? null : current.user.id;
+  await addOAuthServerContext({ signedInAs, disclaimed: await disclaimedAccount(context) });
 }
 
 /** Finds, links and creates the accounts of people who use single sign-on. */
@@ -88,8 +90,8 @@ export class SsoAccounts {
       await this.#update(signIn, known);
       return opening(known.id);
     }
-    const signedInAs = (await getOAuthState())?.serverContext?.["signedInAs"];
-    if (signIn.isVerified !== false) await freeAddress(this.#accounts, this.#gateway, { email, provider, signedInAs });
+    const { signedInAs, disclaimed } = (await getOAuthState())?.serverContext ?? {};
+    if (signIn.isVerified !== false) await freeAddress(this.#accounts, this.#gateway, { email, provider, signedInAs, disclaimed });
     const holder = await this.#find("email = ?", email);
     if (holder === null) return this.#create(signIn, name, newId);
     // The links were read after the search for the subject.

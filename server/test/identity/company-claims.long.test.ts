@@ -61,6 +61,16 @@ test("claims may be in the ID token alone, invitations decide the role, and the 
   await max.auth("invitation", { token: link });
   expect(await me(max)).toMatchObject({ role: "member" });
   expect((await (await api(owner))("GET", "invitations")).body.items).toEqual([]);
+
+  // An invitation for a claimed address takes it only by the person's choice.
+  const [claimant, noa] = [new Person(gateway.url), new Person(gateway.url)];
+  await claimant.join((await (await api(owner))("POST", "invitations", { role: "viewer" })).body.token, "noa@acme.example");
+  const forNoa = { token: await owner.invite("noa@acme.example", "member") };
+  await noa.auth("invitation", forNoa);
+  provider.employee = employee("noa");
+  expect((await provider.signIn(noa, CHOICE)).headers.get("location")).toContain("error=account+not+linked");
+  await noa.auth("invitation", { ...forNoa, isNotMine: true });
+  expect(await me(await signIn(employee("noa"), noa))).toMatchObject({ email: "noa@acme.example", role: "member" });
 });
 
 test("tabs sign in at once, members link their own accounts, UserInfo may be signed, and failures are logged", async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { until } from "../fixtures/concordance-process.ts";
-import { IdentityGateway, Person } from "../fixtures/identity-gateway.ts";
+import { IdentityGateway, PASSWORD, Person } from "../fixtures/identity-gateway.ts";
 import { startMailServer } from "../fixtures/mail-server.ts";
 
 test("a forgotten password is replaced by a link in an email, which works once and ends all sessions", async () => {
@@ -59,7 +59,15 @@ test("a claimed address names nobody and gets no notifications, and its owner jo
   const { userId: eve } = await api(ofEve, "GET", "me");
   expect(await api(ofOwner, "GET", `members/${KIM}`)).toMatchObject({ status: 409 });
   expect(await api(ofEve, "GET", "me/notifications/channels")).toMatchObject({ email: null });
-  await new Person(gateway.url).join(await owner.invite(KIM), KIM);
+  const [kim, invitation] = [new Person(gateway.url), await owner.invite(KIM)];
+  const signUp = async (...choices: object[]) => {
+    for (const choice of choices) expect((await kim.auth("invitation", { token: invitation, ...choice })).body.account).toBe(KIM);
+    return (await kim.auth("sign-up/email", { name: "Kim", email: KIM, password: PASSWORD })).status;
+  };
+  // The address is taken only by a choice that was not withdrawn.
+  expect([await signUp({}), await signUp({ isNotMine: true }, {}), await signUp({ isNotMine: true })]).toEqual([422, 422, 200]);
+  await kim.auth("accept", {});
+  expect(await api(ofOwner, "GET", `members/${eve}`)).toMatchObject({ email: `${eve.toLowerCase()}@released.invalid` });
   expect(await api(ofOwner, "GET", `members/${KIM}`)).toMatchObject({ role: "member", userId: expect.not.stringMatching(eve) });
 
   // The owner of another address resets the password, and so gets the claimant's account.

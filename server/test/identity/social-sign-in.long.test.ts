@@ -39,6 +39,16 @@ test("invited people join with GitHub, Google and Microsoft, and nobody else get
     await deviceOf(gateway, again);
   }
 
+  // An invitation for a claimed address takes it only by the person's choice.
+  const [noa, atGitHub] = [browser(), { id: 4, emails: [primary("noa@acme.example")] }];
+  const forAnybody = await apiOf(gateway.url, await owner.token())("POST", "invitations", { role: "viewer" });
+  await browser().join(forAnybody.body.token, "noa@acme.example");
+  const token = await owner.invite("noa@acme.example");
+  for (const isNotMine of [false, true]) {
+    await noa.auth("invitation", { token, isNotMine });
+    expect(await services.signIn(noa, "github", atGitHub)).toBe(isNotMine ? "/" : "LINK_REQUIRED");
+  }
+
   const [[, , kim], [, , leo]] = people;
   expect(await services.signIn(browser(), "github", { id: 9, emails: [primary("9+x@users.noreply.github.com")] })).toBe("NO_ADDRESS");
   expect(await services.signIn(browser(), "google", { ...leo, aud: "another-client" })).toBe("FAILED");

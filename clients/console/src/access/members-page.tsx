@@ -65,7 +65,12 @@ function Members({ person }: { person: Identity }): JSX.Element {
             </div>
           )
         }
-        footer={!isManager && <p class="soft padded">{text.onlyAdminsManageMembers}</p>}
+        footer={
+          <>
+            {members.value?.some((member) => member.emailUnverified) && <p class="soft padded">{text.unconfirmedHint}</p>}
+            {!isManager && <p class="soft padded">{text.onlyAdminsManageMembers}</p>}
+          </>
+        }
       >
         {(member) => (
           <MemberRow

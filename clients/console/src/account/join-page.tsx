@@ -20,12 +20,16 @@ const isOpen = fragment === "" && SIGN_IN?.isOpen === true;
 export function JoinPage(): JSX.Element {
   const [isValid, setValid] = useState(false);
   const [isNew, setNew] = useState(true);
+  // The invited address, if it has an account.
+  const [account, setAccount] = useState<string>();
   const { run, isBusy, problem } = useAction();
   useEffect(() => {
     run(async () => {
       if (fragment === FROM_SSO) return accept();
       if (isOpen) return setValid(true);
-      await auth("invitation", { token: fragment });
+      const opened = await auth<{ account?: string }>("invitation", { token: fragment });
+      setAccount(opened.account);
+      setNew(opened.account === undefined);
       setValid(true);
     });
   }, []);
@@ -36,6 +40,11 @@ export function JoinPage(): JSX.Element {
     chooseTenant(tenantId);
     go("");
   };
+  const toggle = async () => {
+    if (account !== undefined) await auth("invitation", { token: fragment, isNotMine: !isNew });
+    setNew(!isNew);
+  };
+  const toNew = account === undefined ? text.noAccount : text.notMyAccount;
   const returnTo = new URL(isOpen ? "sign-in" : `join#${FROM_SSO}`, ROOT).href;
   const create = async ({ name = "", email = "", password = "" }: Readonly<Record<string, string>>) => {
     await auth("sign-up/email", { name, email, password });
@@ -48,19 +57,20 @@ export function JoinPage(): JSX.Element {
       {isBusy && <p role="status">{text.joinChecking}</p>}
       {/* Many open the link again that they have joined by. */}
       {!isValid && problem !== null && <a href="sign-in">{text.haveAccount}</a>}
+      {account !== undefined && <p role="status">{isNew ? text.takesAddress(account) : text.hasAccount(account)}</p>}
       {isValid && isNew && (
         <Form action={text.createAccount} onSubmit={create}>
           <Field label={text.name} name="name" autoComplete="name" autoFocus />
-          <Field label={text.email} name="email" type="email" autoComplete="username" />
+          <Field label={text.email} name="email" type="email" autoComplete="username" defaultValue={account} />
           <NewPassword />
         </Form>
       )}
       {isValid && isNew && <SingleSignOn returnTo={returnTo} />}
       {isValid && isNew && <SocialSignIn returnTo={returnTo} />}
-      {isValid && !isNew && <SignInForm action={text.signInAndJoin} onSignedIn={accept} returnTo={returnTo} />}
+      {isValid && !isNew && <SignInForm action={text.signInAndJoin} email={account} onSignedIn={accept} returnTo={returnTo} />}
       {isValid && (
-        <button type="button" class="quiet" onClick={() => setNew(!isNew)}>
-          {isNew ? text.haveAccount : text.noAccount}
+        <button type="button" class="quiet" disabled={isBusy} onClick={() => run(toggle)}>
+          {isNew ? text.haveAccount : toNew}
         </button>
       )}
     </>

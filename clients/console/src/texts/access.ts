@@ -63,6 +63,8 @@ export const accessText = {
   anybody: "Anybody with the link",
   inviteEmail: "Email address",
   optional: "optional",
+  unconfirmedHint:
+    "An unconfirmed address may belong to somebody else. Invite the address: its owner confirms it by signing in on the link's page, or takes it for a new account. Then remove any member whose address ends in @released.invalid.",
   inviteEmailHint:
     "Only the person with this address can then use the invitation. Without one, the address that they enter is unconfirmed.",
   validFor: "Valid for",

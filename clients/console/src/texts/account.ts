@@ -41,7 +41,7 @@ export const accountText = {
   otherDirectory: "Accounts of your organization cannot sign in here. Choose another Microsoft account.",
   failedAt: (service: string) => `The sign-in with ${service} was not completed. Try again.`,
   ssoNotLinked:
-    "There is an account with your address already. Sign in with its password or a passkey, then continue with your company: here, or on the page of your account.",
+    "There is an account with your address already. Sign in with its password or a passkey, then continue with your company: here, or on the page of your account. If the account is not yours, open an invitation for your address.",
   ssoDenied: "Single sign-on was cancelled, or your company has not given you access to this application.",
   ssoBroken:
     "The single sign-on provider is unavailable or not set up correctly. Ask your administrator: the gateway's log has the reason.",
@@ -67,6 +67,10 @@ export const accountText = {
   createAccount: "Create account",
   haveAccount: "I have an account already",
   noAccount: "I have no account yet",
+  hasAccount: (email: string) => `There is an account for ${email} already. Sign in to keep it, and to confirm the address.`,
+  notMyAccount: "That account is not mine",
+  takesAddress: (email: string) =>
+    `A new account takes ${email} from the existing one, unless that has confirmed it. The existing account is signed out, and you get none of its private sessions. This cannot be undone.`,
   signInAndJoin: "Sign in and join",
 
   account: "Your account",

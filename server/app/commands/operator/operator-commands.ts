@@ -4,7 +4,7 @@ import { indexedTenants } from "../../../core/platform/membership-index.ts";
 import { OperatorInvitations } from "../../../core/platform/operator-invitations.ts";
 import { listOperators, readJournal, removeOperator, storeOperatorEmail } from "../../../core/platform/operator-store.ts";
 import { BY_HOST, platformEvent } from "../../../core/platform/platform-entry.ts";
-import { markUnverified } from "../../../identity/people/members/member-store.ts";
+import { releaseEmail } from "../../../identity/people/members/member-store.ts";
 import { createRecovery, releaseAddress, unlinkAccount } from "../../../identity/provider/account-recovery.ts";
 import type { Accounts } from "../../../identity/provider/store/account-store.ts";
 import { columns } from "./columns.ts";
@@ -55,7 +55,7 @@ export const release: OperatorCommand = async (host, { argument: email }) => {
   await storeOperatorEmail(host.platform, userId, placeholder);
   let unchanged = "";
   for (const tenantId of await indexedTenants(host.platform, userId)) {
-    await host.changeRegistry(tenantId, [markUnverified(userId)]).catch(() => {
+    await host.changeRegistry(tenantId, [releaseEmail(userId, placeholder)]).catch(() => {
       unchanged += ` The tenant ${tenantId} could not be changed, so the address may still name the member there.`;
     });
   }

@@ -154,6 +154,11 @@ export class Invitations {
     return isForThem && (await this.#backedGrant(tenantId, row)) !== null;
   }
 
+  /** Returns the address that an open invitation is for; null if it is for anybody, or there is none. */
+  async addressOf(token: string): Promise<string | null> {
+    return (await this.#find(token))?.row.email ?? null;
+  }
+
   /**
    * Returns the tenant that has invited a newcomer by their address; null if there is none, or the inviter could not remove the person who
    * claims the address.

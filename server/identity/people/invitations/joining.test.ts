@@ -124,6 +124,8 @@ test("an invitation for an address takes it only from a claimant whom the invite
     false,
   ]);
   expect([await take("boss", KIM, { createdBy: "al" }), await take("boss"), await take("kim")]).toEqual([false, true, false]);
+  const emails = await Promise.all(["eve", "kim"].map(async (userId) => (await people.members.read("acme", userId))?.email));
+  expect(emails).toEqual(["eve@released.invalid", KIM]);
   const ofGlobex = { tenantId: "globex", createdBy: "gil" };
   expect(await take("eve", KIM, ofGlobex)).toBe(false);
   await change("UPDATE members SET removed = 1 WHERE user_id IN ('eve', 'kim')");

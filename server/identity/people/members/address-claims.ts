@@ -3,13 +3,15 @@ import { hasJoinedAsOperator, isOperator } from "../../../core/platform/operator
 import { platformEvent } from "../../../core/platform/platform-entry.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
-import type { ClaimAnswers, Grounds } from "../../provider/claim-protocol.ts";
+import { type ClaimAnswers, type Grounds, placeholderOf } from "../../provider/claim-protocol.ts";
 import type { MemberDirectory } from "./member-directory.ts";
-import { listUnvouched, type MemberRow, verifiedEmailOf } from "./member-store.ts";
+import { listUnvouched, type MemberRow, releaseEmail, verifiedEmailOf } from "./member-store.ts";
 
 export interface AddressClaimsOptions extends Pick<ModuleContext, "storage" | "platform" | "modules" | "log" | "now"> {
   readonly members: Pick<MemberDirectory, "read" | "storeEmail" | "markUnverified">;
   readonly sessions: Pick<SessionDirectory, "storedTenants">;
+  /** See `Invitations.addressOf`. */
+  readonly invitedAddress: (token: string) => Promise<string | null>;
   /** See `Invitations.invitingTenant`. */
   readonly invitingTenant: (email: string, grounds: Grounds, roles: ReadonlyMap<string, string>) => Promise<string | null>;
   /** Lists the existing tenants in which a person may be or have been a member. */
@@ -56,6 +58,8 @@ export function claimAnswers(options: AddressClaimsOptions): ClaimAnswers {
       return true;
     },
 
+    "invited-address": ({ invitation }) => options.invitedAddress(invitation),
+
     // The inviter sees the link, so an invitation must lock out nobody whom the inviter could not remove.
     async "take-address"({ userId, email, ...grounds }) {
       const rows = [...(await rowsOf(userId))];
@@ -66,6 +70,7 @@ export function claimAnswers(options: AddressClaimsOptions): ClaimAnswers {
       if (await isOperator(platform, userId)) return false;
       const release = { type: "account.address_released", subject: `accounts/${userId}`, data: {} } as const;
       await platform.transact([platformEvent(BY_GATEWAY, release, now())]);
+      await storage.transact({ kind: "registry", tenantId: inviting }, [releaseEmail(userId, placeholderOf(userId))]);
       return true;
     },
 

@@ -128,6 +128,12 @@ export function markUnverified(userId: string): Statement {
   return { sql: "UPDATE members SET email_unverified = 1 WHERE user_id = ?", params: [userId] };
 }
 
+/** Returns the statement for a person whose account loses its address. A current member gets the placeholder, too. */
+export function releaseEmail(userId: string, placeholder: string): Statement {
+  const sql = "UPDATE members SET email_unverified = 1, email = CASE WHEN removed = 0 THEN ? ELSE email END WHERE user_id = ?";
+  return { sql, params: [placeholder, userId] };
+}
+
 /** Returns the statement that changes the role of a member. It fails if no owner would be left. */
 export function setRole(userId: string, role: string, now: number): Statement {
   const sql = `UPDATE members SET role = ?, updated_at = ? WHERE user_id = ? AND removed = 0 AND (? = 'owner' OR ${ANOTHER_OWNER})`;
