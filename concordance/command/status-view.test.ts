@@ -48,7 +48,7 @@ test("the table shows the leader, lag and unreachable nodes", () => {
   ]);
 });
 
-test("without a leader, no lag is shown", () => {
+test("without a leader, the remedy is shown, but no lag or revision", () => {
   const nobody = { leader: null, role: "candidate" } as const;
   const view = viewOf(status("n1", nobody), [status("n1", nobody), null, status("n3", { ...nobody, term: 4 })]);
   expect(view).toMatchObject({ leader: null, term: 4 });
@@ -57,7 +57,7 @@ test("without a leader, no lag is shown", () => {
     [null, null, null],
     ["candidate", null, null],
   ]);
-  expect(tableOf(view, plain)).toContain("no leader in term 4");
+  expect(tableOf(view, plain)).toMatch(/no leader in term 4, revision unknown\n.*Start the other nodes.*`recover`/s);
 });
 
 test("if two nodes claim to be the leader, the higher term counts", () => {

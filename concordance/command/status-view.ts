@@ -25,6 +25,7 @@ export interface ClusterView {
   readonly clusterId: string;
   readonly leader: string | null;
   readonly term: number;
+  /** Without a leader, only what one node has applied, which can be 0 after a restart. */
   readonly revision: number;
   readonly commitIndex: number;
   readonly nodes: readonly NodeView[];
@@ -80,6 +81,9 @@ function nodeOf(member: ClusterMember, own: ClusterStatus | null, leading: Clust
   };
 }
 
+const NO_LEADER =
+  'A leader needs a majority of the voters. Start the other nodes. If they are lost, use `recover`: see "Lost majority" in concordance/operations.md.';
+
 const HEADINGS = ["", "NODE", "ADDRESS", "ROLE", "VOTER", "TERM", "MATCH", "LAG", "LAST CONTACT"];
 /** Columns with numbers, which are right-aligned. */
 const NUMBERS = new Set([5, 6, 7]);
@@ -107,10 +111,11 @@ export function tableOf(view: ClusterView, styled: Styled): string {
       .join("  ")
       .trimEnd();
   return [
-    `Cluster ${clusterId}: ${leader === null ? styled("red", "no leader") : `${leader} leads`} in term ${term}, revision ${revision}`,
+    `Cluster ${clusterId}: ${leader === null ? styled("red", "no leader") : `${leader} leads`} in term ${term}, revision ${leader === null ? "unknown" : revision}`,
     "",
     styled("dim", lineOf(HEADINGS)),
     ...rows.map((row) => (row[0] === "!" ? styled("red", lineOf(row)) : row[0] === "*" ? styled("bold", lineOf(row)) : lineOf(row))),
+    ...(leader === null ? [styled("red", NO_LEADER)] : []),
     ...nodes.flatMap(({ problem }) => (problem === null ? [] : [styled("red", problem)])),
     ...nodes.flatMap((node) => clockWarningOf(node).map((warning) => styled("red", warning))),
   ].join("\n");
