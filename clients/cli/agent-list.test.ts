@@ -45,6 +45,8 @@ test.each([
   [{ reserve: "5", turn: "2" }, "2 a turn"],
   [{ reserve: "5", turn: "2", outputTokens: "1" }, "2 a turn, 0 in, 1 out"],
   [{ reserve: "5", cost: { USD: "100" } }, "by use"],
+  [{ reserve: "0", cost: { USD: "100" } }, "by use"],
+  [{ reserve: "0", inputTokens: "0" }, "free"],
 ])("the price %j is shown as %s", (pricing, shown) => {
   expect(agentList([{ ...agent, pricing }])).toContain(`  ${shown}  `);
 });

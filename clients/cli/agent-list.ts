@@ -1,4 +1,5 @@
 import type { Agent, AgentPricing, TokenPricing } from "#sdk";
+import { isFree } from "../shared/price-amounts.ts";
 import { sandboxNotes } from "../shared/sandbox-notes.ts";
 import { columns } from "./output.ts";
 import { oneLine } from "./style.ts";
@@ -11,7 +12,7 @@ const PROBLEM_LENGTH = 500;
 export function agentList(agents: readonly Agent[], width?: number): string {
   const rows = agents.flatMap(({ agentType, runtime, isDefault, model, models = [], pricing, description, title }) => {
     const none = runtime === "demo" ? "free" : "no price";
-    const price = (tokens?: TokenPricing) => (pricing === undefined ? none : priceOf(pricing, tokens ?? pricing));
+    const price = (tokens?: TokenPricing) => (pricing === undefined ? none : priceOf(pricing, tokens));
     return [
       [
         isDefault ? `${agentType} (default)` : agentType,
@@ -57,7 +58,10 @@ function sandboxLines(agents: readonly Agent[]): string[] {
   ];
 }
 
-function priceOf({ turn = "0" }: AgentPricing, tokens: TokenPricing): string {
+/** Formats a price in credits. Pure. @param tokens price of one of the agent's models */
+export function priceOf(pricing: AgentPricing, tokens: TokenPricing = pricing): string {
+  if (isFree(pricing)) return "free";
+  const { turn = "0" } = pricing;
   const { inputTokens = "0", outputTokens = "0", cachedInputTokens, cacheWriteTokens } = tokens;
   const parts = [
     ...(Number(turn) === 0 ? [] : [`${turn} a turn`]),

@@ -42,6 +42,19 @@ test.each<[string, Partial<AuditEntry>]>([
     "ada  created the session s-1  agent type: echo",
     { type: "session.created", subject: "sessions/s-1", after: { nameLength: 4, agentType: "echo", projectId: null, archived: false } },
   ],
+  [
+    "ada  changed the budget  each member day hard: 5, members u_xVdr day hard: 19, prices myGpt models bigOne input tokens: 1",
+    {
+      type: "budget.changed",
+      subject: "billing/budget",
+      before: {},
+      after: {
+        eachMember: { day: { hard: "5" } },
+        members: { u_xVdr: { day: { hard: "19" } } },
+        prices: { myGpt: { models: { bigOne: { inputTokens: "1" } } } },
+      },
+    },
+  ],
   ["ada  joined  role: owner", { type: "member.joined", subject: "members/ada", after: { role: "owner" } }],
   [
     "key  was denied Sessions.delete (29 times)",

@@ -1,5 +1,5 @@
 import type { AgentPricing } from "#sdk";
-import { enteredPrice, type PriceAmount } from "../shared/price-amounts.ts";
+import { enteredAmount, enteredPrice, type PriceAmount } from "../shared/price-amounts.ts";
 import type { Options } from "./arguments.ts";
 
 /** Options that set the price of an agent. */
@@ -25,5 +25,5 @@ const OPTION_OF: Readonly<Record<PriceAmount, PriceOption>> = {
 
 /** Returns the price that the options describe. See `enteredPrice`. */
 export function priceOfOptions(options: { [Name in PriceOption]?: string | undefined }, stored?: AgentPricing): AgentPricing | undefined {
-  return enteredPrice((name) => options[OPTION_OF[name]], stored);
+  return enteredPrice((name) => enteredAmount(`--${OPTION_OF[name]}`, options[OPTION_OF[name]]), stored);
 }

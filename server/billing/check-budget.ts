@@ -31,8 +31,13 @@ export function checkBudget(budget: Budget, stored: Budget, { agents, isMember }
   for (const [agentType, price] of prices) {
     if (isDeepStrictEqual(price, stored.prices?.[agentType])) continue;
     const path = `/prices/${escaped(agentType)}`;
-    if (!agents.has(agentType)) throw invalidField(path, "must name an agent of the catalogue");
-    if (agents.get(agentType) !== undefined) throw invalidField(path, "must be omitted, because the operator sets this price");
+    if (!agents.has(agentType)) {
+      const summary = `There is no agent "${agentType}". Use a name from the list of agents: diminuendo agents`;
+      throw invalidField(path, "must name an agent of the catalogue", summary);
+    }
+    if (agents.get(agentType) !== undefined) {
+      throw invalidField(path, "must be omitted", `The operator sets the price of "${agentType}". Ask them to change it.`);
+    }
     checkPrice(path, price);
   }
   const members = Object.entries(budget.members ?? {});
@@ -63,7 +68,10 @@ export function checkPrice(path: string, price: AgentPricing): void {
   const problem = priceProblem(price);
   if (problem !== null) throw invalidField(path, problem);
   // The agent would count as covered, although its usage is free.
-  if (costsCredits(price) && !costsCredits({ ...price, reserve: "0" })) throw invalidField(path, "must have an amount besides the reserve");
+  if (costsCredits(price) && !costsCredits({ ...price, reserve: "0" })) {
+    const summary = "A reserve is not a charge. Add a price for tokens or turns, or set the reserve to 0 for a free agent.";
+    throw invalidField(path, "must have an amount besides the reserve", summary);
+  }
 }
 
 /** Returns the rule that a tenant's price breaks; null if it is valid. Pure. */

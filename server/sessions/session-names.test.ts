@@ -58,7 +58,7 @@ test("sessions are found by words of their names, in pages and in their tenant o
   expect((await ada.request({ type: "list_sessions", query: " " }, "session_list")).sessions).toHaveLength(4);
 });
 
-test("the model that names sessions does so after their first turn, unless somebody has named it or the model fails", async () => {
+test("the model that names sessions does so after their first turn, unless a budget rejects it, somebody has named it or the model fails", async () => {
   const titles: Reply[] = [{ steps: [{ text: '"Broken **login** test"' }] }, { steps: [{ text: "Never used" }] }, { status: 400 }];
   const renamed = Promise.withResolvers<void>();
   const endpoint = await startEndpoint("openai", async (_, index) => {
@@ -67,14 +67,17 @@ test("the model that names sessions does so after their first turn, unless someb
   });
   const entry = { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m" } as const;
   const unasked = { ...entry, url: "http://127.0.0.1:1" };
-  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ unasked, namer: { ...entry, namesSessions: true } }) });
+  const priced = { runtime: "demo", script: "echo", pricing: { reserve: "2", turn: "2" } } as const;
+  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ unasked, priced, namer: { ...entry, namesSessions: true } }) });
   const client = await gateway.connect();
-  const run = async (text: string) => {
-    const sessionId = await client.createSession("echo");
+  const run = async (text: string, agentType = "echo") => {
+    const sessionId = await client.createSession(agentType);
     await client.join(sessionId);
     await client.runTurn(sessionId, text);
     return sessionId;
   };
+  await gateway.request("PUT", "/api/v1/billing/budget", { body: { tenant: { day: { hard: "1" } } } });
+  await expect(run("Too dear", "priced")).rejects.toThrow("BUDGET_EXCEEDED");
   const named = await run("Fix it");
   await expect.poll(() => nameOf(gateway, named)).toBe("Broken login test");
   expect(JSON.stringify(endpoint.requests[0]?.body.messages)).toContain("Fix it");

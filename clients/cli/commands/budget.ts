@@ -1,4 +1,6 @@
 import type { Budget, RestClient, SpendingLimits, TenantBudget } from "#sdk";
+import { enteredAmount } from "../../shared/price-amounts.ts";
+import { priceOf } from "../agent-list.ts";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { memberNames, type NameOf } from "../member-names.ts";
@@ -9,14 +11,16 @@ import { COMMON } from "../shared-options.ts";
 export const COMMANDS = [
   command({
     name: "billing budget",
-    about: "show the limits of the tenant and its members, and the agents that they do not cover",
+    about: "show the limits and prices of the tenant, and the agents that the limits do not cover",
     example: "diminuendo billing budget",
     options: COMMON,
     async run({ rest }) {
       const { body } = await rest.billing.readBudget();
       const nameOf = await memberNames(rest, Object.keys(body.members ?? {}));
       const table = columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...rowsOf(body, nameOf)], process.stdout.columns);
-      return { json: body, text: [table, ...coverageOf(body)].join("\n\n") };
+      const prices = Object.entries(body.prices ?? {}).map(([agentType, price]) => [agentType, priceOf(price)]);
+      const priceTable = prices.length === 0 ? [] : [columns([["AGENT", "CREDITS (TOKENS PER 1,000)"], ...prices], process.stdout.columns)];
+      return { json: body, text: [table, ...priceTable, ...coverageOf(body)].join("\n\n") };
     },
   }),
   command({
@@ -40,7 +44,8 @@ export const COMMANDS = [
       if (named !== undefined && isForEach) throw new UsageError("Use either --member or --each-member.");
       // The limits that the member has already are stored under their ID.
       const member = named?.includes("@") ? (await rest.users.readName({ userId: named })).body.userId : named;
-      const change = (limits: SpendingLimits = {}) => changed(limits, period, options.soft ? "soft" : "hard", credits);
+      const amount = enteredAmount("CREDITS", credits);
+      const change = (limits: SpendingLimits = {}) => changed(limits, period, options.soft ? "soft" : "hard", amount);
       return changeBudget(rest, (body) =>
         member !== undefined
           ? { ...body, members: withMember(body.members, member, change(body.members?.[member])) }
@@ -58,12 +63,16 @@ export const COMMANDS = [
     arguments: [{ name: "AGENT" }],
     options: { ...PRICE_OPTIONS, ...COMMON },
     run: ({ args: [agentType], options, rest }) =>
-      changeBudget(rest, (budget) => {
-        const { [agentType]: stored, ...others } = budget.prices ?? {};
-        const price = priceOfOptions(options, stored);
-        if (price === undefined && stored === undefined) throw new UsageError("The tenant has set no price for this agent. Give one.");
-        return { ...budget, prices: price === undefined ? others : { ...others, [agentType]: price } };
-      }),
+      changeBudget(
+        rest,
+        (budget) => {
+          const { [agentType]: stored, ...others } = budget.prices ?? {};
+          const price = priceOfOptions(options, stored);
+          if (price === undefined && stored === undefined) throw new UsageError(`The tenant has set no price for ${agentType}. Give one.`);
+          return { ...budget, prices: price === undefined ? others : { ...others, [agentType]: price } };
+        },
+        agentType,
+      ),
   }),
   command({
     name: "billing uncovered",
@@ -76,10 +85,24 @@ export const COMMANDS = [
   }),
 ];
 
-async function changeBudget({ billing }: Pick<RestClient, "billing">, change: (budget: Budget) => Budget): Promise<Result> {
+/** @param agentType the agent whose price changes */
+async function changeBudget(
+  { billing }: Pick<RestClient, "billing">,
+  change: (budget: Budget) => Budget,
+  agentType?: string,
+): Promise<Result> {
   const { body, etag } = await billing.readBudget();
   const written = await billing.writeBudget({ body: change(body), ...(etag === null ? {} : { ifMatch: etag }) });
-  return { json: written.body, note: ["Changed the budget.", ...coverageOf(written.body)].join("\n") };
+  const done =
+    agentType === undefined
+      ? "Changed the budget."
+      : `Price of ${agentType}, in credits (tokens per 1,000): ${priceIn(written.body, agentType)}. Before: ${priceIn(body, agentType)}.`;
+  return { json: written.body, note: [done, ...coverageOf(written.body)].join("\n") };
+}
+
+function priceIn({ prices }: Budget, agentType: string): string {
+  const price = prices?.[agentType];
+  return price === undefined ? "none" : priceOf(price);
 }
 
 /** Describes what happens to the turns of agents without a price. Empty if there are none, and none would be rejected. */

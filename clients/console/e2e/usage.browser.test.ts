@@ -16,6 +16,10 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
   await (await (await client.join(session.id)).runTurn("Hello")).ended;
   client.close();
 
+  // A demonstration has price fields only if it has a price.
+  const { billing } = new RestClient({ url });
+  await billing.writeBudget({ body: { prices: { echo: { reserve: "0" } } } });
+
   const { page, complaints } = await openConsole(await useBrowser(), `${url}/settings/usage`);
   await page.getByText("no credits were granted yet").waitFor();
   await page.getByRole("img", { name: /^Tokens by day: \d+ in total/ }).waitFor();
@@ -33,14 +37,21 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
 
   const limit = page.getByRole("group", { name: "Everybody together" }).getByLabel("Limit a day");
   await limit.fill("100");
-  await page.getByLabel("Limits for one member: User ID").fill("dev-user-001");
+  await page.getByLabel("Limits for one member: Email address or user ID").fill("developer@example.com");
   await page.getByRole("button", { name: "Limits for one member" }).click();
   await page.getByRole("group", { name: "developer@example.com" }).getByLabel("Warn at, a month").fill("20");
+  const price = page.getByRole("group", { name: "Price of echo" }).getByLabel("1,000 input tokens");
+  await page.getByLabel("Reserved before a turn").fill("");
+  await price.fill("0,3");
+  await page.getByRole("button", { name: "Save the budget" }).click();
+  await page.getByText('Price of echo, in credits, 1,000 input tokens: "0,3" is not an amount.').waitFor();
+  await price.fill("0.3");
   await page.getByRole("button", { name: "Save the budget" }).click();
   await page.getByText("The budget is saved.").waitFor();
-  const { body } = await new RestClient({ url }).billing.readBudget();
+  const { body } = await billing.readBudget();
   const members = { "dev-user-001": { month: { soft: "20" } } };
-  expect(body).toEqual({ tenant: { day: { hard: "100" } }, members, rejectUncovered: true });
+  const prices = { echo: { reserve: "0.3", inputTokens: "0.3", outputTokens: "0", turn: "0" } };
+  expect(body).toEqual({ tenant: { day: { hard: "100" } }, members, prices, rejectUncovered: true });
 
   expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Agent, AgentCheck, AgentPricing, TokenPricing } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
+import { isFree } from "../../../shared/price-amounts.ts";
 import { may } from "../gateway/client.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
@@ -186,6 +187,7 @@ function factsOf({ kind, editable, models: [first, ...others] = [], pricing, san
 /** @param tokens price of one of the agent's models */
 function priceOf({ kind, pricing }: { kind: Agent["kind"]; pricing?: AgentPricing | undefined }, tokens: TokenPricing | undefined): string {
   if (pricing === undefined) return kind === "demo" ? text.free : text.noPrice;
+  if (isFree(pricing)) return text.free;
   const { turn = "0" } = pricing;
   const { inputTokens = "0", outputTokens = "0", cachedInputTokens, cacheWriteTokens } = tokens ?? pricing;
   const parts = [

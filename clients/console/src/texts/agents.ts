@@ -1,3 +1,5 @@
+import { text } from "./en.ts";
+
 /** Texts of the page about agents, which are loaded when it is opened. */
 export const agentsText = {
   why: "Agents that sessions can use. Built-in ones and those of the operator are read-only.",
@@ -42,8 +44,8 @@ export const agentsText = {
   noPrice: "no price",
   setPrice: "Set a price, so that budgets cover it",
   priced: "charged by use",
-  perTurn: (credits: string) => `${credits} credits a turn`,
-  perTokens: (input: string, output: string) => `${input} credits for 1,000 input tokens, ${output} for output`,
+  perTurn: (credits: string) => `${text.credits(credits)} a turn`,
+  perTokens: (input: string, output: string) => `${text.credits(input)} for 1,000 input tokens, ${output} for output`,
   perCacheRead: (credits: string) => `${credits} for cache reads`,
   perCacheWrite: (credits: string) => `${credits} for cache writes`,
   billedByProvider: "billed by its provider",

@@ -66,7 +66,7 @@ export const usageText = {
     reserve: "Reserved before a turn (optional)",
   } satisfies Record<PriceAmount, string>,
   addMember: "Limits for one member",
-  userId: "User ID",
+  member: "Email address or user ID",
   add: "Add",
   save: "Save the budget",
   saved: "The budget is saved.",

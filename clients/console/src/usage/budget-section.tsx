@@ -1,12 +1,13 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { Budget, SpendingLimits } from "#sdk";
+import { enteredAmount } from "../../../shared/price-amounts.ts";
 import { may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { usageText as text } from "../texts/usage.ts";
 import { Failure } from "../ui/failure.tsx";
-import { Form } from "../ui/form.tsx";
+import { Form, Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { memberLabel, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -100,33 +101,45 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
 }
 
 function AddMember({ onAdd }: { onAdd: (userId: string) => void }): JSX.Element {
-  const [userId, setUserId] = useState("");
+  const [entered, setEntered] = useState("");
+  const { run, problem } = useAction();
   const listId = useId();
   const members = useMembers().value ?? [];
   const add = (event: SubmitEvent) => {
     event.preventDefault();
-    if (userId.trim() !== "") onAdd(userId.trim());
-    setUserId("");
+    const named = entered.trim();
+    run(async () => {
+      // The limits that the member has already are stored under their ID.
+      if (named !== "") onAdd(named.includes("@") ? (await rest.users.readName({ userId: named })).body.userId : named);
+      setEntered("");
+    });
   };
   return (
-    <form class="usage-add" onSubmit={add}>
-      <input
-        class="input"
-        aria-label={`${text.addMember}: ${text.userId}`}
-        placeholder={text.userId}
-        list={listId}
-        value={userId}
-        onInput={({ currentTarget }) => setUserId(currentTarget.value)}
-      />
-      <datalist id={listId}>
-        {members.map((member) => (
-          <option key={member.userId} value={member.userId} label={member.email && memberLabel(member)} />
-        ))}
-      </datalist>
-      <button type="submit" class="button">
-        {text.addMember}
-      </button>
-    </form>
+    <>
+      <form class="usage-add" onSubmit={add}>
+        <input
+          class="input"
+          aria-label={`${text.addMember}: ${text.member}`}
+          placeholder={text.member}
+          list={listId}
+          value={entered}
+          onInput={({ currentTarget }) => setEntered(currentTarget.value)}
+        />
+        <datalist id={listId}>
+          {members.map((member) => (
+            <option
+              key={member.userId}
+              value={(!member.emailUnverified && member.email) || member.userId}
+              label={member.email && memberLabel(member)}
+            />
+          ))}
+        </datalist>
+        <button type="submit" class="button">
+          {text.addMember}
+        </button>
+      </form>
+      <Problem message={problem} />
+    </>
   );
 }
 
@@ -169,7 +182,7 @@ function read(values: Readonly<Record<string, string>>, name: string): SpendingL
   const limits: SpendingLimits = {};
   for (const period of PERIODS) {
     const set = KINDS.flatMap((kind) => {
-      const amount = values[`${name} ${period} ${kind}`]?.trim() ?? "";
+      const amount = enteredAmount(text.fields[period][kind], values[`${name} ${period} ${kind}`]);
       return amount === "" ? [] : [[kind, amount] as const];
     });
     if (set.length > 0) limits[period] = Object.fromEntries(set);

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { AgentPricing } from "#sdk";
-import { enteredPrice, PRICE_AMOUNTS } from "../../../shared/price-amounts.ts";
+import { enteredAmount, enteredPrice, PRICE_AMOUNTS } from "../../../shared/price-amounts.ts";
 import { usageText as text } from "../texts/usage.ts";
 
 interface PriceFieldsProps {
@@ -14,7 +14,7 @@ export function PriceFields({ agentType, price, isReadOnly = false }: PriceField
   return (
     <>
       {PRICE_AMOUNTS.map((amount) => (
-        <label key={amount} class="field">
+        <label key={amount} class="field price-field">
           {text.amounts[amount]}
           <input
             class="input"
@@ -32,5 +32,8 @@ export function PriceFields({ agentType, price, isReadOnly = false }: PriceField
 
 /** Returns the price in the `PriceFields` of an agent. See `enteredPrice`. */
 export function readPrice(data: FormData, agentType: string, stored?: AgentPricing): AgentPricing | undefined {
-  return enteredPrice((amount) => data.get(`price:${agentType} ${amount}`)?.toString(), stored);
+  return enteredPrice(
+    (amount) => enteredAmount(`${text.priceOf(agentType)}, ${text.amounts[amount]}`, data.get(`price:${agentType} ${amount}`)?.toString()),
+    stored,
+  );
 }

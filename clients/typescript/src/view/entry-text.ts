@@ -11,7 +11,7 @@ export interface EntryText {
 
 /** A value that differs between the states before and after a change. */
 export interface ValueChange {
-  /** Names of the value and of the objects around it, in words. */
+  /** Names of the value and of the objects around it, in words. Names that are data, such as user IDs, are unchanged. */
   readonly name: string;
   /** Undefined if there was no value. */
   readonly before?: unknown;
@@ -171,11 +171,16 @@ export function changesOf({ before, after }: Pick<AuditEntry, "before" | "after"
   return compare(before, after, "");
 }
 
-function compare(before: unknown, after: unknown, name: string): ValueChange[] {
+/** Fields whose keys are data: user IDs, agent types, or names of models, options, variables and the like. */
+const MAP_FIELD = /^(members|prices|models|cost|options|credentials|secretHeaders|headers|env|metadata|properties)$/;
+
+function compare(before: unknown, after: unknown, name: string, isMap = false): ValueChange[] {
   if (isObject(before ?? after) && isObject(after ?? before)) {
     const [old, now] = [Object(before ?? {}), Object(after ?? {})] as Record<string, unknown>[];
     const names = new Set([...Object.keys(old ?? {}), ...Object.keys(now ?? {})]);
-    return [...names].flatMap((key) => compare(old?.[key], now?.[key], `${name} ${words(key)}`.trim()));
+    return [...names].flatMap((key) =>
+      compare(old?.[key], now?.[key], `${name} ${isMap ? key : words(key)}`.trim(), !isMap && MAP_FIELD.test(key)),
+    );
   }
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
   return [{ name, ...(before === undefined ? {} : { before }), ...(after === undefined ? {} : { after }) }];
