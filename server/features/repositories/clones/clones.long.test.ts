@@ -250,3 +250,18 @@ testWith("git-lfs")("files of LFS whose content is missing are named, and only t
   expect([server.arrived[0]?.path, other.arrived]).toEqual(["/acme/site.git/info/lfs/objects/batch", []]);
   expect(await git(root, "config", "lfs.skipDownloadErrors")).toBe("true");
 });
+
+test.each([true, false])(
+  "a clone and a fork get the folder's local settings, but no keys, if development mode is %s",
+  async (isDevelopment) => {
+    const folder = await createRepository({ ".gitignore": ".claude\n" });
+    await sh(folder, "mkdir .claude .gemini; touch .claude/settings.local.json CLAUDE.local.md .gemini/.env");
+    const { fill, workspace } = await startFiller(folder, { isDevelopment });
+    for (const _ of ["clone", "fork"]) {
+      await fill("a");
+      const status = await git(workspace("a"), "status", "--porcelain", "--ignored", "--untracked-files=all");
+      expect(status).toBe(isDevelopment ? "!! .claude/settings.local.json\n!! CLAUDE.local.md" : "");
+      await git(workspace("a"), "clean", "-fdx");
+    }
+  },
+);

@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
 import { IgnoreRules } from "../../../files/workspace/ignore-rules.ts";
@@ -10,14 +12,19 @@ import { recordsOf, someOf } from "./git-data.ts";
  * Copies the ignored files of a folder that some patterns name, and hides them from git in the clone. Keeps the files that the clone has. A
  * link within the folder is copied as the file that it leads to.
  *
+ * @param always paths to copy first if the folder has them, whether or not it ignores them
  * @returns sentences about what was not copied
  */
-export async function copyFiles(folder: string, patterns: readonly string[], clone: string, signal: AbortSignal): Promise<string[]> {
-  if (patterns.length === 0) return [];
-  const named = await IgnoreRules.parse(patterns.join("\n"));
-  const args = ["ls-files", "--others", "--ignored", "--exclude-standard", "-z"];
-  const paths: string[] = [];
-  for (const path of recordsOf(await folderGit(folder).bytes(args, { signal }))) if (await named.ignores(path)) paths.push(path);
+export async function copyFiles(
+  folder: string,
+  patterns: readonly string[],
+  clone: string,
+  signal: AbortSignal,
+  always: readonly string[] = [],
+): Promise<string[]> {
+  const present = always.filter((path) => existsSync(join(folder, path)));
+  const paths = [...new Set([...present, ...(await ignoredFiles(folder, patterns, signal))])];
+  if (paths.length === 0) return [];
   const [copied, unreadable, excess]: [string[], string[], string[]] = [[], [], []];
   let bytes = 0;
   for (const path of paths) {
@@ -38,6 +45,15 @@ export async function copyFiles(folder: string, patterns: readonly string[], clo
     ...(unreadable.length === 0 ? [] : [`Not copied, because they are not readable files within the folder: ${someOf(unreadable)}.`]),
     ...(excess.length === 0 ? [] : [`Not copied, because copyFiles is limited to ${limits}: ${someOf(excess)}.`]),
   ];
+}
+
+async function ignoredFiles(folder: string, patterns: readonly string[], signal: AbortSignal): Promise<string[]> {
+  if (patterns.length === 0) return [];
+  const named = await IgnoreRules.parse(patterns.join("\n"));
+  const args = ["ls-files", "--others", "--ignored", "--exclude-standard", "-z"];
+  const paths: string[] = [];
+  for (const path of recordsOf(await folderGit(folder).bytes(args, { signal }))) if (await named.ignores(path)) paths.push(path);
+  return paths;
 }
 
 async function copyFile(folder: string, path: string, { size, mode }: { size: number; mode: number }, clone: string): Promise<boolean> {

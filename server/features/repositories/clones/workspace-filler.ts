@@ -50,6 +50,8 @@ export interface FilledWorkspace {
 
 /** Share of the mirror in the progress of a clone. */
 const MIRROR_SHARE = 0.9;
+/** Local settings that a clone gets from the user's own folder. A file of variables has keys, which stay outside of sandboxes. */
+const COPIED_SETTINGS = LOCAL_SETTINGS.filter((path) => !path.endsWith(".env"));
 
 /** Puts the repository of a session into its workspace. */
 export class WorkspaceFiller {
@@ -91,6 +93,7 @@ export class WorkspaceFiller {
       this.#authorOf(tenantId, session, origin),
     ]);
     const folder = origin?.kind === "folder" ? origin.location : null;
+    const localSettings = this.#options.isDevelopment ? COPIED_SETTINGS : [];
     const settings = { author, url: remote?.url ?? null, ref };
     const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const url = folder === null ? settings.url : null;
@@ -114,7 +117,7 @@ export class WorkspaceFiller {
           if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
-          if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited)));
+          if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited, localSettings)));
           if (folder !== null) await copyHooksPath(folder, root);
           if (folder !== null && !isRestored && !origin?.setupCommand) notes.push(...(await missingHooks(folder, root)));
         });

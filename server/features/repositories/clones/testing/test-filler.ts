@@ -11,8 +11,8 @@ import { WorkspaceFiller } from "../workspace-filler.ts";
 import { atGithub, originOf, recordOf } from "./clone-records.ts";
 
 /** Clones a folder for sessions without a gateway. The mirror is a copy that is never refreshed, and its default branch is `trunk`. */
-export async function startFiller(folder: string, given: { isMounted?: boolean; origin?: Partial<Origin> } = {}) {
-  const { isMounted = true, origin = {} } = given;
+export async function startFiller(folder: string, given: { isMounted?: boolean; isDevelopment?: boolean; origin?: Partial<Origin> } = {}) {
+  const { isMounted = true, isDevelopment = false, origin = {} } = given;
   const layout = new Layout(join(folder, "../data"));
   const mirrorOf = (record: SessionRecord) => baseOf(layout, "acme", record)?.mirror ?? "";
   await mkdir(layout.mirrors("acme"), { recursive: true });
@@ -33,7 +33,7 @@ export async function startFiller(folder: string, given: { isMounted?: boolean; 
     },
     remotes: { forSession: async () => ({ url: folder }) },
     sandboxes: { use, reuse: (tenantId: string, record: SessionRecord, work: never) => use(tenantId, record, {}, work) },
-    isDevelopment: false,
+    isDevelopment,
   } as never);
   const progress: number[] = [];
   const fill = (id: string, fields: Partial<SessionRecord> = {}) =>
