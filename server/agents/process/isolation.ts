@@ -55,12 +55,12 @@ export interface HomeFile {
 
 /** Something that a hook needs in a sandbox. */
 export interface HookNeed {
-  /** Event and origin of the hook, for messages. */
+  /** Event, origin and script of the hook, for messages. */
   readonly hook: string;
   /** The needed thing as the hook names it. */
   readonly name: string;
-  /** An `output` needs a writable folder. A `host` is known to be rejected, and an `event` never occurs. */
-  readonly test: "program" | "file" | "output" | "host" | "event";
+  /** A `command` is not on the gateway's `PATH`. An `output` needs a writable folder. A `host` is known to be rejected, and an `event` never occurs. */
+  readonly test: "program" | "command" | "file" | "output" | "host" | "event";
   /** Path in the sandbox, or name of a program on `PATH`. For a host, the remedy. */
   readonly value: string;
 }

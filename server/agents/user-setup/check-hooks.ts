@@ -1,5 +1,6 @@
 import { text } from "node:stream/consumers";
-import type { HookNeed } from "../process/isolation.ts";
+import { isWithin } from "../../files/workspace/workspace-path.ts";
+import type { HookNeed, Isolation } from "../process/isolation.ts";
 import { missingProgramAdvice } from "../process/missing-program.ts";
 import type { Environment } from "../process/process-environment.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
@@ -9,7 +10,7 @@ const CHECK = `n=0
 while [ $# -gt 0 ]; do
   case $1:$2 in
     program:*/*) [ -f "$2" ] && [ -x "$2" ];;
-    program:*) command -v -- "$2" > /dev/null;;
+    program:*|command:*) command -v -- "$2" > /dev/null;;
     file:*) [ -r "$2" ];;
     output:*) [ -w "$2" ];;
     *) false;;
@@ -40,14 +41,24 @@ export async function checkHooks(
   const message =
     need === undefined
       ? "The agent's hooks could not be checked, because /bin/sh has failed in the sandbox."
-      : `The hook ${need.hook} cannot run in the sandbox, so the agent was not started. ${causeOf(need, missingProgramAdvice(isolation))}`;
+      : `The hook ${need.hook} cannot run in the sandbox, so the agent was not started. ${causeOf(need, isolation, workspace)}`;
   throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
 }
 
-function causeOf({ name, test, value }: HookNeed, advice: string): string {
+function causeOf({ name, test, value }: HookNeed, isolation: Isolation, workspace: string): string {
   if (test === "host") return `It connects to ${name}, which the sandbox rejects. ${value}`;
   if (test === "event") return `The agent skips ${name} hooks over ACP. Remove the hook, or give the agent's entry other settings.`;
   if (test === "output") return `It writes to ${name}, which is not writable there. Let it write to a path that starts with ~/.`;
+  if (test === "command") {
+    const remedy =
+      isolation.launcher.kind === "bubblewrap" ? "Install it, put its folder on the gateway's PATH" : "Install it in the image";
+    return `It needs ${name}, which is not on the gateway's PATH. ${remedy}, or add \`|| true\` to the command if the hook is optional.`;
+  }
+  const ofClone = "A new session gets an untracked file with includeUncommitted, and an ignored one with copyFiles of the repository.";
+  const ofFile =
+    "If the sandbox hides the file, the operator can add it to SANDBOX_READ, or to sandbox.read if the agent's entry has that.";
+  const ofMachine = test === "file" ? ofFile : missingProgramAdvice(isolation);
+  const advice = value.startsWith("/") && isWithin(workspace, value) ? ofClone : ofMachine;
   const state = test === "program" ? "missing or not executable" : "missing";
   return `It needs ${name}, which is ${state} there. Correct or remove the hook, or provide what it needs. ${advice}`;
 }

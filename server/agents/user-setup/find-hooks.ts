@@ -13,6 +13,8 @@ import { isConditional, type Reference, shellReferences } from "./shell-referenc
 
 /** Events whose hooks can stop an action of the agent. */
 const GUARD_EVENT = /^(PreToolUse|PermissionRequest|UserPromptSubmit|Before(Tool|Agent|Model|ToolSelection))$/;
+/** Events whose hooks may be all that stops a tool call. */
+const TOOL_EVENT = /^(PreToolUse|BeforeTool(Selection)?)$/;
 /** Limits of what is examined in a file that sessions can write. */
 const MAX_HOOKS = 100;
 const MAX_COMMAND_LENGTH = 2_000;
@@ -23,9 +25,11 @@ const PLUGIN_VARIABLES = ["CLAUDE_PLUGIN_ROOT", "PLUGIN_ROOT", "extensionPath"];
 
 /** A program that an agent runs at an event. */
 export interface Hook {
-  /** Its event and origin, for messages. */
+  /** Its event, origin and script, for messages. */
   readonly name: string;
   readonly isGuard: boolean;
+  /** Whether it needs even the programs that the gateway's `PATH` lacks, which that of the user's shell may have. */
+  readonly guardsTools?: boolean;
   /** Whether its command expects that programs may be missing. */
   readonly isConditional: boolean;
   /** Whether no session can change it. Only such a hook makes files of the machine readable. */
@@ -119,15 +123,18 @@ export class HookFinder {
     }
   }
 
-  #addHandler(event: string, { command, args, url }: Fields, origin: Origin): void {
-    const hook = { ...origin, name: `${event} ${origin.name}`, isGuard: GUARD_EVENT.test(event) };
+  #addHandler(event: string, { command, args, url, async: isAsync }: Fields, origin: Origin): void {
+    const hook = { ...origin, name: `${event} ${origin.name}`, isGuard: GUARD_EVENT.test(event), guardsTools: TOOL_EVENT.test(event) };
     if (typeof url === "string") this.hooks.push({ ...hook, isConditional: false, references: [{ role: "url", word: url }] });
     if (typeof command !== "string") return;
     const whole = Array.isArray(args) ? [command, ...args].map((word) => `"${String(word).replace(/["\\]/g, "\\$&")}"`).join(" ") : command;
     const text = (origin.isTrusted ? whole : whole.slice(0, MAX_COMMAND_LENGTH)).replace(/\$\{\/\}/g, "/");
-    const references = shellReferences(text).filter(({ role }) => hook.isGuard || role !== "url");
+    const references = shellReferences(text)
+      .map((reference) => (isAsync === true ? { ...reference, isBackground: true } : reference))
+      .filter(({ role, isBackground }) => role !== "url" || (hook.isGuard && !isBackground));
     this.hooks.push({
       ...hook,
+      name: hook.name + labelOf(references),
       isConditional: isConditional(text),
       references: origin.isTrusted ? references : references.slice(0, MAX_REFERENCES),
     });
@@ -219,6 +226,14 @@ export class HookFinder {
     const real = this.#places.trusted(path)?.real;
     return real === undefined ? {} : parsed(await readHomeFile(dirname(real), basename(real)).catch(() => null), path);
   }
+}
+
+/** Names the script of a command, or else its first program. Folders and arguments may be secret. */
+function labelOf(references: readonly Reference[]): string {
+  const programs = references.filter(({ role }) => role === "program");
+  const main = references.find(({ role }) => role === "script") ?? programs.find(({ word }) => word.includes("/")) ?? programs[0];
+  const name = basename(main?.word ?? "");
+  return /^[\w.+-]{1,60}$/.test(name) ? ` (${name})` : "";
 }
 
 /** Returns the names in a folder; none if it cannot be listed. */

@@ -7,12 +7,12 @@ import { ancestry, installationOf, SCRIPT } from "../sandbox/mounts/installation
 import { type ResolvedPath, resolvePath } from "../sandbox/mounts/resolve-path.ts";
 import { SYSTEM_FOLDERS } from "../sandbox/mounts/system-files.ts";
 import { type Hook, namesIn } from "./find-hooks.ts";
-import { expandWord, type Reference, shellReferences, variablesIn } from "./shell-references.ts";
+import { codeReferences, expandWord, type Reference, shellReferences, variablesIn } from "./shell-references.ts";
 
 /** Length of the part of a script in which further files are looked for. */
 const SCRIPT_BYTES = 64 * 1024;
 /** Maximum number of scripts that are examined. */
-const MAX_SCRIPTS = 200;
+const MAX_SCRIPTS = 400;
 /** Variables that shells, commands and agents set while they run. */
 const RUNTIME_VARIABLE = /^(CLAUDE|CODEX|GEMINI|PLUGIN|BASH)_|^[^A-Z]/;
 const PROJECT_VARIABLES = ["PWD", "CLAUDE_PROJECT_DIR", "GEMINI_PROJECT_DIR", "GEMINI_CWD", "workspacePath"];
@@ -97,7 +97,8 @@ export class SetupBuilder {
   }
 
   /** @param isRequired whether a program or a script is needed even if the machine lacks it too */
-  async #add(hook: Hook, { role, word }: Reference, isRequired: boolean): Promise<void> {
+  async #add(hook: Hook, { role, word, isBackground }: Reference, isRequired: boolean): Promise<void> {
+    if (isBackground) return this.#addUnchecked(hook, { role, word });
     const place = this.#placeOf(hook, word);
     if (place === null) return;
     if (role === "program" && !`${place.seen}${place.original}`.includes("/")) return this.#addCommand(hook, word, place.seen, isRequired);
@@ -105,17 +106,26 @@ export class SetupBuilder {
     if (role === "output") return this.#addOutput(hook, word, seen);
     const found = hook.isTrusted && !isWithin(this.#around.workspace, original) ? this.trusted(original) : null;
     const need: HookNeed = { hook: hook.name, name: word, test: role === "program" ? "program" : "file", value: seen };
+    const isInput = role === "input" || role === "data";
+    if (role === "data" && (!found?.stats.isFile() || /^\/(dev\/(std|fd)|proc\/)/.test(original))) return;
     if (found === null) {
-      if (role === "input") return;
+      if (isInput) return;
       if (!hook.isTrusted && this.#around.isReadable(original)) this.#link({ original, seen });
       if (isRequired) this.needs.push(need);
     } else if (isSoftware(found) || role === "module") {
       this.needs.push(need);
-      await this.#addSoftware(hook, { original, seen }, found);
+      await this.#addSoftware(hook, { original, seen }, found, role);
     } else if (!this.#isWide(found.real) && (role !== "program" || isRequired)) {
       this.#linkIfReadable({ original, seen }, found);
-      if (hook.isGuard || role !== "input") this.needs.push(need);
+      if (hook.isGuard || !isInput) this.needs.push(need);
     }
+  }
+
+  /** Provides something whose absence does not fail the turn. */
+  async #addUnchecked(hook: Hook, reference: Reference): Promise<void> {
+    const before = this.needs.length;
+    await this.#add({ ...hook, isGuard: false }, reference, false);
+    this.needs.length = before;
   }
 
   /** Returns null if the word depends on what happens while the hook runs. */
@@ -135,10 +145,12 @@ export class SetupBuilder {
 
   /** Adds a program on `PATH`, whose folders a sandbox has. */
   async #addCommand(hook: Hook, word: string, name: string, isRequired: boolean): Promise<void> {
-    const searched = hook.isTrusted ? (this.#around.machine["PATH"] ?? "").split(delimiter) : [];
+    const searched = hook.isTrusted || isRequired ? (this.#around.machine["PATH"] ?? "").split(delimiter) : [];
     const found = searched.map((folder) => this.trusted(join(folder, name))).find((one) => one?.stats.isFile());
-    if (isRequired || found) this.needs.push({ hook: hook.name, name: word, test: "program", value: name });
-    if (found && !this.#isOfSystem(found.real)) await this.#addInterpreter(hook, await this.#examine(found.real, found.real));
+    if (found || (isRequired && hook.guardsTools))
+      this.needs.push({ hook: hook.name, name: word, test: found ? "program" : "command", value: name });
+    if (!found || !hook.isTrusted || this.#isOfSystem(found.real)) return;
+    await this.#addInterpreter(hook, await this.#examine(found.real, `${hook.isGuard} ${found.real}`), "program");
   }
 
   /** A shell does not start a command whose output it cannot open. */
@@ -151,7 +163,7 @@ export class SetupBuilder {
     }
   }
 
-  async #addSoftware(hook: Hook, place: Place, found: ResolvedPath): Promise<void> {
+  async #addSoftware(hook: Hook, place: Place, found: ResolvedPath, role: Reference["role"]): Promise<void> {
     const [{ original, seen }, { real }] = [place, found];
     const installation = [...installationOf(dirname(original)), ...installationOf(dirname(real))];
     const packages = /\.[cm]?[jt]s$/.test(real) ? ancestry(dirname(real)).map((folder) => join(folder, "node_modules")) : [];
@@ -163,25 +175,32 @@ export class SetupBuilder {
     const prefix = dirname(dirname(original));
     this.#link(installation.includes(prefix) ? { original: prefix, seen: dirname(dirname(seen)) } : place);
     if (!isSoftware(found) || this.#isOfSystem(real)) return;
-    const text = await this.#examine(real, seen);
-    await this.#addInterpreter(hook, text);
+    const text = await this.#examine(real, `${hook.isGuard} ${role} ${seen}`);
+    await this.#addInterpreter(hook, text, role);
     if (/\.(ba|z)?sh$/.test(real) || /^#!.*\b(ba|da|z)?sh\b/.test(text)) await this.#addOfShellScript(hook, text);
+    else if (hook.isGuard) for (const reference of codeReferences(text)) await this.#add(hook, reference, false);
     if (!isBesideKnown || !this.#isInWhole(realpathSync(dirname(original)))) await this.#addNeighbours(hook, place, text);
     if (!isBesideKnown && real !== original) await this.#addNeighbours(hook, { original: real, seen: real }, text);
   }
 
-  async #addInterpreter(hook: Hook, text: string): Promise<void> {
+  /** @param use the role of the script. One that is passed to another program rarely runs by its first line. */
+  async #addInterpreter(hook: Hook, text: string, use: Reference["role"]): Promise<void> {
     const [, line = ""] = /^#!(.*)/.exec(text) ?? [];
     const program = shellReferences(line.trim()).find(({ role }) => role === "program");
-    if (program !== undefined) await this.#add(hook, program, hook.isGuard && !hook.isConditional);
+    if (program === undefined) return;
+    if (use === "script") await this.#addUnchecked(hook, program);
+    else await this.#add(hook, program, use === "program" && hook.isGuard && !hook.isConditional);
   }
 
-  /** Other paths in a guard are often those that it protects. */
+  /** Adds what a script runs and writes, and what a guard reads, except for its own state. Other paths are often those that it protects. */
   async #addOfShellScript(hook: Hook, text: string): Promise<void> {
     const withoutLists = text.replace(/=\([^()]*\)/g, "=").replace(/^[^()\n]*\)/gm, "");
-    for (const reference of shellReferences(withoutLists)) {
+    const references = shellReferences(withoutLists);
+    const written = new Set(references.flatMap(({ role, word }) => (role === "output" ? word : [])));
+    for (const reference of references) {
       const { role, word } = reference;
-      if (role === "program" || role === "script" || (role === "output" && word.startsWith("$HOME/")))
+      const isRead = role === "data" && hook.isGuard && !written.has(word);
+      if (role === "program" || role === "script" || isRead || (role === "output" && word.startsWith("$HOME/")))
         await this.#add(hook, reference, false);
     }
   }
@@ -196,15 +215,15 @@ export class SetupBuilder {
       if (found === null || (this.#isWide(folder) && found.stats.isDirectory())) continue;
       const place = { original: join(folder, name), seen: join(dirname(seen), name) };
       if (hook.isGuard || isSoftware(found)) this.needs.push({ hook: hook.name, name: place.original, test: "file", value: place.seen });
-      if (isSoftware(found)) await this.#addSoftware(hook, place, found);
+      if (isSoftware(found)) await this.#addSoftware(hook, place, found, "input");
       else this.#linkIfReadable(place, found);
     }
   }
 
-  /** Returns the start of a script; nothing for a binary file, or if it was examined for that path. */
-  async #examine(real: string, seen: string): Promise<string> {
-    if (this.#examined.has(seen) || this.#examined.size >= MAX_SCRIPTS) return "";
-    this.#examined.add(seen);
+  /** Returns the start of a script; nothing for a binary file, or if it was examined for that use. */
+  async #examine(real: string, use: string): Promise<string> {
+    if (this.#examined.has(use) || this.#examined.size >= MAX_SCRIPTS) return "";
+    this.#examined.add(use);
     const file = await open(real).catch(() => null);
     if (file === null) return "";
     const { buffer, bytesRead } = await file.read(Buffer.alloc(SCRIPT_BYTES)).finally(() => file.close());

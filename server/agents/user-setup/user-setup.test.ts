@@ -1,4 +1,4 @@
-import { chmod, readFile, symlink, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readHomeFile } from "../home/home-files.ts";
@@ -39,7 +39,7 @@ test.each<[string, string[]]>([
   ['FOO=1 timeout 5 ~/bin/guard --rules=~/rules 2>&1 >> "$HOME/a b"', ["program $HOME/bin/guard", "input $HOME/rules", "output $HOME/a b"]],
   ["cd ~/tools && uv run guard.py", ["program cd", "input $HOME/tools", "program uv", "script $HOME/tools/guard.py"]],
   [`bash -c 'source ~/.profile; "$(git rev-parse --show-toplevel)/x"'`, ["program bash", "script $HOME/.profile", "program $PWD/x"]],
-  ["jq -r .path | grep -q ~/.ssh/id_rsa || grep -qf ~/patterns", ["program jq", "program grep", "program grep", "input $HOME/patterns"]],
+  ["jq -r .path | grep -q ~/.ssh/id_rsa || grep -qf ~/patterns", ["program jq", "program grep", "program grep", "data $HOME/patterns"]],
   ['DIR=$(dirname "$0"); "$DIR/x"; curl -d @- localhost:1/a', ["program curl", "url localhost:1/a", "program dirname", "input $0"]],
 ])("the command %s names its needs", (command, expected) => {
   expect(shellReferences(command).map(({ role, word }) => `${role} ${word}`)).toEqual(expected);
@@ -61,6 +61,17 @@ test.each<[string, Record<string, string | object>, string[]]>([
   ["a missing guard", claude("guard"), ["guard"]],
   ["a guard that may be missing", claude("guard || true"), []],
   ["a missing program of another event", claude("play", "Stop"), []],
+  ["a notifier that the machine lacks", claude('notify-send Claude "needs permission"', "PermissionRequest"), []],
+  ["a missing script of a prompt's guard", claude("~/a.sh", "UserPromptSubmit"), ["~/a.sh"]],
+  ["commands in the background", claude("a && b &>/dev/null; (c; ~/d) & e | curl localhost:1 & f 2>&1 # g & h"), ["a", "b", "f"]],
+  ["a command that is waited for", claude("a & wait"), ["a", "wait"]],
+  ["an asynchronous hook", claude({ command: "guard", async: true }), []],
+  ["a script with an interpreter", { ...claude("python3 ~/a.py"), "a.py": "#!/usr/bin/env -S uv run" }, ["python3", "~/a.py"]],
+  [
+    "a script without one",
+    { ...claude("python3 ~/a.py; ~/a.py"), "a.py": "#!/usr/bin/env -S uv run" },
+    ["python3", "~/a.py", "~/a.py", "uv"],
+  ],
   ["a program that the machine has", { ...claude("play || true", "Stop"), "path/play": "#!" }, ["play"]],
   ["a script of the project", claude({ command: "node", args: [`\${CLAUDE_PROJECT_DIR}/a b.js`] }), ["node", "./a b.js"]],
   [
@@ -77,6 +88,24 @@ test.each<[string, Record<string, string | object>, string[]]>([
   ["hooks that are off", { ".claude/settings.json": { ...hooks("guard"), disableAllHooks: true } }, []],
 ])("needs of %s", async (_, files, expected) => {
   expect((await (await machineWith(files)).find()).needs).toEqual(expected);
+});
+
+test.each<[string, string, boolean]>([
+  ["a.sh", "if grep -qf ~/rules; then exit 2; fi", true],
+  ["a.sh", 'F="$HOME/rules"\nwhile read -r x; do :; done < "$F"', true],
+  ["a.sh", 'F=~/rules; X=$(cat "$F")', true],
+  ["a.sh", "jq -r .deny @/rules 2>/dev/null", true],
+  ["a.sh", ". ~/rules", true],
+  ["a.py", 'open(os.path.expanduser("~/rules"))', true],
+  ["a.js", 'fs.readFileSync("@/rules", "utf8")', true],
+  ["a.sh", "grep -q '~/rules'; grep -e a -e ~/rules; jq --arg p ~/rules .; [ -f ~/rules ]; rm -f ~/rules; cat ~/absent /dev/stdin", false],
+  ["a.sh", "cat ~/rules; date > ~/rules", false],
+  ["a.py", 'DENY = ["~/rules"]\nopen("@/rules", "a")', false],
+])("a guard %s with %j needs the file: %s", async (name, text, isNeeded) => {
+  const path = `.claude/hooks/${name}`;
+  const settings = { hooks: { ...hooks(`~/${path}`, "Stop").hooks, ...hooks(`~/${path}`).hooks } };
+  const { readable, needs } = await (await machineWith({ ".claude/settings.json": settings, [path]: text, rules: "" })).find();
+  expect([readable, needs.some((need) => need.endsWith("/rules"))]).toEqual([["@/.claude/hooks"], isNeeded]);
 });
 
 const PLUGIN = { "plugin/hooks/hooks.json": hooks(`\${CLAUDE_PLUGIN_ROOT}/guard`) };
@@ -126,7 +155,7 @@ test.each<[string, Record<string, string | object>, string[], string[]]>([
 
 test("a guard that Gemini CLI skips is a need that nothing meets", async () => {
   const { find } = await machineWith({ ".gemini/settings.json": hooks("true || true", "BeforeTool") }, "gemini");
-  expect((await find()).setup.needs).toMatchObject([{ test: "event", hook: "BeforeTool in ~/.gemini/settings.json" }]);
+  expect((await find()).setup.needs).toMatchObject([{ test: "event", hook: "BeforeTool in ~/.gemini/settings.json (true)" }]);
 });
 
 test("hooks that a session can write show nothing of the machine, and no variable", async () => {
@@ -155,12 +184,18 @@ test("Codex trusts the copies of the hooks that the user has trusted", async () 
   expect(await readHomeFile(home, path)).toBe(`[hooks.state."${home}/.codex/hooks.json:pre_tool_use:0:0"]`);
 });
 
-test("the check names the first hook that lacks something", async () => {
+test.each([
+  ["true", undefined],
+  ["KEY=secret absent-guard secret", /json \(absent-guard\) cannot.* gateway's PATH, or add `\|\| true` [^_]*$/],
+  ["sh .claude/b.sh", /json \(b.sh\) cannot.* copyFiles/],
+])("the check names the first hook that lacks something, and the remedy for %s", async (command, error) => {
   const { home, workspace, find } = await machineWith({ ...claude("sh ~/a.sh"), "a.sh": "" });
+  await mkdir(join(workspace, ".claude"));
+  await writeFile(join(workspace, ".claude/settings.local.json"), JSON.stringify(hooks(command)));
   const { setup } = await find();
   const provisions = { ...NO_PROVISIONS, isolation: testIsolation(), home: { path: home, mounts: [], hookNeeds: setup.needs } };
   const check = () => checkHooks({ sandbox: new NoSandbox(), workspace, provisions }, { PATH: process.env["PATH"] ?? "" });
-  await expect(check()).rejects.toThrow(/^The hook PreToolUse in ~\/.claude\/settings.json cannot run.* It needs ~\/a.sh,/);
+  await expect(check()).rejects.toThrow(/^The hook PreToolUse in ~\/.claude\/settings.json \(a.sh\) cannot run.* It needs ~\/a.sh,/);
   await linkSetup(home, setup, [], () => undefined);
-  await check();
+  await (error === undefined ? check() : expect(check()).rejects.toThrow(error));
 });
