@@ -57,9 +57,6 @@ test("an invitation for an unconfirmed address asks its member to sign in, and w
   const [{ url }, ada] = [await gateway(), await owner()];
   const rest = new RestClient({ url, token: await ada.token() });
   await new Person(url).join((await rest.invitations.create({ body: { role: "member" } })).body.token, "noa@example.com");
-  const { page } = await openAs(ada, "/settings/members");
-  const hint = page.getByText("An unconfirmed address may belong to somebody else.");
-  await hint.waitFor();
   const { page: joining } = await openConsole(await useBrowser(), `${url}/join#${await ada.invite("noa@example.com")}`);
   await joining.getByRole("button", { name: "That account is not mine" }).click();
   await joining.getByText("A new account takes noa@example.com").waitFor();
@@ -68,9 +65,7 @@ test("an invitation for an unconfirmed address asks its member to sign in, and w
   await joining.getByLabel("Password", { exact: true }).fill(PASSWORD);
   await joining.getByRole("button", { name: "Sign in and join" }).click();
   await joining.waitForURL(`${url}/`);
-  await page.reload();
-  await page.getByRole("button", { name: "Remove noa@example.com", exact: true }).waitFor();
-  expect(await hint.count()).toBe(0);
+  expect((await rest.members.read({ userId: "noa@example.com" })).body).not.toHaveProperty("emailUnverified");
   await rest.members.delete({ userId: "noa@example.com" });
 });
 

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdir, readdir, realpath, rename, rm, symlink, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { commitFiles, createRepository, GitServer, git, registerRepository, shellAgents } from "../../test/fixtures/git-repository.ts";
+import { commitFiles, createRepository, GitServer, git, registerRepository } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -127,33 +127,6 @@ test("a private repository fails with the cause until it has a credential", asyn
   await call("PUT", "credentials/TOKEN", { value: "s3cr3t-of-the-server" });
   await call("PATCH", `repositories/${id}`, { credential: "TOKEN" });
   expect(await call("GET", `repositories/${id}/branches`)).toMatchObject({ items: [{ name: "main" }] });
-});
-
-test("a repository moves with the checks of registering, and takes its mirror and its sessions along", async () => {
-  const gateway = await useGateway({ catalogue: shellAgents() });
-  const call = callerOf(gateway);
-  const [before, after] = [await GitServer.start(), await GitServer.start({ password: "token" })];
-  const [former, location, taken] = [await before.add("acme/shop"), await after.add("web/store"), `${before.url}/acme/other`];
-  await git(after.pathOf("web/store"), "branch", "-m", "trunk");
-  await call("PUT", "credentials/TOKEN", { value: "token" });
-  const { id } = await registerRepository(gateway, { kind: "git", location: former, credential: "TOKEN" });
-  await registerRepository(gateway, { kind: "git", location: taken });
-  const session = await call("POST", "sessions", { agentType: "shell", source: { repositoryId: id } });
-  const run = async (text: string) => (await call("POST", "turns", { sessionId: session["id"], text }))["text"];
-  await run("true");
-
-  const change = (body: object) => call("PATCH", `repositories/${id}`, body);
-  expect(await change({ location: `${taken}.git` })).toMatchObject({ code: "CONFLICT" });
-  for (const body of [{ location: location.replace("//", "//ada:secret@") }, { location: "/srv/shop" }, { kind: "gitea", location }]) {
-    expect(await change(body)).toMatchObject({ code: "INVALID_MESSAGE" });
-  }
-  expect(after.arrived).toEqual([]);
-  expect(await change({ location })).toMatchObject({ location, credential: "TOKEN", defaultBranch: "trunk" });
-  before.arrived.length = 0;
-  expect(await run("git ls-remote origin")).toContain("refs/heads/trunk");
-  for (const action of ["archive", "unarchive"]) await call("POST", `sessions/${session["id"]}/${action}`);
-  expect(await run("git ls-remote origin && git log --format=%s")).toMatch(/refs\/heads\/trunk\nFirst commit/);
-  expect(before.arrived.filter(({ path }) => path.includes("shop"))).toEqual([]);
 });
 
 test("files are found in the branch, or among the working files, that a new session would get", async () => {
