@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { cp, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { test } from "vitest";
@@ -9,11 +9,11 @@ import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts"
 import { postgresPrograms } from "../cluster/postgres.ts";
 import { expectData } from "./expect-data.ts";
 import { clockOffset, recordedValues } from "./recorded-values.ts";
-import { RELEASED, releasesWith } from "./releases.ts";
+import { RELEASED, releasesWith, unpackFolder } from "./releases.ts";
 
 test("the data folder of the first release moves into a cluster whole, and its sessions continue", async () => {
   const dataDir = await temporaryFolder();
-  await cp(new URL("0.1.0/folder/", RELEASED), dataDir, { recursive: true });
+  unpackFolder("0.1.0", "folder", dataDir);
   const cluster = await startTestCluster();
   await importFolder({ ...cluster, dataDir, report: () => undefined });
   await expectData((await cluster.start()).url, await recordedValues("0.1.0"));
@@ -21,7 +21,7 @@ test("the data folder of the first release moves into a cluster whole, and its s
 
 test.each(await releasesWith("database.sql.gz"))("the database of %s opens whole, and its sessions continue", async (version) => {
   const cluster = await startTestCluster({ hasTables: false });
-  await cp(new URL(`${version}/files/`, RELEASED), cluster.filesDir, { recursive: true });
+  unpackFolder(version, "files", cluster.filesDir);
   const input = gunzipSync(await readFile(new URL(`${version}/database.sql.gz`, RELEASED)));
   execFileSync(join(postgresPrograms(), "psql"), ["--quiet", "--no-psqlrc", "--set", "ON_ERROR_STOP=1", cluster.databaseUrl], { input });
   const expected = await recordedValues(version, "expected-values.json");

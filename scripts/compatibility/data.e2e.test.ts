@@ -1,4 +1,3 @@
-import { cp } from "node:fs/promises";
 import { test } from "vitest";
 import { SettableClock } from "../../concordance/testing/settable-clock.ts";
 import { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
@@ -6,7 +5,7 @@ import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts"
 import { useSample } from "../test/sample.ts";
 import { expectData } from "./expect-data.ts";
 import { clockOffset, recordedValues } from "./recorded-values.ts";
-import { RELEASED, releasesWith } from "./releases.ts";
+import { releasesWith, unpackFolder } from "./releases.ts";
 
 /*
  * Opens the data folders of released versions, written by `record-release.ts`, and continues their sessions.
@@ -18,7 +17,7 @@ const others = (await releasesWith("expected.json")).filter((version) => !OF_REL
 
 test.each([...OF_RELEASES, ...useSample().oneIn(6, others)])("the data of %s opens whole, and its sessions continue", async (version) => {
   const dataDir = await temporaryFolder();
-  await cp(new URL(`${version}/folder/`, RELEASED), dataDir, { recursive: true });
+  unpackFolder(version, "folder", dataDir);
   const expected = await recordedValues(version);
   const clock = new SettableClock(await temporaryFolder(), "gateway");
   clock.set(clockOffset(expected));
@@ -28,6 +27,6 @@ test.each([...OF_RELEASES, ...useSample().oneIn(6, others)])("the data of %s ope
 
 test("uploads from before files could expire are still there today", async () => {
   const dataDir = await temporaryFolder();
-  await cp(new URL("registry-6/folder/", RELEASED), dataDir, { recursive: true });
+  unpackFolder("registry-6", "folder", dataDir);
   await expectData((await GatewayProcess.start({ dataDir })).url, await recordedValues("registry-6"));
 });

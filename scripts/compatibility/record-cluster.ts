@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { cp, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -8,7 +8,7 @@ import { importFolder } from "../../server/cluster/move/import-folder.ts";
 import { Postgres, postgresPrograms } from "../cluster/postgres.ts";
 import { CHECKOUT, startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
-import { RELEASED } from "./releases.ts";
+import { packFolder, RELEASED, unpackFolder } from "./releases.ts";
 import { ask, User } from "./user.ts";
 
 /*
@@ -22,7 +22,7 @@ if (!/^cluster-\d+$/.test(name)) throw new Error("Missing name. Usage: node scri
 const root = await mkdtemp(join(tmpdir(), "cluster-"));
 const [dataDir, filesDir] = [join(root, "data"), join(root, "files")];
 const postgres = await Postgres.start({ isDurable: false });
-await cp(new URL("registry-13/folder/", RELEASED), dataDir, { recursive: true });
+unpackFolder("registry-13", "folder", dataDir);
 await importFolder({ dataDir, filesDir, databaseUrl: postgres.url(), report: () => undefined });
 const gateway = await startGateway(CHECKOUT, join(root, "gateway"), { DATABASE_URL: postgres.url(), FILES_DIR: filesDir });
 const user = new User(gateway.url);
@@ -44,5 +44,5 @@ const out = fileURLToPath(new URL(`${name}/`, RELEASED));
 await mkdir(out, { recursive: true });
 await writeFile(join(out, "database.sql.gz"), gzipSync(dump, { level: 9 }));
 await writeFile(join(out, "expected-values.json"), `${JSON.stringify(values, null, 2)}\n`);
-await cp(filesDir, join(out, "files"), { recursive: true });
+packFolder(name, "files", filesDir);
 await rm(root, { recursive: true });

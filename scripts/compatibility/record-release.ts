@@ -8,6 +8,7 @@ import { parseArgs } from "node:util";
 import { readIfExists } from "../../server/core/util/missing-files.ts";
 import { startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
+import { packFolder } from "./releases.ts";
 import { readSurface } from "./surface.ts";
 import { ask, User } from "./user.ts";
 
@@ -18,7 +19,7 @@ import { ask, User } from "./user.ts";
  * node scripts/compatibility/record-release.ts 1.2.3
  * node scripts/compatibility/record-release.ts --data registry-4
  *
- * Writes a data folder, the data that this version reads from it and, without `--data`, the names that programs use and the example
+ * Writes the archive of a data folder, the data that this version reads from it and, without `--data`, the names that programs use and the example
  * programs of the SDK's README. The gateway is killed while a turn waits for an answer, so that the folder contains a journal that has
  * not been applied.
  */
@@ -56,7 +57,7 @@ const listed = await readIfExists(openLogs);
 if (listed !== null) await writeFile(openLogs, listed.replaceAll(/ .+/g, " renewed"));
 
 await rm(out, { recursive: true, force: true });
-await cp(dataDir, join(out, "folder"), { recursive: true });
+packFolder(version, "folder", dataDir);
 await writeFile(join(out, "expected.json"), `${JSON.stringify(expected, null, 1)}\n`);
 if (!options.data) {
   await cp(join(checkout, "clients/typescript/README.md"), join(out, "sdk.md"));
