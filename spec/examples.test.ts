@@ -31,12 +31,18 @@ test.each(SPECS)("$name: everything that crosses a wire has examples, and nothin
 testAll("each type has a minimal and a full example, and at least two that are wrong", WIRE, ([, spec, type]) => {
   const names = spec.examplesOf(type).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["valid-minimal", "valid-full"]));
-  expect(names.filter((name) => name.startsWith("invalid-")).length, `Add invalid-….json to ${type}/`).toBeGreaterThanOrEqual(2);
+  expect(names.filter((name) => name.startsWith("invalid-")).length, `Add examples to ${type}/invalid.json`).toBeGreaterThanOrEqual(2);
 });
 
 test("the name of an example says what it is, and its file is small and formatted", () => {
-  const isTidy = (text: string) => text === `${JSON.stringify(JSON.parse(text), null, 2)}\n` && text.length <= LARGEST_EXAMPLE;
-  const wrong = EXAMPLES.filter(({ name, files }) => !/^(in)?valid(-[a-z0-9]+)+$/.test(name) || !files.every(isTidy));
+  // A key that occurs twice in `invalid.json` counts as a wrong format.
+  const formatted = new Set(EXAMPLES.flatMap(({ files }) => files));
+  for (const file of formatted) if (file !== `${JSON.stringify(JSON.parse(file), null, 2)}\n`) formatted.delete(file);
+  const isTidy = ({ name, valid, text, files }: Example) =>
+    (valid ? /^valid(-[a-z0-9]+)+$/ : /^invalid(-[a-z0-9]+)+$/).test(name) &&
+    files.every((file) => formatted.has(file)) &&
+    (valid ? files : [text]).every(({ length }) => length <= LARGEST_EXAMPLE);
+  const wrong = EXAMPLES.filter((example) => !isTidy(example));
   expect(wrong.map(({ protocol, type, name }) => `${protocol} ${type}/${name}`)).toEqual([]);
 });
 
@@ -112,7 +118,7 @@ testAll("the examples of a type break every rule that a small file can break", S
   const broken = new Set(spec.examplesOf(type).flatMap((example) => (example.valid ? [] : brokenRules(spec, type, parsed(example)))));
   const rules = rulesOf(spec, type).filter(({ keyword, limit = 0 }) => !(TOO_LONG[keyword] !== undefined && limit > TOO_LONG[keyword]));
   const unbroken = rules.map(({ name }) => name).filter((name) => !broken.has(name));
-  expect(unbroken, `Add an invalid-….json to ${type}/ for each of these rules`).toEqual([]);
+  expect(unbroken, `Add an example to ${type}/invalid.json for each of these rules`).toEqual([]);
 });
 
 /** Limits that a small file cannot reach: `spec/limits.test.ts` breaks them. */

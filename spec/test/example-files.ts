@@ -10,7 +10,7 @@ const OTHER_PROTOCOLS = new Set(["concordance"]);
 export interface Example {
   /** The folder: the name of a type. */
   type: string;
-  /** The name of the file without `.json`. */
+  /** The name of a valid example's file without `.json`, or `invalid-` and a key of `invalid.json`. */
   name: string;
   valid: boolean;
   text: string;
@@ -36,10 +36,12 @@ export function examplesOfProtocol(protocol: string): readonly Example[] {
 function examplesIn(parent: URL, type: string): Example[] {
   const folder = new URL(`${type}/`, parent);
   const paths = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((path) => path.includes("."));
-  return [...Map.groupBy(paths.sort(), (path) => basename(path, ".json"))].map(([name, parts]) => {
+  return [...Map.groupBy(paths.sort(), (path) => basename(path, ".json"))].flatMap(([name, parts]) => {
     const files = parts.map((path) => readFileSync(new URL(path, folder), "utf8"));
     const text = files.length > 1 ? JSON.stringify(Object.assign({}, ...files.map((file) => JSON.parse(file)))) : files.join("");
-    return { type, name, valid: name.startsWith("valid-"), text, files };
+    if (name !== "invalid") return { type, name, valid: true, text, files };
+    const values = Object.entries(JSON.parse(text));
+    return values.map(([key, value]) => ({ type, name: `invalid-${key}`, valid: false, text: `${JSON.stringify(value, null, 2)}\n`, files }));
   });
 }
 
