@@ -91,7 +91,7 @@ interface Agents {
 
   /**
    * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the caller, else the
-   * tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
+   * tenant. The provider charges for that prompt. It costs credits only if the key proxy counts its tokens. Takes up to 25 seconds.
    */
   @post
   @route("/{agentType}/check")

@@ -263,7 +263,7 @@ interface Billing {
 
   /**
    * Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
-   * reported. They have no credits, unless they ended because the credits or the budget ran out.
+   * reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
    */
   @summary("Sums up the usage of turns")
   @get
