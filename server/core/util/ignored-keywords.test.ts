@@ -19,7 +19,8 @@ test.each<[string, object, string]>([
   ["its inner wrapper", { name: "city", strict: true, schema: CITY }, 'field "schema"'],
   ["the AI SDK's wrapper", jsonSchema({ type: "object" }), 'field "jsonSchema"'],
   ["fields without properties", { type: "object", city: "string" }, '"city", and no constraint'],
-  ["the same in a list", { type: "array", items: { city: "string" } }, '"city" at /items'],
+  ["a text that is no note", { city: "x".repeat(999) }, '"city", and no constraint'],
+  ["fields in a list", { type: "array", items: { city: "string" } }, '"city" at /items'],
   ["the same in a definition", { $defs: { A: { anyOf: [{ type: "object", fields: {} }] } } }, '"fields" at /$defs/A/anyOf/0'],
   ["an omitted letter", { ...CITY, requird: [] }, 'write "required"'],
   ["swapped letters", withField({ type: "string", maxLenght: 3 }), 'write "maxLength"'],
@@ -31,11 +32,12 @@ test.each<[string, object, string]>([
 
 test.each([
   {},
+  { note: "x".repeat(1_000) },
   { type: "object", title: "City", "x-owner": { team: "maps" } },
   { ...CITY, name: "city", note: "", propertyOrdering: ["city"] },
   withField({ type: "number", unit: "km", nullable: true, example: { def: 1 } }),
   { properties: { def: {}, schema: true, requird: { const: { def: 1 } } } },
   z.toJSONSchema(z.object({ city: z.string().optional(), size: z.int() })),
-])("annotations, data and the names of fields are not keywords: %j", (schema) => {
+])("annotations, data and the names of fields are not keywords: %#", (schema) => {
   expect(problemOf(schema)).toBeNull();
 });

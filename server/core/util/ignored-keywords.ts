@@ -39,6 +39,8 @@ const SPELLINGS = new Map([
 /** Shorter keywords are one typing error away from ordinary words, as `not` is from `note`. */
 const MIN_GUESSED_LENGTH = 6;
 const MAX_SHOWN_LENGTH = 100;
+/** Length from which a text is a note, not an attempt at a constraint. Released conformance suites test size limits with such texts. */
+const MIN_NOTE_LENGTH = 1_000;
 
 /**
  * Finds a part of a JSON Schema that its author means as a constraint, but that would be ignored. Other unknown keywords are annotations,
@@ -82,7 +84,9 @@ function ownProblem(schema: Readonly<Record<string, unknown>>, path: string): st
   if (wrapper !== undefined) return `is a wrapper${at}: pass the schema in its field "${wrapper}" instead`;
   if (isConstrained) return null;
   // A field with a type often has a plain annotation, such as `unit`.
-  const ignored = unknown.find((name) => path === "" || !hasType || isRecord(schema[name]) || Array.isArray(schema[name]));
+  const isAnnotation = (value: unknown) =>
+    (typeof value === "string" && value.length >= MIN_NOTE_LENGTH) || (path !== "" && hasType && !isRecord(value) && !Array.isArray(value));
+  const ignored = unknown.find((name) => !isAnnotation(schema[name]));
   if (ignored === undefined) return null;
   return `${has(ignored)}, and no constraint but "type": use the keywords of JSON Schema, or begin an annotation with "x-"`;
 }
