@@ -931,7 +931,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
             "maxItems": 20
           },
           "outputSchema": {
-            "description": "JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.\n`$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with\n`INVALID_MESSAGE`. So does one with a misspelt constraint, or with unknown keywords and no constraint but `type`, such as an object of\nZod. Keywords that begin with `x-` are annotations.",
+            "description": "JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.\n`$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with\n`INVALID_MESSAGE`. So does one with a misspelt constraint, or with unknown keywords and no constraint but `type`, such as an object of\nZod. Keywords that begin with `x-`, or have a text of at least 1,000 characters, are annotations.",
             "type": "object",
             "additionalProperties": true
           },

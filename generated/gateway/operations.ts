@@ -3602,7 +3602,7 @@ export interface AgentsOperations<Call> {
 
   /**
    * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the caller, else the
-   * tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
+   * tenant. The provider charges for that prompt. It costs credits only if the key proxy counts its tokens. Takes up to 25 seconds.
    */
   readonly check: (input: AgentsCheckInput, call: Call) => Promise<AgentsCheckResult>;
 
@@ -4274,7 +4274,7 @@ export interface BillingOperations<Call> {
 
   /**
    * Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
-   * reported. They have no credits, unless they ended because the credits or the budget ran out.
+   * reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
    */
   readonly usage: (input: BillingUsageInput, call: Call) => Promise<BillingUsageResult>;
 

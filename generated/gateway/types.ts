@@ -8939,7 +8939,7 @@ export interface TurnRequest {
    * JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.
    * `$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with
    * `INVALID_MESSAGE`. So does one with a misspelt constraint, or with unknown keywords and no constraint but `type`, such as an object of
-   * Zod. Keywords that begin with `x-` are annotations.
+   * Zod. Keywords that begin with `x-`, or have a text of at least 1,000 characters, are annotations.
    */
   outputSchema?: Record<string, unknown>;
   /** Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`. */

@@ -8,7 +8,9 @@ test("only hand-written code counts", () => {
 
 test("the table has source and tests of each part, also of one that is gone, and ignores white space", () => {
   const before = sizesOf(Object.entries({ "server/a.ts": "a b\n", "old/a.ts": "abc" }));
-  const now = sizesOf(Object.entries({ "server/a.ts": "ab", "server/a.test.ts": "x", "server/testing/b.ts": "y", "clients/cli/a.ts": "z" }));
+  const now = sizesOf(
+    Object.entries({ "server/a.ts": "ab", "server/a.test.ts": "x", "server/testing/b.ts": "y", "clients/cli/a.ts": "z" }),
+  );
   const cells = (table: string) => table.split("\n").map((line) => line.replace(/ +/g, " "));
   expect(cells(sizeTable(now, before)).slice(1)).toEqual([
     "clients/cli 1 +1 1 +1 0 0",

@@ -26,7 +26,7 @@ enum TurnCallRules {
 enum OutputSchemaRules {
   /**
    * An `outputSchema` with a misspelt constraint, or with unknown keywords and no constraint but `type`, fails with `INVALID_MESSAGE`.
-   * Keywords that begin with `x-` are annotations.
+   * Keywords that begin with `x-`, or have a text of at least 1,000 characters, are annotations.
    */
   `REST-TURN-CALL-4`,
 

@@ -41,7 +41,13 @@ function examplesIn(parent: URL, type: string): Example[] {
     const text = files.length > 1 ? JSON.stringify(Object.assign({}, ...files.map((file) => JSON.parse(file)))) : files.join("");
     if (name !== "invalid") return { type, name, valid: true, text, files };
     const values = Object.entries(JSON.parse(text));
-    return values.map(([key, value]) => ({ type, name: `invalid-${key}`, valid: false, text: `${JSON.stringify(value, null, 2)}\n`, files }));
+    return values.map(([key, value]) => ({
+      type,
+      name: `invalid-${key}`,
+      valid: false,
+      text: `${JSON.stringify(value, null, 2)}\n`,
+      files,
+    }));
   });
 }
 

@@ -1585,7 +1585,7 @@ class TurnsOperations:
         - output_schema: JSON Schema that the agent's answer must match: draft 2020-12, or draft-07 if `$schema` names it. It is appended to the prompt.
           `$ref` can only point into the schema itself. A schema that is invalid, or takes longer than `schemaCheckTime` to compile, fails with
           `INVALID_MESSAGE`. So does one with a misspelt constraint, or with unknown keywords and no constraint but `type`, such as an object of
-          Zod. Keywords that begin with `x-` are annotations.
+          Zod. Keywords that begin with `x-`, or have a text of at least 1,000 characters, are annotations.
         - max_corrections: Maximum number of further turns that ask the agent to correct an answer which does not match `outputSchema`.
         - permissions: Policy for the agent's permission requests.
           - `reject`: rejects each request.
@@ -4562,7 +4562,7 @@ class AgentsOperations:
         agent_type: AgentType,
     ) -> AgentCheck:
         """Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the caller, else the
-        tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
+        tenant. The provider charges for that prompt. It costs credits only if the key proxy counts its tokens. Takes up to 25 seconds.
 
         `POST /api/v1/agents/{agentType}/check`. Requires `session:create`.
         """
@@ -10309,7 +10309,7 @@ class BillingOperations:
         to: Optional[Day] = None,
     ) -> UsagePage:
         """Sums up the usage of turns, also of deleted sessions. Turns that failed are included with the tokens that their agent had
-        reported. They have no credits, unless they ended because the credits or the budget ran out.
+        reported. They have no credits, unless the key proxy has counted their tokens, or the credits or the budget ran out.
 
         `GET /api/v1/billing/usage`. Requires `billing:read`.
 
