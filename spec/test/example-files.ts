@@ -36,7 +36,7 @@ export function examplesOfProtocol(protocol: string): readonly Example[] {
 function examplesIn(parent: URL, type: string): Example[] {
   const folder = new URL(`${type}/`, parent);
   const paths = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((path) => path.includes("."));
-  return [...Map.groupBy(paths.sort(), (path) => basename(path, ".json"))].flatMap(([name, parts]) => {
+  return [...Map.groupBy(paths.sort(), (path) => basename(path, ".json"))].flatMap(([name, parts]): Example | Example[] => {
     const files = parts.map((path) => readFileSync(new URL(path, folder), "utf8"));
     const text = files.length > 1 ? JSON.stringify(Object.assign({}, ...files.map((file) => JSON.parse(file)))) : files.join("");
     if (name !== "invalid") return { type, name, valid: true, text, files };
