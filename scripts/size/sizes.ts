@@ -11,7 +11,8 @@ export type Sizes = ReadonlyMap<string, Readonly<Record<(typeof KINDS)[number], 
 const KINDS = ["source", "tests"] as const;
 const CODE = /\.(tsx?|m?js|css|py|tsp)$/;
 const NOT_WRITTEN = /(^|\/)_?generated\/|^scripts\/compatibility\/released\//;
-const TEST = /\.test\.ts$|(^|\/)(test|tests|testing|e2e)\//;
+/** In release 0.2.0, slow tests end in `-test.ts`. */
+const TEST = /[.-]test\.ts$|(^|\/)(test|tests|testing|e2e)\//;
 const TOTAL = "total";
 
 /** Whether a file of the repository is hand-written code. */
