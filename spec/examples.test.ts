@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { useSample } from "../scripts/test/sample.ts";
 import { testAll } from "../scripts/test/test-all.ts";
+import { derivedExamples, isTooLarge } from "./test/derived-examples.ts";
 import { type Example, parsed } from "./test/example-files.ts";
 import { modelValidator, officialValidator, type Validator } from "./test/reference-validators.ts";
-import { rulesOf } from "./test/rules.ts";
+import { brokenRules, rulesOf } from "./test/rules.ts";
 import { everywhere, SPECS, type Spec } from "./test/specs.ts";
 
 const sample = useSample();
@@ -24,14 +25,20 @@ function wronglyValidated(validator: Validator, examples: Example[]): string[] {
   return examples.filter((example) => validator(parsed(example)) !== example.valid).map(({ name }) => name);
 }
 
+/** Names of the derived examples that a validator accepts. Fails if there are none to try. */
+function wronglyAccepted(validator: Validator, spec: Spec, type: string): string[] {
+  const derived = derivedExamples(spec, type);
+  expect(derived.length, "number of derived examples").toBeGreaterThan(0);
+  return derived.flatMap(({ name, value }) => (validator(value) ? [name] : []));
+}
+
 test.each(SPECS)("$name: everything that crosses a wire has examples, and nothing else does", ({ examples, wire }) => {
   expect([...new Set(examples.map(({ type }) => type))]).toEqual(wire);
 });
 
-testAll("each type has a minimal and a full example, and at least two that are wrong", WIRE, ([, spec, type]) => {
+testAll("each type has a minimal and a full example", WIRE, ([, spec, type]) => {
   const names = spec.examplesOf(type).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["valid-minimal", "valid-full"]));
-  expect(names.filter((name) => name.startsWith("invalid-")).length, `Add examples to ${type}/invalid.json`).toBeGreaterThanOrEqual(2);
 });
 
 test("the name of an example says what it is, and its file is small and formatted", () => {
@@ -104,6 +111,7 @@ test("every message, call, body and configuration file has a generated validator
 
 testAll("the generated validators accept the valid examples and reject the others", STANDALONE, ([, spec, type]) => {
   expect(wronglyValidated((value) => spec.accepts(type, value), spec.examplesOf(type))).toEqual([]);
+  expect(wronglyAccepted((value) => spec.accepts(type, JSON.parse(JSON.stringify(value))), spec, type)).toEqual([]);
 });
 
 testAll("the model's schemas accept the valid examples and reject the others", WIRE, ([, spec, type]) => {
@@ -112,32 +120,21 @@ testAll("the model's schemas accept the valid examples and reject the others", W
 
 testAll("the official emitter's schemas accept the valid examples and reject the others", sample.oneIn(5, WIRE), ([, spec, type]) => {
   expect(wronglyValidated(officialValidator(type, spec.name), spec.examplesOf(type))).toEqual([]);
+  expect(wronglyAccepted(officialValidator(type, spec.name), spec, type)).toEqual([]);
 });
 
-testAll("the examples of a type break every rule that a small file can break", SENT, ([, spec, type]) => {
-  const broken = new Set(spec.examplesOf(type).flatMap((example) => (example.valid ? [] : brokenRules(spec, type, parsed(example)))));
-  const rules = rulesOf(spec, type).filter(({ keyword, limit = 0 }) => !(TOO_LONG[keyword] !== undefined && limit > TOO_LONG[keyword]));
+testAll("the derived and the written examples of a type break every rule that a small value can break", SENT, ([, spec, type]) => {
+  const written = spec.examplesOf(type).flatMap((example) => (example.valid ? [] : brokenRules(spec, type, parsed(example))));
+  const broken = new Set([...written, ...derivedExamples(spec, type).flatMap(({ rules }) => rules)]);
+  const rules = rulesOf(spec, type).filter(({ keyword, limit }) => !isTooLarge(keyword, limit));
   const unbroken = rules.map(({ name }) => name).filter((name) => !broken.has(name));
   expect(unbroken, `Add an example to ${type}/invalid.json for each of these rules`).toEqual([]);
 });
-
-/** Limits that a small file cannot reach: `spec/limits.test.ts` breaks them. */
-const TOO_LONG: Readonly<Record<string, number>> = { maxLength: 1000, maxItems: 100 };
 
 testAll("an invalid example breaks one field only", SENT, ([, spec, type]) => {
   const several = spec.examplesOf(type).filter((example) => !example.valid && brokenFields(spec, type, parsed(example)).size !== 1);
   expect(several.map(({ name }) => name)).toEqual([]);
 });
-
-/** The rules that a value breaks, as `rulesOf` names them. */
-function brokenRules(spec: Spec, type: string, value: unknown): string[] {
-  const validate = modelValidator(type, spec.name);
-  validate(value);
-  return (validate.errors ?? []).map(({ instancePath, keyword, params }) => {
-    const path = instancePath.replace(/\/\d+(?=\/|$)/g, "/-");
-    return keyword === "required" ? `${path}/${String(params["missingProperty"])} required` : `${path} ${keyword}`;
-  });
-}
 
 /** The top-level fields in which a value breaks a rule. */
 function brokenFields(spec: Spec, type: string, value: unknown): Set<string> {

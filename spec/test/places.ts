@@ -8,6 +8,8 @@ export interface FieldLocation {
   pointer: string;
   /** Its schema, without references. */
   schema: JsonSchema;
+  /** What it holds. */
+  value: unknown;
   /** The value around it. */
   base: unknown;
 }
@@ -18,7 +20,7 @@ export function placesIn(spec: Spec, type: string, base: unknown): FieldLocation
   const visit = (pointer: string, schema: JsonSchema, value: unknown): void => {
     const plain = spec.resolved(schema);
     for (const option of plain.anyOf ?? []) if (fits(spec, option, value)) visit(pointer, option, value);
-    if (plain.anyOf === undefined) found.push({ type, pointer, schema: plain, base });
+    if (plain.anyOf === undefined) found.push({ type, pointer, schema: plain, value, base });
     if (Array.isArray(value)) for (const [index, item] of value.entries()) visit(`${pointer}/${index}`, plain.items ?? {}, item);
     else if (typeof value === "object" && value !== null) {
       for (const [name, field] of Object.entries(value)) visit(`${pointer}/${name}`, fieldSchema(plain, name), field);
@@ -28,16 +30,14 @@ export function placesIn(spec: Spec, type: string, base: unknown): FieldLocation
   return found;
 }
 
-/** The value in which the field holds something else. */
+/** The value in which the field holds something else. It shares all other fields with the base. */
 export function placed({ pointer, base }: FieldLocation, value: unknown): unknown {
-  if (pointer === "") return value;
-  const copy = structuredClone(base);
-  const names = pointer.slice(1).split("/");
-  const last = names.pop() ?? "";
-  let holder = copy as Record<string, unknown>;
-  for (const name of names) holder = holder[name] as Record<string, unknown>;
-  holder[last] = value;
-  return copy;
+  const put = (holder: unknown, [name, ...rest]: string[]): unknown => {
+    if (name === undefined) return value;
+    const inner = put((holder as Record<string, unknown>)[name], rest);
+    return Array.isArray(holder) ? holder.with(Number(name), inner) : { ...(holder as object), [name]: inner };
+  };
+  return put(base, pointer.split("/").slice(1));
 }
 
 function fieldSchema({ properties, additionalProperties }: JsonSchema, name: string): JsonSchema {

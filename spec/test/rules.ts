@@ -1,4 +1,5 @@
 import type { JsonSchema } from "@diminuendo/typespec-protocol/model";
+import { modelValidator } from "./reference-validators.ts";
 import type { Spec } from "./specs.ts";
 
 const KEYWORDS = ["type", "const", "enum", "pattern", "minLength", "maxLength", "minimum", "maximum", "minItems", "maxItems"] as const;
@@ -15,6 +16,16 @@ export interface Rule {
 /** Everything that a type demands of its values, its nested types included. An item of an array is `-`. */
 export function rulesOf(spec: Spec, type: string): Rule[] {
   return rulesAt(spec, "", spec.definition(type), false);
+}
+
+/** The rules that a value breaks, as `rulesOf` names them. */
+export function brokenRules(spec: Spec, type: string, value: unknown): string[] {
+  const validate = modelValidator(type, spec.name);
+  validate(value);
+  return (validate.errors ?? []).map(({ instancePath, keyword, params }) => {
+    const path = instancePath.replace(/\/\d+(?=\/|$)/g, "/-");
+    return keyword === "required" ? `${path}/${String(params["missingProperty"])} required` : `${path} ${keyword}`;
+  });
 }
 
 function rulesAt(spec: Spec, path: string, schema: JsonSchema, nested = true): Rule[] {
