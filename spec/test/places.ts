@@ -8,7 +8,7 @@ export interface FieldLocation {
   pointer: string;
   /** Its schema, without references. */
   schema: JsonSchema;
-  /** What it holds. */
+  /** Its value. */
   value: unknown;
   /** The value around it. */
   base: unknown;
