@@ -59,6 +59,7 @@ const GATEWAY_DEFAULTS: [string, string, unknown][] = [
   ["ConfigListParams", "prefix", ""],
   ["ConfigListParams", "limit", 1000],
   ["NewComparison", "permissions", "ask"],
+  ["NewCommit", "omitPersonal", false],
   ["AcpPromptMeta", "whenBusy", "reject"],
   ["NotificationSettings", "channels", {}],
   ["NotificationSettings", "timeZone", "UTC"],
