@@ -15,7 +15,6 @@ const CATALOGUE = new AgentCatalogue({
   works: testAgentEntry(),
   missing: { runtime: "acp", command: "/no/such/program" },
   ends: { runtime: "acp", command: process.execPath, args: ["-e", "console.error('The key is not set.'); process.exit(3)"] },
-  hangs: { runtime: "acp", command: process.execPath, args: ["-e", "setInterval(() => {}, 1000)"] },
 });
 
 test("a test starts the agent, and says what is wrong", async () => {
@@ -55,7 +54,10 @@ test.each([
 
 test("an agent that hangs is reported after the timeout", async () => {
   const layout = new Layout(await temporaryFolder());
-  const checks = new AgentChecks({ catalogue: CATALOGUE, provisions: new Provisions(), layout, now: Date.now, timeoutMs: 500 });
+  const catalogue = new AgentCatalogue({
+    hangs: { runtime: "acp", command: process.execPath, args: ["-e", "setInterval(() => {}, 1000)"] },
+  });
+  const checks = new AgentChecks({ catalogue, provisions: new Provisions(), layout, now: Date.now, timeoutMs: 500 });
   expect(await checks.check("hangs", { tenantId: "acme", userId: "ada" })).toMatchObject({
     ready: false,
     code: "UPSTREAM_TIMEOUT",
