@@ -12,7 +12,7 @@ import { hasProxiedKey, type PersonalKeys } from "./sandbox/keys/key-plan.ts";
 import type { TenantAgent } from "./tenant-agent.ts";
 
 /** The caller of an operation. */
-type AgentsCall = Pick<Call, "membership" | "origin">;
+type AgentsCall = Pick<Call, "membership" | "actor">;
 
 /** Changes the agents of a tenant. Its methods throw the errors of their endpoints. */
 export interface AgentWriter {

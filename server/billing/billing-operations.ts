@@ -26,7 +26,7 @@ interface PricedAgents {
 }
 
 /** Sets the price of a tenant's agent, or removes it. The caller checks the price and the permission, and restarts the agent. */
-export type SetPrice = (call: Pick<Call, "membership" | "origin">, agentType: string, price: AgentPricing | undefined) => Promise<void>;
+export type SetPrice = (call: Pick<Call, "membership" | "actor">, agentType: string, price: AgentPricing | undefined) => Promise<void>;
 
 export interface BillingOptions {
   readonly storage: Storage;
@@ -81,14 +81,14 @@ export class BillingOperations implements rest.BillingOperations<Call> {
 
   async grant({ body }: rest.BillingGrantInput, call: Call) {
     const { storage, mayGrant, now } = this.#options;
-    const { membership, origin } = call;
+    const { membership, actor } = call;
     if (!(await mayGrant(membership))) {
       throw new GatewayError("FORBIDDEN", "Only operators of this gateway grant credits, also by `diminuendo operator grant`.");
     }
     const { amount, note } = body;
     const time = now();
     const answer = { status: 201, body: { amount, note, createdAt: new Date(time).toISOString() } } as const;
-    const granted = grantCredits({ amount, note, userId: membership.userId }, origin, time);
+    const granted = grantCredits({ amount, note, userId: membership.userId }, actor, time);
     await storage.transact({ kind: "registry", tenantId: membership.tenantId }, [...granted, ...call.keepAnswer(answer)]);
     return answer;
   }
@@ -97,7 +97,7 @@ export class BillingOperations implements rest.BillingOperations<Call> {
     return this.#respondWith(tenantId, await this.#options.budgets.read(tenantId));
   }
 
-  async writeBudget({ body, ...preconditions }: rest.BillingWriteBudgetInput, { membership: { tenantId }, origin }: Call) {
+  async writeBudget({ body, ...preconditions }: rest.BillingWriteBudgetInput, { membership: { tenantId }, actor }: Call) {
     const { budgets, catalogue, outdateAgents, memberIds } = this.#options;
     return this.#changeBudget(tenantId, async ({ budget: stored, version }) => {
       checkPreconditions(preconditions, version, "budget");
@@ -106,20 +106,20 @@ export class BillingOperations implements rest.BillingOperations<Call> {
       const { entries } = await catalogue.of(tenantId);
       const agents = new Map([...entries.keys()].map((agentType) => [agentType, catalogue.pricing(agentType)]));
       checkBudget(budget, stored, { agents, isMember: (userId) => members.has(userId) });
-      const written = await budgets.write(tenantId, budget, origin);
+      const written = await budgets.write(tenantId, budget, actor);
       const agentTypes = [...agents.keys()].filter((one) => !isDeepStrictEqual(stored.prices?.[one], budget.prices?.[one]));
       await outdateAgents({ tenantId, agentTypes });
       return this.#respondWith(tenantId, written);
     });
   }
 
-  readonly setPrice: SetPrice = ({ membership: { tenantId }, origin }, agentType, price) =>
+  readonly setPrice: SetPrice = ({ membership: { tenantId }, actor }, agentType, price) =>
     this.#changeBudget(tenantId, async ({ budget }) => {
       const prices = new Map(Object.entries(budget.prices ?? {}));
       if (isDeepStrictEqual(prices.get(agentType), price)) return;
       if (price === undefined) prices.delete(agentType);
       else prices.set(agentType, price);
-      await this.#options.budgets.write(tenantId, { ...budget, prices: Object.fromEntries(prices) }, origin);
+      await this.#options.budgets.write(tenantId, { ...budget, prices: Object.fromEntries(prices) }, actor);
     });
 
   #changeBudget<Result>(tenantId: string, change: (stored: StoredBudget) => Promise<Result>): Promise<Result> {

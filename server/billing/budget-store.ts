@@ -1,5 +1,5 @@
 import type { Budget, TenantBudget } from "../../generated/gateway/types.ts";
-import { journalEntry, type Origin } from "../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../core/storage/journal-entry.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import { priceProblem } from "./check-budget.ts";
 
@@ -36,14 +36,14 @@ export class BudgetStore {
   }
 
   /** Replaces a budget. Calls for the same tenant must not overlap. */
-  async write(tenantId: string, given: Budget, origin: Origin): Promise<StoredBudget> {
+  async write(tenantId: string, given: Budget, actor: Actor): Promise<StoredBudget> {
     const budget = normalized(given);
     const before = await this.read(tenantId);
     const after = { budget, version: before.version + 1 };
     await this.#storage.transact({ kind: "registry", tenantId }, [
       { sql: "DELETE FROM budget", params: [] },
       { sql: "INSERT INTO budget (document, version) VALUES (?, ?)", params: [JSON.stringify(budget), after.version] },
-      journalEntry(origin, {
+      journalEntry(actor, {
         type: "budget.changed",
         subject: "billing/budget",
         data: {},

@@ -1,4 +1,4 @@
-import { journalEntry, type Origin } from "../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import { toMicros } from "./credits.ts";
 
@@ -12,12 +12,12 @@ export interface Grant {
 }
 
 /** Returns the statements that grant credits and record it. */
-export function grantCredits({ amount, note, userId }: Grant, origin: Origin, now: number): Statement[] {
+export function grantCredits({ amount, note, userId }: Grant, actor: Actor, now: number): Statement[] {
   return [
     {
       sql: "INSERT INTO credit_ledger (kind, amount, user_id, note, created_at) VALUES ('grant', ?, ?, ?, ?)",
       params: [toMicros(amount), userId, note, now],
     },
-    journalEntry(origin, { type: "credits.granted", subject: "billing/balance", data: { amount }, before: null, after: { amount } }, now),
+    journalEntry(actor, { type: "credits.granted", subject: "billing/balance", data: { amount }, before: null, after: { amount } }, now),
   ];
 }

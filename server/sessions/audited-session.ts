@@ -1,4 +1,4 @@
-import { journalEntry, type Origin } from "../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import { accessFields, changesAccess, type SessionRecord } from "./session-record.ts";
 
@@ -16,8 +16,8 @@ export function auditedSession(record: SessionRecord): Record<string, unknown> {
 }
 
 /** Returns the statement that records a new session in the journal. */
-export function creationEntry(origin: Origin, record: SessionRecord, forkedFrom?: string): Statement {
-  return journalEntry(origin, {
+export function creationEntry(actor: Actor, record: SessionRecord, forkedFrom?: string): Statement {
+  return journalEntry(actor, {
     type: "session.created",
     subject: `sessions/${record.id}`,
     data: { agentType: record.agentType, ...(forkedFrom === undefined ? {} : { forkedFrom }) },
@@ -27,12 +27,12 @@ export function creationEntry(origin: Origin, record: SessionRecord, forkedFrom?
 }
 
 /** Returns the statement that records a change of a session in the journal. @param isOpening see `SessionsService.changeMembers` */
-export function changeEntry(origin: Origin, before: SessionRecord, after: SessionRecord, isOpening = false): Statement {
+export function changeEntry(actor: Actor, before: SessionRecord, after: SessionRecord, isOpening = false): Statement {
   const archiving = after.archived ? "session.archived" : "session.unarchived";
   const change = { subject: `sessions/${after.id}`, before: auditedSession(before), after: auditedSession(after) };
-  if (isOpening) return journalEntry(origin, { ...change, type: "session.opened", data: { owner: after.createdBy } });
+  if (isOpening) return journalEntry(actor, { ...change, type: "session.opened", data: { owner: after.createdBy } });
   if (changesAccess(before, after)) {
-    return journalEntry(origin, { ...change, type: "session.access_changed", data: { visibility: after.visibility } });
+    return journalEntry(actor, { ...change, type: "session.access_changed", data: { visibility: after.visibility } });
   }
-  return journalEntry(origin, { ...change, type: before.archived === after.archived ? "session.updated" : archiving, data: {} });
+  return journalEntry(actor, { ...change, type: before.archived === after.archived ? "session.updated" : archiving, data: {} });
 }

@@ -151,7 +151,7 @@ export class SessionForker {
       },
       (record) => [
         setSessionFields(record.id, { copiedSeq: untilSeq, source: sourceOf(record) }),
-        creationEntry(call.origin, record, source.record.id),
+        creationEntry(call.actor, record, source.record.id),
         ...storeServers(record.id),
       ],
       async (record, log) => {

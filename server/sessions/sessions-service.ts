@@ -162,7 +162,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   #create(call: SessionCall, session: NewSession, events: readonly DurableEventBody[], also: AlsoStore): Promise<SessionRuntime> {
     const { sessions, storage, repositories } = this.#options;
     const { tenantId } = call.membership;
-    const audit: AlsoStore = (record) => [creationEntry(call.origin, record)];
+    const audit: AlsoStore = (record) => [creationEntry(call.actor, record)];
     const { source } = session;
     if (events.length === 0 && !source?.includeUncommitted) {
       return sessions.create(tenantId, session, (record) => [...audit(record), ...also(record)]);
@@ -390,11 +390,11 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const isAboutAccess = changesAccess(record, changed);
     const readers = readersOf(record);
     const following = isAboutAccess ? await accessChanges.statementsFor(tenantId, changed) : [];
-    const attempts = isAboutAccess ? await attemptAccess.follow(tenantId, call.origin, changed) : null;
+    const attempts = isAboutAccess ? await attemptAccess.follow(tenantId, call.actor, changed) : null;
     try {
       await storage.transact({ kind: "registry", tenantId }, [
         updateSession(record.id, change, now),
-        changeEntry(call.origin, record, changed, isOpening),
+        changeEntry(call.actor, record, changed, isOpening),
         ...following,
         ...(attempts?.statements ?? []),
         ...also(changed),
@@ -409,7 +409,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   async #remove(call: SessionCall): Promise<void> {
-    const { session, origin } = call;
+    const { session, actor } = call;
     const { tenantId } = call.membership;
     const { storage, sessions, repositories, copies, releaseCredits, onDeleted, logger } = this.#options;
     const { id } = session.record;
@@ -418,7 +418,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     // The end of its turn is charged, and must precede the deletion in the journal.
     await session.log.whenPersisted();
     // Record the deletion first, so that a gateway that is killed here completes it after its restart.
-    await copies.after(call, "deleted", () => session.log.recordDeletion(origin));
+    await copies.after(call, "deleted", () => session.log.recordDeletion(actor));
     await releaseCredits(tenantId, id).catch((error: unknown) =>
       logger.warn({ tenantId, sessionId: id, error }, "releasing credits failed"),
     );

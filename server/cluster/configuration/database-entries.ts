@@ -21,7 +21,7 @@ import {
   KvMgetParams,
   KvSetParams,
 } from "../../../generated/concordance/method-validators.js";
-import { currentOrigin } from "../../core/request/current-origin.ts";
+import { currentActor } from "../../core/request/current-actor.ts";
 import { cursorAfter, keyBefore, received, sortKey } from "./store-calls.ts";
 import type { StoreLink } from "./store-link.ts";
 
@@ -131,7 +131,7 @@ export class DatabaseEntries {
   }
 
   async #write(operations: readonly Operation[], actor: string, isBatch: boolean): Promise<Written> {
-    const origin = currentOrigin.getStore();
+    const caller = currentActor.getStore();
     const outcome = await this.#link.write<Written | { conflict: { operation: number; currentVersion: number } }>(WRITE, [
       operations.map(({ op }) => op),
       operations.map(({ namespace }) => namespace),
@@ -141,7 +141,7 @@ export class DatabaseEntries {
       operations.map(({ cas }) => cas ?? null),
       operations.map((operation) => (operation.op === "set" ? (operation.expiresAt ?? null) : null)),
       actor,
-      origin === undefined ? null : JSON.stringify(origin),
+      caller === undefined ? null : JSON.stringify(caller),
       this.#bounds.changes,
       this.#bounds.bytes,
     ]);

@@ -2,7 +2,7 @@ import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { releaseSession } from "../../core/storage/credit-entries.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/kept-answer.ts";
 import { deletionOf, updateTotals } from "../../core/storage/registry-projection.ts";
 import type { Statement } from "../../core/storage/requests.ts";
@@ -53,7 +53,7 @@ export class SessionTally {
       else if (kind === SECTION.answer) answers.push(storeLoggedAnswer(JSON.parse(text) as KeptAnswer));
       // Its credits are released in the same transaction, because no gateway looks at a deleted session again.
       else if (kind === SECTION.deleted)
-        deletion = [...releaseSession(sessionId, Date.now()), ...deletionOf(sessionId, JSON.parse(text) as Origin)];
+        deletion = [...releaseSession(sessionId, Date.now()), ...deletionOf(sessionId, JSON.parse(text) as Actor)];
     }
     if (!isNotable && this.#totals.status === "running") return [];
     if (lastEvent !== undefined) this.#totals = { ...this.#totals, updatedAt: (JSON.parse(lastEvent) as { ts: number }).ts };

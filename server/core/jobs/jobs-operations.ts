@@ -74,7 +74,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
     const { storage, now } = this.#options;
     const registry = { kind: "registry", tenantId: call.membership.tenantId } as const;
     const owner = ownerOf(call);
-    const entry = journalEntry(call.origin, {
+    const entry = journalEntry(call.actor, {
       type: "job.retried",
       subject: "jobs",
       data: { type },
@@ -107,7 +107,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
       const [change, ...consequences] = statements;
       if (change === undefined) return answer;
       const data = { type: row.type, ...(row.user_id === null ? {} : { userId: row.user_id }) };
-      const entry = journalEntry(call.origin, {
+      const entry = journalEntry(call.actor, {
         type,
         subject: `jobs/${row.id}`,
         data,

@@ -11,7 +11,7 @@ import type { PlatformDatabase } from "../platform/platform-database.ts";
 import type { TenantGate } from "../platform/tenant-gate.ts";
 import type { EncryptionKeys } from "../security/encryption-keys.ts";
 import type { SealedSecrets } from "../security/sealed-secrets.ts";
-import type { Origin } from "../storage/journal-entry.ts";
+import type { Actor } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { FaultListener } from "../storage/thread-client.ts";
@@ -68,7 +68,7 @@ export interface Module {
    *
    * @param successor member who gets what is transferred
    */
-  onMemberRemoval?(tenantId: string, userId: string, origin: Origin, successor: string | null): Promise<readonly Statement[]>;
+  onMemberRemoval?(tenantId: string, userId: string, actor: Actor, successor: string | null): Promise<readonly Statement[]>;
   /**
    * Deletes the personal data of a former member, and returns the statements for that in the registry. Runs in a job. Also runs for a current
    * member whose account passes to the owner of its unconfirmed address.

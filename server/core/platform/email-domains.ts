@@ -1,5 +1,5 @@
 import { domainToASCII } from "node:url";
-import type { Origin } from "../storage/journal-entry.ts";
+import type { Actor } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 import { platformEntry } from "./platform-entry.ts";
@@ -55,23 +55,23 @@ export class EmailDomains {
   }
 
   /** Confirms a normalized domain. Returns false if it was confirmed before. */
-  async confirm(tenantId: string, domain: string, origin: Origin): Promise<boolean> {
+  async confirm(tenantId: string, domain: string, actor: Actor): Promise<boolean> {
     const time = this.#now();
     const statement = {
       sql: "INSERT OR IGNORE INTO mail_domains (tenant_id, domain, confirmed_at) VALUES (?, ?, ?)",
       params: [tenantId, domain, time],
     };
     const change = { data: { tenantId }, before: null, after: { tenantId } };
-    const entry = platformEntry(origin, { type: "mail_domain.confirmed", subject: subjectOf(domain), ...change }, time);
+    const entry = platformEntry(actor, { type: "mail_domain.confirmed", subject: subjectOf(domain), ...change }, time);
     const [changes] = await this.#database.transact([statement, entry]);
     return changes === 1;
   }
 
   /** Removes a normalized domain. People who have joined by it stay members. Returns false if it was not confirmed. */
-  async remove(tenantId: string, domain: string, origin: Origin): Promise<boolean> {
+  async remove(tenantId: string, domain: string, actor: Actor): Promise<boolean> {
     const statement = { sql: "DELETE FROM mail_domains WHERE tenant_id = ? AND domain = ?", params: [tenantId, domain] };
     const change = { data: { tenantId }, before: { tenantId }, after: null };
-    const entry = platformEntry(origin, { type: "mail_domain.removed", subject: subjectOf(domain), ...change }, this.#now());
+    const entry = platformEntry(actor, { type: "mail_domain.removed", subject: subjectOf(domain), ...change }, this.#now());
     const [changes] = await this.#database.transact([statement, entry]);
     return changes === 1;
   }

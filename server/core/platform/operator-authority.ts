@@ -1,6 +1,6 @@
 import type { Logger } from "../observability/logger.ts";
 import type { Membership } from "../request/membership.ts";
-import { BY_GATEWAY, type Origin } from "../storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY } from "../storage/journal-entry.ts";
 import { isOperator, listOperators, removeOperator, tenantsOfOperator } from "./operator-store.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 
@@ -35,8 +35,8 @@ export class OperatorAuthority {
   }
 
   /** Ends the authority of a removed member, so that joining again does not restore it. Logs failures. */
-  async onMemberRemoved(userId: string, origin: Origin): Promise<void> {
-    await this.#review(userId, origin).catch((error: unknown) => this.#options.log.warn({ error }, "removing an operator failed"));
+  async onMemberRemoved(userId: string, actor: Actor): Promise<void> {
+    await this.#review(userId, actor).catch((error: unknown) => this.#options.log.warn({ error }, "removing an operator failed"));
   }
 
   /** Ends the authority of all removed members, which a crash or an earlier version has left. */
@@ -45,13 +45,13 @@ export class OperatorAuthority {
   }
 
   /** Removes an invited operator who was removed from their tenants. Returns whether the user is an invited operator afterwards. */
-  async #review(userId: string, origin: Origin): Promise<boolean> {
+  async #review(userId: string, actor: Actor): Promise<boolean> {
     const { platform, hasAccounts, now } = this.#options;
     if (!hasAccounts || !(await isOperator(platform, userId))) return false;
     const tenants = await tenantsOfOperator(platform, userId);
     const removals = await Promise.all(tenants.map((tenantId) => this.#isRemoved(tenantId, userId)));
     if (removals.length === 0 || removals.includes(false)) return true;
-    await removeOperator(platform, userId, origin, now());
+    await removeOperator(platform, userId, actor, now());
     return false;
   }
 

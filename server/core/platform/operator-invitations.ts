@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { hashOfToken, newToken } from "../security/random-token.ts";
-import type { Origin } from "../storage/journal-entry.ts";
+import type { Actor } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 import { platformEntry } from "./platform-entry.ts";
@@ -42,7 +42,7 @@ export class OperatorInvitations {
   }
 
   /** Creates an invitation in place of those before, unless `keepsEarlier`. The token is returned this once. */
-  async create(tenantId: string, origin: Origin, keepsEarlier = false): Promise<{ token: string; expiresAt: number }> {
+  async create(tenantId: string, actor: Actor, keepsEarlier = false): Promise<{ token: string; expiresAt: number }> {
     const time = this.#now();
     const token = newToken();
     const expiresAt = time + LIFETIME_MS;
@@ -54,7 +54,7 @@ export class OperatorInvitations {
         sql: "INSERT INTO operator_invitations (id, token_hash, tenant_id, created_at, expires_at) VALUES (?, ?, ?, ?, ?)",
         params: [id, hashOfToken(token), tenantId, time, expiresAt],
       },
-      platformEntry(origin, { type: "operator.invited", subject: `operator-invitations/${id}`, ...change }, time),
+      platformEntry(actor, { type: "operator.invited", subject: `operator-invitations/${id}`, ...change }, time),
     ]);
     return { token, expiresAt };
   }
@@ -71,7 +71,7 @@ export class OperatorInvitations {
     if (!isOperatorToken(token)) return null;
     const time = this.#now();
     const hash = hashOfToken(token);
-    const origin = { actor: `user:${userId}`, address: null, correlationId: null };
+    const actor = { actor: `user:${userId}`, address: null, correlationId: null };
     const change = { data: {}, before: null, after: {} };
     const use = {
       sql: `UPDATE operator_invitations SET accepted_by = ?, accepted_email = ? WHERE ${OPEN}`,
@@ -85,7 +85,7 @@ export class OperatorInvitations {
         use,
         { sql: member, params: [userId, hash] },
         { sql: "INSERT OR IGNORE INTO operators (user_id, email, created_at) VALUES (?, ?, ?)", params: [userId, email, time] },
-        platformEntry(origin, { type: "operator.joined", subject: `operators/${userId}`, ...change }, time),
+        platformEntry(actor, { type: "operator.joined", subject: `operators/${userId}`, ...change }, time),
         END_OPEN,
       ]);
     } catch (error) {

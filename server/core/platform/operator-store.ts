@@ -1,4 +1,4 @@
-import type { Origin } from "../storage/journal-entry.ts";
+import type { Actor } from "../storage/journal-entry.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 import { platformEntry } from "./platform-entry.ts";
 
@@ -59,10 +59,10 @@ export async function storeOperatorEmail(database: PlatformDatabase, userId: str
 }
 
 /** Removes an operator, who stays a member of their tenants. Returns false if there is none with this user ID. */
-export async function removeOperator(database: PlatformDatabase, userId: string, origin: Origin, now: number): Promise<boolean> {
+export async function removeOperator(database: PlatformDatabase, userId: string, actor: Actor, now: number): Promise<boolean> {
   const statement = { sql: "DELETE FROM operators WHERE user_id = ?", params: [userId] };
   const change = { data: {}, before: {}, after: null };
-  const entry = platformEntry(origin, { type: "operator.removed", subject: `operators/${userId}`, ...change }, now);
+  const entry = platformEntry(actor, { type: "operator.removed", subject: `operators/${userId}`, ...change }, now);
   const [changes] = await database.transact([statement, entry]);
   return changes === 1;
 }

@@ -1,5 +1,5 @@
 import type { TenantTotals } from "../../../generated/gateway/types.ts";
-import { type DraftOf, eventEntry, journalEntry, type Origin } from "../storage/journal-entry.ts";
+import { type Actor, type DraftOf, eventEntry, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 
 /** Data of the entries in the operators' journal, by their types. */
@@ -30,14 +30,14 @@ interface PlatformJournalData {
 }
 
 /** Returns the statement that records a change in the operators' journal. Put it directly behind the statement that makes the change. */
-export function platformEntry(origin: Origin, draft: DraftOf<PlatformJournalData>, time: number): Statement {
-  return journalEntry<PlatformJournalData>(origin, draft, time);
+export function platformEntry(actor: Actor, draft: DraftOf<PlatformJournalData>, time: number): Statement {
+  return journalEntry<PlatformJournalData>(actor, draft, time);
 }
 
 /** Returns the statement that records something that changed nothing in `platform.db`. */
-export function platformEvent(origin: Origin, draft: DraftOf<PlatformJournalData>, time: number): Statement {
-  return eventEntry<PlatformJournalData>(origin, draft, time);
+export function platformEvent(actor: Actor, draft: DraftOf<PlatformJournalData>, time: number): Statement {
+  return eventEntry<PlatformJournalData>(actor, draft, time);
 }
 
-/** Origin of changes by commands on the gateway's machine, where nobody signs in. */
-export const BY_HOST: Origin = { actor: "operator:host", address: null, correlationId: null };
+/** Actor of changes by commands on the gateway's machine, where nobody signs in. */
+export const BY_HOST: Actor = { actor: "operator:host", address: null, correlationId: null };

@@ -8,13 +8,9 @@ const CONTEXT = { membership: keyWithout(new Member("ada", "acme", "", "owner"))
 
 test("a call for a member is automatic and has no address, also when it refers to a session", () => {
   const call = Call.forMember<string, null>(CONTEXT).forSession("session");
-  expect([call.isAutomatic, call.session, call.origin]).toEqual([
-    true,
-    "session",
-    { actor: "key:key", address: null, correlationId: "c1" },
-  ]);
+  expect([call.isAutomatic, call.session, call.actor]).toEqual([true, "session", { actor: "key:key", address: null, correlationId: "c1" }]);
   const request = new Call({ ...CONTEXT, connection: null, http: null, address: "127.0.0.1" });
-  expect([request.isAutomatic, request.origin.address]).toEqual([false, "127.0.0.1"]);
+  expect([request.isAutomatic, request.actor.address]).toEqual([false, "127.0.0.1"]);
 });
 
 test("callbacks run once after the reply, in their order", () => {

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { OperationResult } from "../../../generated/runtime/operation-types.ts";
 import type { Logger } from "../observability/logger.ts";
-import type { Origin } from "../storage/journal-entry.ts";
+import type { Actor } from "../storage/journal-entry.ts";
 import { type KeptAnswer, storeAnswer } from "../storage/kept-answer.ts";
 import type { Statement } from "../storage/requests.ts";
 import { prefersToJson } from "./media-types.ts";
@@ -110,7 +110,7 @@ export class Call<Session = SessionRef, Connection = unknown> {
   }
 
   /** Caller of the request, for its entries in the journal. */
-  get origin(): Origin {
+  get actor(): Actor {
     const { address, correlationId } = this.#context;
     return { actor: this.membership.actor, address, correlationId };
   }

@@ -93,10 +93,10 @@ test("a folder that cannot be moved to the trash is removed in place, and the wr
 test("a deletion that the registry rejects keeps its originator and the events before it until it is recorded", async () => {
   const stage = await WriterStage.set();
   const deleted = await stage.session();
-  const origin = { actor: "user:ada", address: "127.0.0.1", correlationId: null };
+  const actor = { actor: "user:ada", address: "127.0.0.1", correlationId: null };
   const end = `{"type":"turn_error","sessionId":"${deleted}","seq":1,"ts":1,"turnId":"t","code":"INTERNAL"}`;
   await stage.write(LEFT, [{ ...events(deleted, 1), texts: [end] }]);
-  await stage.write(LEFT + 1, [{ ...deletion(deleted), texts: [JSON.stringify(origin)] }]);
+  await stage.write(LEFT + 1, [{ ...deletion(deleted), texts: [JSON.stringify(actor)] }]);
   stage.registry.statement("CREATE TRIGGER refused BEFORE DELETE ON sessions BEGIN SELECT RAISE(ABORT, 'no'); END").run();
   stage.restart();
   expect(stage.registered()).toEqual([deleted]);

@@ -4,7 +4,7 @@ import { StorageError, toStorageError } from "../../../packages/event-log/storag
 import type { Section } from "../../../packages/event-log/wal-format.ts";
 import type { DatabasePool } from "./database-pool.ts";
 import type { Fault } from "./fault.ts";
-import { BY_GATEWAY, type Origin } from "./journal-entry.ts";
+import { type Actor, BY_GATEWAY } from "./journal-entry.ts";
 import { type Layout, trashedSession } from "./layout.ts";
 import { unregisterSession } from "./registry-projection.ts";
 import { removeTree } from "./remove-tree.ts";
@@ -20,7 +20,7 @@ export interface DeletionsOptions {
 
 /** Data for the journal of the tenant. */
 export interface DeletionRecord {
-  origin: Origin;
+  actor: Actor;
   /** The end of the session's log, which the registry may not include yet. */
   sections: readonly Section[];
 }
@@ -78,7 +78,7 @@ export class Deletions {
   add(tenantId: string, sessionId: string, record?: DeletionRecord, onRecorded: () => void = () => undefined): void {
     const deletion = this.#pending.get(sessionId) ?? {
       tenantId,
-      record: record ?? { origin: BY_GATEWAY, sections: [] },
+      record: record ?? { actor: BY_GATEWAY, sections: [] },
       onRecorded: [],
       registryError: undefined,
       reportedError: "",
@@ -127,7 +127,7 @@ export class Deletions {
     const { tenantId } = deletion;
     const entry = layout.trashed(tenantId, sessionId);
     try {
-      unregisterSession(pool, tenantId, sessionId, deletion.record.origin, deletion.record.sections);
+      unregisterSession(pool, tenantId, sessionId, deletion.record.actor, deletion.record.sections);
       deletion.registryError = undefined;
     } catch (error) {
       // The deletion stays in the write-ahead log, which knows who has made it and which events precede it.

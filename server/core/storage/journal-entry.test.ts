@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
-import { BY_GATEWAY, journalEntry, type Origin } from "./journal-entry.ts";
+import { type Actor, BY_GATEWAY, journalEntry } from "./journal-entry.ts";
 import { openTestStorage } from "./testing/test-storage.ts";
 
 const registry = { kind: "registry", tenantId: "acme" } as const;
-const ADA: Origin = { actor: "user:ada", address: "127.0.0.1", correlationId: "request-1" };
+const ADA: Actor = { actor: "user:ada", address: "127.0.0.1", correlationId: "request-1" };
 const add = (userId: string) => ({
   sql: "INSERT OR IGNORE INTO members (user_id, role, created_at, updated_at) VALUES (?, 'member', 1, 1)",
   params: [userId],
 });
-const added = (userId: string, origin = BY_GATEWAY) =>
-  journalEntry(origin, {
+const added = (userId: string, actor = BY_GATEWAY) =>
+  journalEntry(actor, {
     type: "member.added",
     subject: `members/${userId}`,
     data: { role: "member" },

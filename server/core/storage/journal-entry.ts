@@ -2,8 +2,8 @@ import { v7 as uuidv7 } from "uuid";
 import type { JournalData } from "../../../generated/gateway/types.ts";
 import type { Statement } from "./requests.ts";
 
-/** Cause of a change, as recorded in the journal of the tenant. */
-export interface Origin {
+/** Who made a change, as recorded in the journal of the tenant. */
+export interface Actor {
   /** `user:…`, `key:…`, `operator:…`, `agent:…`, `directory:…` or `system`. */
   readonly actor: string;
   /** IP address of the client; null if there is none. */
@@ -12,11 +12,11 @@ export interface Origin {
   readonly correlationId: string | null;
 }
 
-/** Origin of changes that the gateway makes by itself. */
-export const BY_GATEWAY: Origin = { actor: "system", address: null, correlationId: null };
+/** Actor of changes that the gateway makes by itself. */
+export const BY_GATEWAY: Actor = { actor: "system", address: null, correlationId: null };
 
-/** Returns the origin of changes that follow from the token of a user. */
-export function byUser(userId: string): Origin {
+/** Returns the actor of changes that follow from the token of a user. */
+export function byUser(userId: string): Actor {
   return { actor: `user:${userId}`, address: null, correlationId: null };
 }
 
@@ -66,7 +66,7 @@ const INSERT_AFTER_CHANGE = `${INSERT} WHERE changes() > 0`;
  * in the same transaction: if that changes no row, nothing is recorded.
  */
 export function journalEntry<Data = JournalData>(
-  { actor, address, correlationId }: Origin,
+  { actor, address, correlationId }: Actor,
   { type, subject, data, before, after }: DraftOf<Data>,
   time = Date.now(),
 ): Statement {
@@ -80,6 +80,6 @@ export function journalEntry<Data = JournalData>(
 }
 
 /** Returns the statement that records something that changed no row. */
-export function eventEntry<Data = JournalData>(origin: Origin, draft: DraftOf<Data>, time?: number): Statement {
-  return { ...journalEntry<Data>(origin, draft, time), sql: INSERT };
+export function eventEntry<Data = JournalData>(actor: Actor, draft: DraftOf<Data>, time?: number): Statement {
+  return { ...journalEntry<Data>(actor, draft, time), sql: INSERT };
 }

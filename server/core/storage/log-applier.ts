@@ -11,7 +11,7 @@ import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import type { DatabaseSyncer } from "./database-syncer.ts";
 import { Deletions } from "./deletions.ts";
 import type { Fault } from "./fault.ts";
-import { BY_GATEWAY, type Origin } from "./journal-entry.ts";
+import { type Actor, BY_GATEWAY } from "./journal-entry.ts";
 import type { Layout } from "./layout.ts";
 import { addToRegistered, type ProjectedSession, projectSessions, registeredSession } from "./registry-projection.ts";
 import { RoomApplier } from "./room-applier.ts";
@@ -435,10 +435,10 @@ export class LogApplier {
       const { tenantId, logId: sessionId, payload } = section;
       const pending = this.#take(sessionId);
       this.#removeDatabase(sessionId);
-      // Deletions recorded by version 0.1.0 have no origin.
-      const origin = payload.length === 0 ? BY_GATEWAY : (JSON.parse(payload.toString("utf8")) as Origin);
+      // Deletions recorded by version 0.1.0 have no actor.
+      const actor = payload.length === 0 ? BY_GATEWAY : (JSON.parse(payload.toString("utf8")) as Actor);
       const sections = pending.map((earlier) => earlier.section);
-      this.#deletions.add(tenantId, sessionId, { origin, sections }, () => this.#wal.release([...pending, placed]));
+      this.#deletions.add(tenantId, sessionId, { actor, sections }, () => this.#wal.release([...pending, placed]));
       return;
     }
     if (this.#deletions.has(section.logId)) {

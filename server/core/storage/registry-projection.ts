@@ -1,7 +1,7 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
-import { journalEntry, type Origin } from "./journal-entry.ts";
+import { type Actor, journalEntry } from "./journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "./kept-answer.ts";
 import type { Statement } from "./requests.ts";
 import { addSection, isGap } from "./section-totals.ts";
@@ -67,9 +67,9 @@ export function updateTotals(session: Omit<ProjectedSession, "epoch"> & { epoch:
 }
 
 /** Returns the statement that removes the row of a session, and the one that records it. */
-export function deletionOf(sessionId: string, origin: Origin): [Statement, Statement] {
+export function deletionOf(sessionId: string, actor: Actor): [Statement, Statement] {
   const deleted = { type: "session.deleted", subject: `sessions/${sessionId}`, data: {}, before: {}, after: null } as const;
-  return [{ sql: "DELETE FROM sessions WHERE id = ?", params: [sessionId] }, journalEntry(origin, deleted)];
+  return [{ sql: "DELETE FROM sessions WHERE id = ?", params: [sessionId] }, journalEntry(actor, deleted)];
 }
 
 /** Returns undefined if the tenant was removed, or in a cluster, whose commits carry these changes themselves. */
@@ -144,7 +144,7 @@ export function unregisterSession(
   pool: DatabasePool,
   tenantId: string,
   sessionId: string,
-  origin: Origin,
+  actor: Actor,
   sections: readonly Section[],
 ): void {
   const registry = writableRegistry(pool, tenantId);
@@ -152,7 +152,7 @@ export function unregisterSession(
   registry.transaction(() => {
     const { entries, accounts } = newEntries(registry, sessionId, sections);
     insert(registry, accounts);
-    const [removal, entry] = deletionOf(sessionId, origin);
+    const [removal, entry] = deletionOf(sessionId, actor);
     insert(registry, [removal, ...entries, entry]);
   });
   pool.recorded.add(tenantId);

@@ -3,7 +3,7 @@ import { frameAt } from "../../../packages/event-log/text-frame.ts";
 import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
 import { eventTypeOf } from "../util/event-json.ts";
 import type { AcceptedTurn } from "./accepted-turn.ts";
-import { BY_GATEWAY, type EntryDraft, journalEntry, type Origin } from "./journal-entry.ts";
+import { type Actor, BY_GATEWAY, type EntryDraft, journalEntry } from "./journal-entry.ts";
 import type { Statement } from "./requests.ts";
 
 /** Number of bytes at the beginning of an event that contain its type. */
@@ -80,7 +80,7 @@ export function entriesOf(events: readonly DurableEvent[], agentType: string): S
     if (entry === null) return [];
     const { userId, ...draft } = entry;
     return journalEntry(
-      userId === undefined ? agent : originOf(userId),
+      userId === undefined ? agent : actorOf(userId),
       { ...draft, subject: `sessions/${event.sessionId}` } as EntryDraft,
       event.ts,
     );
@@ -88,7 +88,7 @@ export function entriesOf(events: readonly DurableEvent[], agentType: string): S
 }
 
 /** @param userId also `system`, for what the gateway did by itself */
-function originOf(userId: string): Origin {
+function actorOf(userId: string): Actor {
   return userId === BY_GATEWAY.actor ? BY_GATEWAY : { ...BY_GATEWAY, actor: `user:${userId}` };
 }
 

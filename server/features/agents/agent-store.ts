@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentDefinition } from "../../../generated/gateway/types.ts";
 import { type Columns, fromRows, json, type Row } from "../../core/storage/columns.ts";
-import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 
@@ -36,7 +36,7 @@ export class AgentStore {
   }
 
   /** Adds or replaces an agent. Adding also fails if the tenant has `tenantAgents`. */
-  async put(tenantId: string, origin: Origin, before: StoredAgent | null, after: StoredAgent): Promise<void> {
+  async put(tenantId: string, actor: Actor, before: StoredAgent | null, after: StoredAgent): Promise<void> {
     const { agentType, definition, revision, updatedAt } = after;
     const row = [JSON.stringify(definition), revision, updatedAt, agentType];
     const insert = `INSERT OR IGNORE INTO agents (definition, revision, updated_at, agent_type)
@@ -45,17 +45,17 @@ export class AgentStore {
     const change = { before: before && auditedState(before), after: auditedState(after) };
     await this.#storage.transact({ kind: "registry", tenantId }, [
       { sql: before === null ? insert : update, params: [...row, before?.revision ?? LIMITS.tenantAgents], expectChanges: 1 },
-      journalEntry(origin, { type: "agent.changed", subject: `agents/${agentType}`, data: { agentType }, ...change }),
+      journalEntry(actor, { type: "agent.changed", subject: `agents/${agentType}`, data: { agentType }, ...change }),
     ]);
   }
 
   /** Deletes an agent with its MCP servers. */
-  async delete(tenantId: string, origin: Origin, before: StoredAgent): Promise<void> {
+  async delete(tenantId: string, actor: Actor, before: StoredAgent): Promise<void> {
     const { agentType, revision } = before;
     const subject = `agents/${agentType}`;
     await this.#storage.transact({ kind: "registry", tenantId }, [
       { sql: "DELETE FROM agents WHERE agent_type = ? AND revision = ?", params: [agentType, revision], expectChanges: 1 },
-      journalEntry(origin, { type: "agent.deleted", subject, data: { agentType }, before: auditedState(before), after: null }),
+      journalEntry(actor, { type: "agent.deleted", subject, data: { agentType }, before: auditedState(before), after: null }),
       // @writes mcp_servers: a later agent of the same type must not inherit them.
       { sql: "DELETE FROM mcp_servers WHERE owner = ?", params: [subject] },
     ]);

@@ -31,7 +31,7 @@ export interface TenantAgentsOptions {
   readonly now: () => number;
 }
 
-type Caller = Pick<Call, "membership" | "origin">;
+type Caller = Pick<Call, "membership" | "actor">;
 
 /** Reads, adds, replaces and deletes the agents of tenants. It keeps none in memory, so all gateways of a cluster agree. */
 export class TenantAgents implements AgentWriter {
@@ -50,7 +50,7 @@ export class TenantAgents implements AgentWriter {
     return agents;
   };
 
-  async write({ membership, origin }: Caller, agentType: string, body: NewAgent, preconditions: Preconditions) {
+  async write({ membership, actor }: Caller, agentType: string, body: NewAgent, preconditions: Preconditions) {
     const { store, credentials, credentialUsers, setPrice, limits, mayRun, outdateAgents, now } = this.#options;
     const { tenantId, userId } = membership;
     if (body.pricing !== undefined && !membership.may("billing:write")) {
@@ -73,9 +73,9 @@ export class TenantAgents implements AgentWriter {
         await credentials.write(tenantId, name, value, { userId, actor: actorOf(membership), check: () => undefined });
         unstored.delete(name);
       }
-      if (body.pricing !== undefined) await setPrice({ membership, origin }, agentType, body.pricing);
+      if (body.pricing !== undefined) await setPrice({ membership, actor }, agentType, body.pricing);
       const updatedAt = Math.max(now(), (all[0]?.updatedAt ?? 0) + 1);
-      await store.put(tenantId, origin, before, { agentType, definition, revision, updatedAt });
+      await store.put(tenantId, actor, before, { agentType, definition, revision, updatedAt });
       return before === null;
     });
     await outdateAgents({ tenantId, agentTypes: [agentType] });
@@ -83,7 +83,7 @@ export class TenantAgents implements AgentWriter {
     return { agent: { definition, revision, limits, ...(await resolveAgent(definition, mayRun(agentType))) }, isNew };
   }
 
-  async delete({ membership, origin }: Caller, agentType: string, preconditions: Preconditions): Promise<void> {
+  async delete({ membership, actor }: Caller, agentType: string, preconditions: Preconditions): Promise<void> {
     const { store, setPrice, outdateAgents } = this.#options;
     const { tenantId } = membership;
     this.#checkEditable(agentType);
@@ -91,9 +91,9 @@ export class TenantAgents implements AgentWriter {
       const before = find(await store.list(tenantId), agentType);
       if (before === null) throw new GatewayError("AGENT_NOT_FOUND", "The agent catalogue has no such agent type.");
       checkPreconditions(preconditions, before.revision, "agent");
-      await store.delete(tenantId, origin, before);
+      await store.delete(tenantId, actor, before);
     });
-    await setPrice({ membership, origin }, agentType, undefined);
+    await setPrice({ membership, actor }, agentType, undefined);
     await outdateAgents({ tenantId, agentTypes: [agentType] });
   }
 

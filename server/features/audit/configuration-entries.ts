@@ -1,5 +1,5 @@
 import type { Change } from "#concordance-client";
-import { BY_GATEWAY, type EntryDraft, eventEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, byUser, type EntryDraft, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 
@@ -52,16 +52,16 @@ export function recordedChange(root: string, change: Change): RecordedChange | n
 /**
  * Returns the statement that records a change.
  *
- * @param origin who made it; null if only the store knows
+ * @param actor who made it; null if only the store knows
  * @param before state before the change; undefined if it is unknown
  */
 export function changeEntry(
   { change, kind, subject, after }: RecordedChange,
-  origin: Origin | null,
+  actor: Actor | null,
   before: AuditedValue | undefined,
 ): Statement {
   const { op, version, revision, updatedBy, updatedAt } = change;
-  const actor = NOT_USERS.includes(updatedBy) ? BY_GATEWAY.actor : `user:${updatedBy}`;
+  const byStore = NOT_USERS.includes(updatedBy) ? BY_GATEWAY : byUser(updatedBy);
   const draft = {
     type: `${kind}.${op === "set" ? "changed" : "deleted"}`,
     subject,
@@ -69,7 +69,7 @@ export function changeEntry(
     before: before === undefined ? (version === 1 ? null : {}) : before,
     after,
   } as EntryDraft;
-  return eventEntry(origin ?? { ...BY_GATEWAY, actor }, draft, updatedAt);
+  return eventEntry(actor ?? byStore, draft, updatedAt);
 }
 
 /** Returns the numbers and truth values among fields. Others can be texts and secrets, so only their length is recorded. */

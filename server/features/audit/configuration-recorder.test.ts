@@ -14,7 +14,7 @@ function storeOf(state: { revision: number; compactedTo: number; clusterId?: str
     tenantId: "acme",
     namespace: ROOT,
     position: async () => ({ clusterId: state.clusterId ?? "first", revision: state.revision }),
-    originOf: async () => null,
+    actorOf: async () => null,
     async read(since) {
       if (since < state.compactedTo) throw new CompactedError("The changes were compacted.", state.compactedTo);
       const until = Math.min(since + 2, state.revision);

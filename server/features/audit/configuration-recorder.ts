@@ -113,7 +113,7 @@ export class ConfigurationRecorder implements ChangeRecorder {
       const known = states.get(subject);
       // After a gap in the store's changes, the state before the change is unknown.
       const before = known?.version === change.version - 1 ? known.after : undefined;
-      entries.push(changeEntry(each, await source.originOf(change), before));
+      entries.push(changeEntry(each, await source.actorOf(change), before));
       states.set(subject, { version: change.version, after });
     }
     return entries;

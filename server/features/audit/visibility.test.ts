@@ -9,7 +9,7 @@ import { JournalReader } from "./journal-reader.ts";
 import type { StreamedEntries } from "./journal-streams.ts";
 
 const ACME = { kind: "registry", tenantId: "acme" } as const;
-const ORIGIN = { actor: "user:ada", address: "192.0.2.1", correlationId: null };
+const ACTOR = { actor: "user:ada", address: "192.0.2.1", correlationId: null };
 const SESSIONS = { open: "1".repeat(36), secret: "2".repeat(36), gone: "3".repeat(36) };
 
 /** A journal about sessions of `ada`, of which `eve` is invited to the private ones. Each entry has its name as its data. */
@@ -17,7 +17,7 @@ async function journal() {
   const { storage } = await openTestStorage();
   for (const id of Object.values(SESSIONS)) await registerSession(storage, "acme", id);
   const entry = (name: string, type: string, subject: string, isAudited = true) =>
-    eventEntry(ORIGIN, stub({ type, subject, data: { name }, ...(isAudited && { after: {} }) }));
+    eventEntry(ACTOR, stub({ type, subject, data: { name }, ...(isAudited && { after: {} }) }));
   await storage.transact(ACME, [
     { sql: `UPDATE sessions SET visibility = 'private', members = '["eve"]' WHERE id <> ?`, params: [SESSIONS.open] },
     { sql: "DELETE FROM sessions WHERE id = ?", params: [SESSIONS.gone] },
@@ -45,7 +45,7 @@ test("members read the entries of the sessions that they see, and auditors also 
     const as = (role: "member" | "owner") => stub({ membership: new Member(userId, "acme", "", role), accepts: () => false });
     expect(namesIn(JSON.stringify(await entries.list(page, as("member")))), userId).toBe(ofMember);
     const all = JSON.stringify(await entries.list(page, as("owner")));
-    expect([namesIn(all), all.includes(ORIGIN.address)], userId).toEqual([ofAuditor, true]);
+    expect([namesIn(all), all.includes(ACTOR.address)], userId).toEqual([ofAuditor, true]);
     const audited = ofAuditor.replace(" turn", "");
     expect(namesIn(JSON.stringify(await audit.list(page, as("owner")))), userId).toBe(audited);
     for (const format of ["csv", "jsonl"]) {
@@ -67,7 +67,7 @@ test("an open stream has what its caller may read now, and addresses only while 
     const [{ tenantId, scope, serialize }] = opened.slice(index) as [StreamedEntries];
     const { rows } = await reader.read(tenantId, { scope: scope(), order: "oldest", start: 0, limit: 50 });
     const json = rows.map(serialize).join();
-    return [namesIn(json), json.includes(ORIGIN.address)];
+    return [namesIn(json), json.includes(ACTOR.address)];
   };
   expect(await sent(0)).toEqual(["member turn open openKey secret gone", true]);
   expect(await sent(1)).toEqual(["member open openKey secret gone", true]);

@@ -47,7 +47,7 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
     requireControl(automation, call.membership);
     if (run.endedAt !== null) throw hasEnded();
     const time = now();
-    const [end, ...recorded] = endRun(run, { status: "cancelled", cost: null, answer: null }, time, call.origin);
+    const [end, ...recorded] = endRun(run, { status: "cancelled", cost: null, answer: null }, time, call.actor);
     const answer = { status: 200, body: toRun({ ...run, status: "cancelled", endedAt: time, heldBy: null, keepsInput: true }) } as const;
     try {
       // The job stops the turn.
@@ -79,7 +79,7 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
       const repetition = { ...repetitionOf(run, uuidv7(), now()), ignoresPause };
       const answer = { status: 202, body: toRun(asAdded(automation, repetition)) } as const;
       await storage.transact({ kind: "registry", tenantId }, [
-        ...repeatRun(automation, run, repetition, call.origin),
+        ...repeatRun(automation, run, repetition, call.actor),
         ...call.keepAnswer(answer),
       ]);
       return answer;

@@ -1,6 +1,6 @@
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
 import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.ts";
-import { type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, type EntryDraft, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Definition, StoredAutomation } from "./automation.ts";
@@ -93,7 +93,7 @@ export class AutomationStore {
 }
 
 /** Returns the statements that add an automation. The first one fails if the tenant has `most` automations. */
-export function insertAutomation(automation: StoredAutomation, most: number, by: Origin): Statement[] {
+export function insertAutomation(automation: StoredAutomation, most: number, by: Actor): Statement[] {
   const { id, definition, state, anchor, createdBy, createdAt, updatedAt } = automation;
   const { names, placeholders, values } = toSql(CHANGEABLE, automation);
   const sql = `INSERT INTO automations (${names}, id, has_events, created_by, created_at, updated_at)
@@ -114,7 +114,7 @@ export function updateAutomation(
   change: AutomationChange,
   type: "automation.changed" | "automation.paused" | "automation.resumed",
   now: number,
-  by: Origin,
+  by: Actor,
 ): Statement[] {
   const changed = { ...automation, ...change };
   const { id, definition, state } = changed;
@@ -129,7 +129,7 @@ export function updateAutomation(
 }
 
 /** Returns the statements that pause an automation for a reason that its creator should know, whatever has changed since it was read. */
-export function pauseAutomation(automation: StoredAutomation, problem: string, now: number, by: Origin): Statement[] {
+export function pauseAutomation(automation: StoredAutomation, problem: string, now: number, by: Actor): Statement[] {
   const sql = `UPDATE automations SET state = 'paused', problem = ?, next_at = NULL, updated_at = ?, version = version + 1
     WHERE id = ? AND state = 'active'`;
   const change = { before: auditedState(automation), after: auditedState({ ...automation, state: "paused" }) };
@@ -144,7 +144,7 @@ export function pauseAutomation(automation: StoredAutomation, problem: string, n
  * Returns the statements that give an automation another creator, whatever has changed since it was read. Its runs do not continue in the
  * session of the former one.
  */
-export function transferAutomation(automation: StoredAutomation, createdBy: string, now: number, by: Origin): Statement[] {
+export function transferAutomation(automation: StoredAutomation, createdBy: string, now: number, by: Actor): Statement[] {
   const sql = "UPDATE automations SET created_by = ?, session_id = NULL, updated_at = ?, version = version + 1 WHERE id = ?";
   const change = { before: { createdBy: automation.createdBy }, after: { createdBy } };
   return [
@@ -154,7 +154,7 @@ export function transferAutomation(automation: StoredAutomation, createdBy: stri
 }
 
 /** Returns the statements that delete an automation with its runs. The first one fails if it has changed since it was read. */
-export function deleteAutomation(automation: StoredAutomation, by: Origin): Statement[] {
+export function deleteAutomation(automation: StoredAutomation, by: Actor): Statement[] {
   const { id, version } = automation;
   return [
     { sql: "DELETE FROM automations WHERE id = ? AND version = ?", params: [id, version], expectChanges: 1 },

@@ -81,7 +81,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       ...{ createdBy: userId, createdAt: time, updatedAt: time },
     };
     const answer = this.#created(automation, await this.#webhookUrl(automation, call), time);
-    const statements = insertAutomation(automation, LIMITS.automations, call.origin);
+    const statements = insertAutomation(automation, LIMITS.automations, call.actor);
     await this.#transact(call, [...statements, ...call.keepAnswer(this.#created(automation, null, time), answer)]).catch(
       (error: unknown) => {
         if (!isConditionFailure(error)) throw error;
@@ -126,7 +126,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
         sessionId: keepsSession ? automation.sessionId : null,
         anchor: isDeepStrictEqual(definition.triggers, triggers) ? automation.anchor : time,
       };
-      await this.#transact(call, updateAutomation(automation, change, "automation.changed", time, call.origin));
+      await this.#transact(call, updateAutomation(automation, change, "automation.changed", time, call.actor));
       return this.#versioned(await this.#find(automationId, call), call);
     });
   }
@@ -137,8 +137,8 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       requireControl(automation, call.membership);
       checkPreconditions(preconditions, automation.version, "automation");
       const open = await this.#options.runs.open(call.membership.tenantId, { automationId: automation.id });
-      const cancelled = open.flatMap((run) => cancelRun(run, this.#options.now(), call.origin));
-      await this.#transact(call, [...cancelled, ...deleteAutomation(automation, call.origin)]);
+      const cancelled = open.flatMap((run) => cancelRun(run, this.#options.now(), call.actor));
+      await this.#transact(call, [...cancelled, ...deleteAutomation(automation, call.actor)]);
       return { status: 204 } as const;
     });
   }
@@ -154,7 +154,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       const ignoresPause = automation.state === "paused";
       const isSkipped = runsAhead(open, ignoresPause) >= mostOpenRuns(automation.definition);
       const added = { id, cause: "user", plannedAt: now(), ignoresPause } as const;
-      const statements = addRun(automation, added, added.plannedAt, call.origin);
+      const statements = addRun(automation, added, added.plannedAt, call.actor);
       const run = asAdded(automation, added, isSkipped);
       const answer = { status: 202, body: toRun(run) } as const;
       // Another run may have begun or ended in the meantime.
@@ -191,7 +191,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       if (!hasWebhook(automation.definition)) throw new GatewayError("CONFLICT", "The automation has no webhook trigger.");
       const known = await webhooks.open(tenantId, automation);
       const secrets = await webhooks.seal(tenantId, automation.id, { ...known, path: newToken() });
-      await this.#transact(call, updateAutomation(automation, { secrets }, "automation.changed", now(), call.origin));
+      await this.#transact(call, updateAutomation(automation, { secrets }, "automation.changed", now(), call.actor));
       return { status: 200, body: (await this.#versioned(await this.#find(automation.id, call), call)).body } as const;
     });
   }
@@ -212,7 +212,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
   async #setState(automation: StoredAutomation, state: "active" | "paused", call: Call) {
     if (automation.state !== state) {
       const type = state === "active" ? "automation.resumed" : "automation.paused";
-      const change = updateAutomation(automation, { state, problem: null }, type, this.#options.now(), call.origin);
+      const change = updateAutomation(automation, { state, problem: null }, type, this.#options.now(), call.actor);
       await this.#transact(call, [...change, ...(state === "active" ? endPause(automation.id) : [])]);
     }
     // The answer may be stored, so it has no secrets.

@@ -1,5 +1,5 @@
 import type { Holding } from "../../../generated/gateway/types.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { stopTurn } from "../../sessions/owners/background-sessions.ts";
@@ -78,18 +78,18 @@ export class Automations {
    * Returns the statements that cancel the runs of a member who is removed, and give their automations to a successor. These are paused,
    * because they would act with the permissions and credentials of somebody who has not read them.
    */
-  async endingsOf(tenantId: string, userId: string, origin: Origin, successor: string | null): Promise<Statement[]> {
+  async endingsOf(tenantId: string, userId: string, actor: Actor, successor: string | null): Promise<Statement[]> {
     const { automations, runs } = this.stores;
     const now = this.#now();
     const open = await runs.open(tenantId, { userId });
     const end = (automation: StoredAutomation) =>
       successor === null
-        ? pauseAutomation(automation, WITHOUT_OWNER, now, origin)
+        ? pauseAutomation(automation, WITHOUT_OWNER, now, actor)
         : [
-            ...pauseAutomation(automation, TRANSFERRED, now, origin),
-            ...transferAutomation(automation, successor, now, origin),
+            ...pauseAutomation(automation, TRANSFERRED, now, actor),
+            ...transferAutomation(automation, successor, now, actor),
             ...reportTransfer(automation, successor),
           ];
-    return [...(await automations.ofUser(tenantId, userId)).flatMap(end), ...open.flatMap((run) => cancelRun(run, now, origin))];
+    return [...(await automations.ofUser(tenantId, userId)).flatMap(end), ...open.flatMap((run) => cancelRun(run, now, actor))];
   }
 }

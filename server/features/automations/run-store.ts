@@ -3,7 +3,7 @@ import type { ErrorCode, RunCause, RunStatus } from "../../../generated/gateway/
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
 import type { JobType } from "../../core/jobs/job.ts";
 import { type Columns, flag, fromRow, group, json, type Row } from "../../core/storage/columns.ts";
-import { BY_GATEWAY, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { shortened } from "../../core/util/shortened.ts";
@@ -232,7 +232,7 @@ export function endRun(
   { id, automationId }: Pick<StoredRun, "id" | "automationId">,
   end: RunEnd,
   now: number,
-  by: Origin = BY_GATEWAY,
+  by: Actor = BY_GATEWAY,
 ): Statement[] {
   const { status, cost, answer } = end;
   const sql = `UPDATE automation_runs SET status = ?, ended_at = ?, cost = ?, error_code = ?, error_message = ?, answer = ?, nothing_to_report = ?,
@@ -258,7 +258,7 @@ export function endRun(
 }
 
 /** Returns the statements that cancel a run. Its job stops the turn. */
-export function cancelRun(run: StoredRun, now: number, by: Origin): Statement[] {
+export function cancelRun(run: StoredRun, now: number, by: Actor): Statement[] {
   return [...endRun(run, { status: "cancelled", cost: null, answer: null }, now, by), cancelJob({ type: RUN_JOB, dedupeKey: run.id })];
 }
 

@@ -57,7 +57,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
     const comparison = newComparison(call, body, await terms.testSettings(tenantId, call.session.record.source?.repositoryId), now());
     const view = presentComparison(comparison);
     const answer = created(`comparisons/${view.id}`, versionOf(comparison, view), view);
-    const entry = journalEntry(call.origin, {
+    const entry = journalEntry(call.actor, {
       type: "comparison.created",
       ...aboutComparison(comparison),
       after: auditedState(comparison),
@@ -188,7 +188,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
       { tenantId: call.membership.tenantId, comparisonId: before.id },
       edit,
       async (after) => [
-        journalEntry(call.origin, { ...entry, before: auditedState(before), after: auditedState(after) }),
+        journalEntry(call.actor, { ...entry, before: auditedState(before), after: auditedState(after) }),
         ...jobs,
         ...call.keepAnswer(await respond(after)),
       ],

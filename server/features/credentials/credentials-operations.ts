@@ -62,10 +62,10 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
     return { status: 204 } as const;
   }
 
-  async rotate({ body }: rest.CredentialsRotateInput, { membership, origin, http }: Call) {
+  async rotate({ body }: rest.CredentialsRotateInput, { membership, actor, http }: Call) {
     const { rotation } = this.#options;
     const tenants = body.allTenants ? await rotation.tenantsOf(membership) : [membership.tenantId];
-    const { keyId, reencrypted, unreadable } = await rotation.rotate(tenants, origin, http.closed);
+    const { keyId, reencrypted, unreadable } = await rotation.rotate(tenants, actor, http.closed);
     const examples = unreadable.slice(0, SHOWN_UNREADABLE);
     return { status: 200, body: { keyId, reencrypted, unreadable: unreadable.length, examples } } as const;
   }

@@ -108,7 +108,7 @@ test("secrets in the registry receive the new key, too: those of sign-in provide
   const provider = { name: "acme", company: "Acme", issuer: "https://login.acme.example", clientId: "d", role: null, endpoints };
   await written.providers.write("acme", provider, "a secret", null, BY_GATEWAY);
   const connection = { name: "github", settings: {}, secrets: { token: "a token" } };
-  await written.integrations.write("acme", connection, "ada", null, { origin: BY_GATEWAY, userId: "ada", now: 0 });
+  await written.integrations.write("acme", connection, "ada", null, { actor: BY_GATEWAY, userId: "ada", now: 0 });
   const sources = [PROVIDER_SECRETS, INTEGRATION_SECRETS].map((column) => sealedColumn(storage, column));
   const { reencrypted, unreadable } = await new KeyRotation(stores([NEW, OLD]).sealer, sources).rotate("acme", SIGNAL);
   expect([reencrypted, unreadable]).toEqual([2, []]);

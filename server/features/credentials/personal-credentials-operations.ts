@@ -33,18 +33,18 @@ export class PersonalCredentialsOperations implements rest.PersonalCredentialsOp
     return versioned(credential.id, this.#view(credential, membership));
   }
 
-  async write({ name, body: { value }, ...preconditions }: rest.PersonalCredentialsWriteInput, { membership, origin }: Call) {
+  async write({ name, body: { value }, ...preconditions }: rest.PersonalCredentialsWriteInput, { membership, actor }: Call) {
     const { credentials, usersOf, onChange } = this.#options;
     checkValue(value);
-    const { credential, isNew } = await credentials.write(membership, { name, value }, preconditions, origin);
+    const { credential, isNew } = await credentials.write(membership, { name, value }, preconditions, actor);
     await onChange(membership, usersOf(name));
     const view = this.#view(credential, membership);
     return isNew ? created(`me/credentials/${name}`, credential.id, view) : versioned(credential.id, view);
   }
 
-  async delete({ name, ...preconditions }: rest.PersonalCredentialsDeleteInput, { membership, origin }: Call) {
+  async delete({ name, ...preconditions }: rest.PersonalCredentialsDeleteInput, { membership, actor }: Call) {
     const { credentials, usersOf, onChange } = this.#options;
-    await credentials.delete(membership, name, preconditions, origin);
+    await credentials.delete(membership, name, preconditions, actor);
     await onChange(membership, usersOf(name));
     return { status: 204 } as const;
   }

@@ -7,7 +7,7 @@ import type { Person } from "../../core/request/membership.ts";
 import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import type { SealedSecrets, SecretOwner } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, type Row } from "../../core/storage/columns.ts";
-import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { USE_INTERVAL_MS } from "./credentials.ts";
@@ -73,7 +73,7 @@ export class PersonalCredentials {
   }
 
   /** Creates or replaces a credential. @throws GatewayError INVALID_MESSAGE, VERSION_CONFLICT, PRECONDITION_FAILED */
-  async write(person: Person, { name, value }: { name: string; value: string }, preconditions: Preconditions, origin: Origin) {
+  async write(person: Person, { name, value }: { name: string; value: string }, preconditions: Preconditions, actor: Actor) {
     const { storage, secrets, now } = this.#options;
     const { tenantId, userId } = person;
     const id = randomUUID();
@@ -89,21 +89,21 @@ export class PersonalCredentials {
       const states = { before: current === undefined ? null : { name }, after: { name } };
       await storage.transact({ kind: "registry", tenantId }, [
         current === undefined ? insertion(userId, written) : replacement(current.id, written),
-        journalEntry(origin, { type: "personal_credential.changed", subject: `members/${userId}`, data: { name }, ...states }),
+        journalEntry(actor, { type: "personal_credential.changed", subject: `members/${userId}`, data: { name }, ...states }),
       ]);
       return { credential: written, isNew: current === undefined };
     });
   }
 
   /** @throws GatewayError NOT_FOUND, VERSION_CONFLICT, PRECONDITION_FAILED */
-  async delete(person: Person, name: string, preconditions: Preconditions, origin: Origin): Promise<void> {
+  async delete(person: Person, name: string, preconditions: Preconditions, actor: Actor): Promise<void> {
     const { tenantId, userId } = person;
     await retryOnConflict(async () => {
       const { id } = found(await this.read(person, name), "credential");
       checkPreconditions(preconditions, id, "credential");
       await this.#options.storage.transact({ kind: "registry", tenantId }, [
         { sql: "DELETE FROM personal_credentials WHERE id = ?", params: [id], expectChanges: 1 },
-        journalEntry(origin, {
+        journalEntry(actor, {
           type: "personal_credential.deleted",
           subject: `members/${userId}`,
           data: { name },

@@ -48,13 +48,13 @@ test("changes of sign-ins are recorded and reach agents, and a removal deletes o
     }),
   );
   for (const owner of [null, BOB]) {
-    const change = { owner, agentType: "a", origin: BY_GATEWAY };
+    const change = { owner, agentType: "a", actor: BY_GATEWAY };
     await signIns.recordStart(change);
     await signIns.keep(change, FILES);
     await signIns.signOut(change);
     await expect(signIns.signOut(change)).rejects.toMatchObject({ code: "NOT_FOUND" });
   }
-  await expect(signIns.keep({ owner: { ...BOB, userId: "eve" }, agentType: "a", origin: BY_GATEWAY }, FILES)).rejects.toThrow("no longer");
+  await expect(signIns.keep({ owner: { ...BOB, userId: "eve" }, agentType: "a", actor: BY_GATEWAY }, FILES)).rejects.toThrow("no longer");
   expect(recorded).toEqual([
     ...["sign_in_started", "signed_in", "signed_out"].map((type) => `platform agent.${type}`),
     ...["started", "created", "deleted"].map((type) => `acme personal_sign_in.${type}`),

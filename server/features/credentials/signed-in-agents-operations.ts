@@ -19,8 +19,8 @@ export class SignedInAgentsOperations implements rest.SignedInAgentsOperations<C
     return listed(page, ({ agentType, signedInAt }) => ({ agentType, signedInAt: new Date(signedInAt).toISOString() }));
   }
 
-  async delete({ agentType }: rest.SignedInAgentsDeleteInput, { membership, origin }: Call) {
-    await this.#signIns.signOut({ owner: this.#isPersonal ? membership : null, agentType, origin });
+  async delete({ agentType }: rest.SignedInAgentsDeleteInput, { membership, actor }: Call) {
+    await this.#signIns.signOut({ owner: this.#isPersonal ? membership : null, agentType, actor });
     return { status: 204 } as const;
   }
 }

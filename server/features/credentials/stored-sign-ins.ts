@@ -63,11 +63,11 @@ export class StoredSignIns implements SignInKeeper {
     return this.#options.store.list(owner);
   }
 
-  async recordStart({ owner, agentType, origin }: SignInChange): Promise<void> {
+  async recordStart({ owner, agentType, actor }: SignInChange): Promise<void> {
     const { storage, platform, now } = this.#options;
     const draft = { type: "agent.sign_in_started", subject: `agents/${agentType}`, data: {} } as const;
-    if (owner === null) return void (await platform.transact([platformEvent(origin, draft, now())]));
-    const entry = eventEntry(origin, { type: "personal_sign_in.started", subject: `members/${owner.userId}`, data: { agentType } });
+    if (owner === null) return void (await platform.transact([platformEvent(actor, draft, now())]));
+    const entry = eventEntry(actor, { type: "personal_sign_in.started", subject: `members/${owner.userId}`, data: { agentType } });
     await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [entry]);
   }
 
@@ -89,15 +89,15 @@ export class StoredSignIns implements SignInKeeper {
     await this.#changed(change, "deleted");
   }
 
-  async #changed({ owner, agentType, origin }: SignInChange, how: "created" | "deleted"): Promise<void> {
+  async #changed({ owner, agentType, actor }: SignInChange, how: "created" | "deleted"): Promise<void> {
     const { storage, platform, onChange, now } = this.#options;
     await onChange(owner, [agentType]);
     if (owner === null) {
       const type = how === "created" ? "agent.signed_in" : "agent.signed_out";
-      return void (await platform.transact([platformEvent(origin, { type, subject: `agents/${agentType}`, data: {} }, now())]));
+      return void (await platform.transact([platformEvent(actor, { type, subject: `agents/${agentType}`, data: {} }, now())]));
     }
     const states = how === "created" ? { before: null, after: { agentType } } : { before: { agentType }, after: null };
-    const entry = eventEntry(origin, {
+    const entry = eventEntry(actor, {
       type: `personal_sign_in.${how}`,
       subject: `members/${owner.userId}`,
       data: { agentType },

@@ -1,7 +1,7 @@
 import type { OperatorAuthority } from "../../core/platform/operator-authority.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import { eventEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
@@ -37,7 +37,7 @@ export class TenantsRotation {
    * @param signal ends the rotation. What is encrypted until then stays so
    * @throws GatewayError CONFLICT if another gateway has another current key
    */
-  async rotate(tenantIds: readonly string[], origin: Origin, signal: AbortSignal): Promise<RotationResult & { readonly keyId: string }> {
+  async rotate(tenantIds: readonly string[], actor: Actor, signal: AbortSignal): Promise<RotationResult & { readonly keyId: string }> {
     const { rotation, sessions, storage } = this.#options;
     const keyId = await rotation.currentKeyId();
     await this.#requireKeyAtAll(keyId).catch((error: unknown) => {
@@ -50,7 +50,7 @@ export class TenantsRotation {
       results.push(result);
       if (result.reencrypted === 0) continue;
       const entry = { type: "credential.key_rotated", subject: "credentials", data: { keyId, count: result.reencrypted } } as const;
-      await storage.transact({ kind: "registry", tenantId }, [eventEntry(origin, entry)]);
+      await storage.transact({ kind: "registry", tenantId }, [eventEntry(actor, entry)]);
     }
     return {
       keyId,

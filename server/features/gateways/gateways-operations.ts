@@ -33,7 +33,7 @@ export class GatewaysOperations implements rest.GatewaysOperations<Call> {
     return { status: 200, body: await this.#statusOf(await this.#find(gatewayId)) } as const;
   }
 
-  async drain({ gatewayId }: rest.GatewaysDrainInput, { origin }: Call) {
+  async drain({ gatewayId }: rest.GatewaysDrainInput, { actor }: Call) {
     const { register, platform, now } = this.#options;
     const gateway = await this.#find(gatewayId);
     const status = await this.#statusOf(gateway);
@@ -42,7 +42,7 @@ export class GatewaysOperations implements rest.GatewaysOperations<Call> {
       if (status.runningTurns === undefined) throw silent;
       // First, because a gateway without work exits at once.
       const draft = { type: "gateway.drain_requested", subject: `gateways/${gateway.id}`, data: { name: gateway.name } } as const;
-      await platform.transact([platformEvent(origin, draft, now())]);
+      await platform.transact([platformEvent(actor, draft, now())]);
       await register.drain(gateway).catch((error: unknown) => {
         throw error instanceof Unreachable ? silent : error;
       });

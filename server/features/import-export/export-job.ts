@@ -62,7 +62,7 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
   const name = `diminuendo-${what}-${new Date(job.plannedAt).toISOString().slice(0, 10)}.zip`;
   const end = (file: UploadedFile) => {
     const result = { file, expiresAt: new Date(expiresAt).toISOString(), report: tally.report(written) };
-    return endTransfer({ direction: "export", id: job.id, origin: by.origin }, result, tally.findings.problems);
+    return endTransfer({ direction: "export", id: job.id, actor: by.origin }, result, tally.findings.problems);
   };
   const privacy = what === "tenant" ? "tenant" : "sessions";
   const file = { id: job.id, name, mimeType: "application/zip", createdBy: by.userId, expiresAt, privacy } as const;

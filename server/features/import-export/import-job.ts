@@ -76,7 +76,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
       return { ...tally.report(read), format, sessionIds, ...suggested, omitted: tally.findings.omitted };
     }),
   );
-  return [...endTransfer({ direction: "import", id: job.id, origin: by.origin }, { report }, tally.findings.problems), items.forget()];
+  return [...endTransfer({ direction: "import", id: job.id, actor: by.origin }, { report }, tally.findings.problems), items.forget()];
 }
 
 /** Returns the IDs of the first sessions that were imported. @param withHelper null if one thread suffices */

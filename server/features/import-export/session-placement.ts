@@ -1,6 +1,6 @@
 import { serializeSessionCreated } from "../../../generated/gateway/serializers.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
-import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { countItem } from "../../files/uploads/quota.ts";
 import { auditedSession } from "../../sessions/audited-session.ts";
@@ -17,13 +17,13 @@ import type { TransferServices } from "./transfer-services.ts";
  * Adds sessions whose folders are complete. The order is: record the intent, store files and logs, insert the rows. A session therefore
  * appears whole or not at all, and `removeUnregistered` finds every folder that a crash leaves.
  */
-export async function placeSessions(read: readonly MeasuredSession[], run: ImportContext, items: ImportedItems, origin: Origin) {
+export async function placeSessions(read: readonly MeasuredSession[], run: ImportContext, items: ImportedItems, actor: Actor) {
   const { uploads, sessionStore, broadcaster, tenantId, job, staging } = run;
   const sessions = await Promise.all(read.map((session) => withOwnSource(session, run)));
   const records = sessions.flatMap(({ record }) => record ?? []);
   if (records.length === 0) return;
   const ids = records.map(({ id }) => id);
-  const statements = () => records.flatMap((record) => registration(record, job.id, origin));
+  const statements = () => records.flatMap((record) => registration(record, job.id, actor));
   const sizes = read.flatMap(({ id, record, bytes }) => (record === null ? [] : countItem("session", id, bytes)));
   const total = read.reduce((sum, { bytes }) => sum + bytes, 0);
   const commit = await uploads.quota.admit(tenantId, total, "next part of the import");
@@ -36,12 +36,12 @@ export async function placeSessions(read: readonly MeasuredSession[], run: Impor
     await broadcaster.announceEverywhere(textFrame(serializeSessionCreated({ session: toSession(record) })), audienceOf(tenantId, record));
 }
 
-function registration(record: SessionRecord, importId: string, origin: Origin): Statement[] {
+function registration(record: SessionRecord, importId: string, actor: Actor): Statement[] {
   const { id, agentType, lastSeq } = record;
   const change = { before: null, after: auditedSession(record) };
   return [
     insertSession({ ...record, copiedSeq: lastSeq }),
-    journalEntry(origin, { type: "session.imported", subject: `sessions/${id}`, data: { agentType, importId }, ...change }),
+    journalEntry(actor, { type: "session.imported", subject: `sessions/${id}`, data: { agentType, importId }, ...change }),
   ];
 }
 

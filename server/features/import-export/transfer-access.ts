@@ -26,10 +26,10 @@ export function requireImporting(membership: Membership, { createdBy }: Uploaded
 }
 
 /** Returns the caller of a request, as its job remembers them. */
-export function requesterOf({ membership, origin }: Call, now: number): Requester {
+export function requesterOf({ membership, actor }: Call, now: number): Requester {
   const { userId, key } = membership;
   const limited = key === null ? null : { id: key.id, permissions: [...key.permissions] };
-  return { userId, key: limited, hasRecentSignIn: hasRecentSignIn(membership, now), origin };
+  return { userId, key: limited, hasRecentSignIn: hasRecentSignIn(membership, now), origin: actor };
 }
 
 /** Returns the access of a job: the current role of its caller, limited by the API key of the request. @throws GatewayError FORBIDDEN */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { type JobContext, type JobDefinition, JobError, LaterError } from "../../core/jobs/job.ts";
-import { currentOrigin } from "../../core/request/current-origin.ts";
+import { currentActor } from "../../core/request/current-actor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { Layout } from "../../core/storage/layout.ts";
@@ -90,12 +90,12 @@ export class TransferJobs {
       const membership = accessOf(by, await members.current(tenantId, by.userId));
       await mkdir(folder, { recursive: true });
       const run = { ...this.#services, ...context, membership, folder, staging, tally, root: storage.layout.folders, limits: LIMITS };
-      return await currentOrigin.run(by.origin, () => work(run));
+      return await currentActor.run(by.origin, () => work(run));
     } catch (error) {
       if (error instanceof StorageError && error.failure === "full") throw new JobError("The disk of the gateway is almost full.");
       if (!(error instanceof TransferError || (error instanceof GatewayError && error.code === "FORBIDDEN"))) throw error;
       // Another attempt would end the same way, so the job is done.
-      return endTransfer({ direction, id: job.id, origin: by.origin }, { error: safeMessage(error.message) }, tally.findings.problems);
+      return endTransfer({ direction, id: job.id, actor: by.origin }, { error: safeMessage(error.message) }, tally.findings.problems);
     } finally {
       for (const path of new Set([staging.root, folder])) await removeTree(path);
     }

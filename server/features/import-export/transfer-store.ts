@@ -10,7 +10,7 @@ import type {
 } from "../../../generated/gateway/types.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import type { JobRow } from "../../core/jobs/job-store.ts";
-import { type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, type EntryDraft, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 
@@ -26,7 +26,8 @@ export interface Requester {
   readonly key: { readonly id: string; readonly permissions: readonly Permission[] } | null;
   /** Whether the sign-in was recent enough for changes of roles. */
   readonly hasRecentSignIn: boolean;
-  readonly origin: Origin;
+  /** Stored under this name in the input of jobs. */
+  readonly origin: Actor;
 }
 
 export interface ExportInput extends NewExport {
@@ -99,17 +100,17 @@ export class TransferStore {
 
 /** Returns the statements that add an export or import. They fail if the caller has `openTransfers` already. */
 export function addTransfer(direction: Direction, id: string, input: ExportInput | ImportInput, entry: EntryDraft): Statement[] {
-  const { userId, origin } = input.by;
+  const { userId, origin: actor } = input.by;
   return [
     ...addJob({ id, type: JOB_TYPES[direction], input, priority: "low", userId }),
     { sql: INSERT, params: [id, direction, userId, userId, LIMITS.openTransfers], expectChanges: 1 },
-    journalEntry(origin, entry),
+    journalEntry(actor, entry),
   ];
 }
 
 /** Returns the statements that store the result of an export or import. */
 export function endTransfer(
-  { direction, id, origin }: { direction: Direction; id: string; origin: Origin },
+  { direction, id, actor }: { direction: Direction; id: string; actor: Actor },
   result: TransferResult,
   problems: readonly TransferProblem[],
 ): Statement[] {
@@ -120,7 +121,7 @@ export function endTransfer(
       : { type: `${direction}.completed`, subject, data: { errors: result.report.errors } };
   return [
     { sql: "UPDATE transfers SET result = ?, problems = ? WHERE id = ?", params: [JSON.stringify(result), JSON.stringify(problems), id] },
-    journalEntry(origin, entry),
+    journalEntry(actor, entry),
   ];
 }
 

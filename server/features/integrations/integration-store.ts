@@ -1,7 +1,7 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, group, json } from "../../core/storage/columns.ts";
-import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Connection, IntegrationSettings } from "./integration.ts";
@@ -99,12 +99,12 @@ export class IntegrationStore {
     { name, settings, secrets }: Connection & { readonly name: string },
     account: string,
     existing: StoredConnection | null,
-    { origin, userId, now }: { readonly origin: Origin; readonly userId: string; readonly now: number },
+    { actor, userId, now }: { readonly actor: Actor; readonly userId: string; readonly now: number },
   ): Promise<void> {
     const sealed = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, JSON.stringify(secrets));
     const params = [name, JSON.stringify(settings), sealed, account, userId, now, now];
     const statement: Statement = { sql: WRITE, params, notification: { type: "integration.changed", name } };
-    const entry = journalEntry(origin, {
+    const entry = journalEntry(actor, {
       type: existing === null ? "integration.connected" : "integration.changed",
       subject: subjectOf(name),
       data: {},
@@ -114,10 +114,10 @@ export class IntegrationStore {
     await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);
   }
 
-  async delete(tenantId: string, { name, account, settings }: StoredConnection, origin: Origin): Promise<void> {
+  async delete(tenantId: string, { name, account, settings }: StoredConnection, actor: Actor): Promise<void> {
     const statement: Statement = { sql: DELETE, params: [name], notification: { type: "integration.changed", name } };
     const change = { before: { account, ...settings }, after: null };
-    const entry = journalEntry(origin, { type: "integration.disconnected", subject: subjectOf(name), data: {}, ...change });
+    const entry = journalEntry(actor, { type: "integration.disconnected", subject: subjectOf(name), data: {}, ...change });
     await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);
   }
 
@@ -132,13 +132,13 @@ export class IntegrationStore {
 }
 
 /** Returns the statements after which a connection rejects people who are no members. */
-export function rejectStrangers({ name, account, settings }: StoredConnection, origin: Origin): Statement[] {
+export function rejectStrangers({ name, account, settings }: StoredConnection, actor: Actor): Statement[] {
   const sql = "UPDATE integrations SET settings = json_remove(settings, '$.strangers'), version = version + 1 WHERE name = ?";
   const { strangers: _strangers, ...after } = settings;
   const change = { before: { account, ...settings }, after: { account, ...after } };
   return [
     { sql, params: [name], notification: { type: "integration.changed", name } },
-    journalEntry(origin, { type: "integration.changed", subject: subjectOf(name), data: {}, ...change }),
+    journalEntry(actor, { type: "integration.changed", subject: subjectOf(name), data: {}, ...change }),
   ];
 }
 

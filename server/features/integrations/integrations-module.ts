@@ -26,9 +26,9 @@ export function integrationsModule({ storage, gateways, gate, config, secrets, l
         ...(connectedBy === userId ? [{ kind: "integration", id, outcome: "kept" } as const] : []),
         ...(settings.strangers === userId ? [{ kind: "strangers", id, outcome: "stopped" } as const] : []),
       ]),
-    onMemberRemoval: async (tenantId, userId, origin) =>
+    onMemberRemoval: async (tenantId, userId, actor) =>
       (await store.list(tenantId)).flatMap((connection) =>
-        connection.settings.strangers === userId ? rejectStrangers(connection, origin) : [],
+        connection.settings.strangers === userId ? rejectStrangers(connection, actor) : [],
       ),
     stop: () => service.close(),
     tenantsToStart: () => store.tenants(),

@@ -89,7 +89,7 @@ export class IntegrationsService {
       checkPreconditions(preconditions, existing?.version ?? 0, "integration");
       const connection = await this.#merged(tenantId, integration, body, existing);
       const account = await integration.check(connection, tenantId, call.membership);
-      await store.write(tenantId, { name, ...connection }, account, existing, { origin: call.origin, userId, now: now() });
+      await store.write(tenantId, { name, ...connection }, account, existing, { actor: call.actor, userId, now: now() });
       this.#failures.delete(`${tenantId}/${name}`);
       if (this.#holders === null) void integration.changed?.(tenantId, connection);
     });
@@ -105,7 +105,7 @@ export class IntegrationsService {
       const existing = await store.read(tenantId, name);
       if (existing === null) throw new GatewayError("NOT_FOUND", "The service is not connected.");
       checkPreconditions(preconditions, existing.version, "integration");
-      await store.delete(tenantId, existing, call.origin);
+      await store.delete(tenantId, existing, call.actor);
       this.#failures.delete(`${tenantId}/${name}`);
       if (this.#holders === null) void integration.changed?.(tenantId, null);
     });

@@ -74,7 +74,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       if (others.length >= LIMITS.repositories) {
         throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.repositories} repositories already. Delete one first.`);
       }
-      await store.insert(tenantId, repository, call.origin, call.keepAnswer(answer));
+      await store.insert(tenantId, repository, call.actor, call.keepAnswer(answer));
     });
     this.#mirrorInBackground(origins.of(tenantId, repository));
     return answer;
@@ -99,7 +99,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       const settings = { name, location, credential, ...storedCloneSettings({ ...old, ...body }) };
       const repository = { ...old, ...settings, version: old.version + 1 };
       if (isMoved) expectUnregistered(repository, await store.all(tenantId));
-      await store.update(tenantId, old, settings, call.origin);
+      await store.update(tenantId, old, settings, call.actor);
       const origin = origins.of(tenantId, repository);
       if (isMoved) {
         // The mirror stays, because sessions borrow its objects. Waiting lets the answer have the state of the new location.
@@ -116,7 +116,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     await retryOnConflict(async () => {
       const repository = await this.#find(repositoryId, call);
       checkPreconditions(preconditions, repository.version, "repository");
-      await store.delete(tenantId, repository, call.origin);
+      await store.delete(tenantId, repository, call.actor);
     });
     await mirrors.stop(({ id }) => id === repositoryId);
     await waitAtMost(removal.removeUnused(tenantId), WAIT_MS);

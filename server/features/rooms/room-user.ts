@@ -2,7 +2,7 @@ import type { Permission } from "../../../generated/gateway/types.ts";
 import type { RoomUser } from "../../../packages/rooms/src/core/client.ts";
 import type { RoomAction } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { AccessEnd, Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 
 /** Begins the IDs of people who name themselves in dev mode. */
@@ -12,7 +12,7 @@ export const GUEST = "guest-";
 export interface MemberUser extends RoomUser {
   readonly auth: Membership;
   /** Caller for the journal, if requests do not pass the pipeline of REST. */
-  readonly origin?: Origin;
+  readonly actor?: Actor;
   /** Ends the connection so that its client reconnects. Called when the gateway gives up the rooms of the tenant. */
   roomsMoved?(): void;
 }

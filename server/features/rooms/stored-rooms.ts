@@ -8,7 +8,7 @@ import { RoomError } from "../../../packages/rooms/src/core/room-error.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { DefinitionStore } from "../../../packages/rooms/src/core/storage.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { currentOrigin } from "../../core/request/current-origin.ts";
+import { currentActor } from "../../core/request/current-actor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
@@ -211,6 +211,6 @@ export class StoredRooms implements DefinitionStore {
 /** Runs a write so that the store and the journal name its originator. */
 function writeAs<Result>(by: RoomUser | null, write: (actor: string) => Promise<Result>): Promise<Result> {
   if (by === null) return write("gateway");
-  const { auth, origin } = by as MemberUser;
-  return origin === undefined ? write(actorOf(auth)) : currentOrigin.run(origin, write, actorOf(auth));
+  const { auth, actor } = by as MemberUser;
+  return actor === undefined ? write(actorOf(auth)) : currentActor.run(actor, write, actorOf(auth));
 }

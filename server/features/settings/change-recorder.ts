@@ -1,4 +1,4 @@
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { Changes, StoredChange } from "./store-connection.ts";
 
 /** Changes of a tenant's configuration. */
@@ -11,7 +11,7 @@ export interface ChangeSource {
   /** Returns the next changes after a revision that is not the latest one. @throws CompactedError if some of them were removed */
   read(since: number): Promise<Changes>;
   /** Returns who made a change, and from where; null if only the store knows something about it. */
-  originOf(change: StoredChange): Promise<Origin | null>;
+  actorOf(change: StoredChange): Promise<Actor | null>;
 }
 
 /** Records changes of the configuration, for example in the journal of the tenant. */

@@ -1,10 +1,10 @@
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
-import { ChangeOrigins } from "./change-origins.ts";
+import { actorFinder } from "./actor-finder.ts";
+import { ChangeActors } from "./change-actors.ts";
 import type { ChangeRecorder, ChangeSource } from "./change-recorder.ts";
 import { EntryCache } from "./entry-cache.ts";
 import { tenantNamespace } from "./namespaces.ts";
-import { originFinder } from "./origin-finder.ts";
 import type { ConnectStore, StoreConnection } from "./store-connection.ts";
 import { toGatewayError } from "./store-errors.ts";
 import { TenantConfiguration } from "./tenant-configuration.ts";
@@ -33,8 +33,8 @@ const PURGED = "configuration/purged";
 export class OpenStore {
   readonly #options: OpenStoreOptions;
   readonly #connection: StoreConnection;
-  readonly #originOf: ChangeSource["originOf"];
-  readonly #origins = new ChangeOrigins();
+  readonly #actorOf: ChangeSource["actorOf"];
+  readonly #actors = new ChangeActors();
   readonly #cache = new EntryCache(CACHED_ENTRIES, CACHED_BYTES);
   readonly #tenants = new Map<string, TenantConfiguration>();
   readonly #looks: NodeJS.Timeout;
@@ -45,7 +45,7 @@ export class OpenStore {
   constructor(options: OpenStoreOptions) {
     const { connect, gateways, log } = options;
     this.#options = options;
-    this.#originOf = originFinder(this.#origins, gateways);
+    this.#actorOf = actorFinder(this.#actors, gateways);
     this.#connection = connect(({ isReachable, hasLost, problem }) => {
       if (problem !== null) log.warn({ problem }, "lost connection to the configuration store");
       this.#isReachable = isReachable;
@@ -66,14 +66,14 @@ export class OpenStore {
         namespace: tenantNamespace(tenantId),
         position: () => this.#connection.position(),
         read: (since) => history.read(tenantNamespace(tenantId), since),
-        originOf: this.#originOf,
+        actorOf: this.#actorOf,
       };
       tenant = new TenantConfiguration({
         client,
         reader: history,
         tenantId,
         cache: this.#cache,
-        origins: this.#origins,
+        actors: this.#actors,
         onChanged: gateways.isCluster ? () => this.#recordLater(source) : () => recorder.record(source),
         onWritten: gateways.isCluster ? () => recorder.record(source) : () => undefined,
         isShared: gateways.isCluster,

@@ -1,5 +1,5 @@
 import type { Change, ConcordanceClient, Revision, Watch } from "#concordance-client";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 
 /** Watch of a namespace and those below it. */
 export type StoreWatch = Pick<Watch, "revision" | "opened" | "ended" | "close">;
@@ -10,8 +10,8 @@ export interface StoreClient extends Pick<ConcordanceClient, "mget" | "list" | "
   watch(namespace: string, options: { readonly since?: Revision; readonly onChange: (change: Change) => void }): StoreWatch;
 }
 
-/** A change, with its origin if the store keeps that. */
-export type StoredChange = Change & { readonly origin?: Origin | null };
+/** A change, with its actor if the store keeps that, in its column `origin`. */
+export type StoredChange = Change & { readonly origin?: Actor | null };
 
 /** All changes of a namespace and the namespaces below it, up to a revision. */
 export interface Changes {

@@ -14,7 +14,7 @@ import type {
 import { LIMITS } from "../../../generated/concordance/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { ChangeOrigins } from "./change-origins.ts";
+import type { ChangeActors } from "./change-actors.ts";
 import { inTime } from "./config-errors.ts";
 import type { CachedKey, EntryCache, KnownEntry } from "./entry-cache.ts";
 import { checkSetting } from "./known-settings.ts";
@@ -33,7 +33,7 @@ export interface TenantConfigurationOptions {
   /** Shared with other tenants. */
   readonly cache: EntryCache;
   /** Shared with other tenants. */
-  readonly origins: ChangeOrigins;
+  readonly actors: ChangeActors;
   /** Called after changes, and when the watch begins. */
   readonly onChanged: () => void;
   /** Called after each write of this gateway. */
@@ -178,18 +178,18 @@ export class TenantConfiguration {
   /** Writes an entry. @throws GatewayError VERSION_CONFLICT, INVALID_MESSAGE, CONFIG_UNAVAILABLE */
   async set(namespace: string, key: string, value: unknown, options: SetOptions): Promise<Entry> {
     checkSetting(this.#options.tenantId, namespace, key, value);
-    const { client, origins } = this.#options;
+    const { client, actors } = this.#options;
     const write = () => client.set(namespace, key, value, options);
-    const entry = await this.#ask(() => origins.track([{ namespace, key }], write, ({ version }) => [version]));
+    const entry = await this.#ask(() => actors.track([{ namespace, key }], write, ({ version }) => [version]));
     this.#wrote(namespace, key, entry.revision, entry.version, entry);
     return entry;
   }
 
   /** Deletes an entry. @throws GatewayError VERSION_CONFLICT, CONFIG_UNAVAILABLE */
   async delete(namespace: string, key: string, options: DeleteOptions): Promise<DeleteResult> {
-    const { client, origins } = this.#options;
+    const { client, actors } = this.#options;
     const write = () => client.delete(namespace, key, options);
-    const result = await this.#ask(() => origins.track([{ namespace, key }], write, ({ version }) => [version]));
+    const result = await this.#ask(() => actors.track([{ namespace, key }], write, ({ version }) => [version]));
     this.#wrote(namespace, key, result.revision, result.version, null);
     return result;
   }
@@ -199,10 +199,10 @@ export class TenantConfiguration {
     for (const operation of operations) {
       if (operation.op === "set") checkSetting(this.#options.tenantId, operation.namespace, operation.key, operation.value);
     }
-    const { client, origins } = this.#options;
+    const { client, actors } = this.#options;
     const write = () => client.batch(operations, { actor });
     const versionsOf = ({ results }: BatchResult) => results.map(({ version = 0 }) => version);
-    const done = await this.#ask(() => origins.track(operations, write, versionsOf));
+    const done = await this.#ask(() => actors.track(operations, write, versionsOf));
     for (const [at, operation] of operations.entries()) {
       const { version = 0 } = done.results[at] ?? {};
       const { op, namespace, key } = operation;

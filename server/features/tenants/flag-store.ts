@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Flag } from "../../../generated/gateway/types.ts";
 import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 
 /** All flags, ordered by name. */
 export interface StoredFlags {
@@ -36,7 +36,7 @@ export class FlagStore {
   }
 
   /** Replaces the flags, unless they are the same. Calls must not overlap. @param now Unix milliseconds */
-  async write(flags: Flag[], origin: Origin, now: number): Promise<StoredFlags> {
+  async write(flags: Flag[], actor: Actor, now: number): Promise<StoredFlags> {
     const stored = await this.read();
     const [before, after] = [byName(stored.flags), byName(flags)];
     const names = [...new Set([...before.keys(), ...after.keys()])].filter((name) => !isDeepStrictEqual(before.get(name), after.get(name)));
@@ -46,7 +46,7 @@ export class FlagStore {
     const written = { flags, version: stored.version + 1 };
     await this.#platform.transact([
       { sql: "UPDATE flags SET document = ?, version = ?", params: [JSON.stringify(flags), written.version], expectChanges: 1 },
-      platformEntry(origin, entry, now),
+      platformEntry(actor, entry, now),
     ]);
     this.remember(written);
     return written;

@@ -33,13 +33,13 @@ export class FlagsOperations implements rest.FlagsOperations<Call> {
     return respondWith(await this.#options.store.read());
   }
 
-  write({ body, ...preconditions }: rest.FlagsWriteInput, { origin }: Call) {
+  write({ body, ...preconditions }: rest.FlagsWriteInput, { actor }: Call) {
     const { store, changes, now } = this.#options;
     const flags = normalizeFlags(body.flags);
     return changes.run("", async () => {
       const before = await store.read();
       checkPreconditions(preconditions, before.version, "flags");
-      const after = await store.write(flags, origin, now());
+      const after = await store.write(flags, actor, now());
       await this.#announce(before.flags, after.flags);
       return respondWith(after);
     });

@@ -4,7 +4,7 @@ import type { PlatformDatabase } from "../../core/platform/platform-database.ts"
 import { platformEntry } from "../../core/platform/platform-entry.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
@@ -72,15 +72,15 @@ export class TenantLifecycle {
    *
    * @throws GatewayError INTERNAL if a part has failed. The tenant has the new state all the same.
    */
-  async move(tenant: StoredTenant, state: "active" | "suspended" | "archived", origin: Origin): Promise<StoredTenant> {
-    const moved = tenant.state === state ? tenant : await this.#store(tenant, state, origin);
+  async move(tenant: StoredTenant, state: "active" | "suspended" | "archived", actor: Actor): Promise<StoredTenant> {
+    const moved = tenant.state === state ? tenant : await this.#store(tenant, state, actor);
     await this.#notifyParts(tenant.id, state === "active" ? "resume" : "stop");
     return moved;
   }
 
   /** Closes a tenant permanently, and forgets its name and note. Call it in turn. The purge stops the parts. */
-  beginPurge(tenant: StoredTenant, origin: Origin): Promise<StoredTenant> {
-    return this.#store({ ...tenant, name: tenant.id, note: "" }, "purging", origin);
+  beginPurge(tenant: StoredTenant, actor: Actor): Promise<StoredTenant> {
+    return this.#store({ ...tenant, name: tenant.id, note: "" }, "purging", actor);
   }
 
   /** Stops all parts for a tenant that the gate rejects. @throws GatewayError INTERNAL if a part has failed */
@@ -102,12 +102,12 @@ export class TenantLifecycle {
     });
   }
 
-  async #store(tenant: StoredTenant, state: keyof typeof ENTRY_TYPES, origin: Origin): Promise<StoredTenant> {
+  async #store(tenant: StoredTenant, state: keyof typeof ENTRY_TYPES, actor: Actor): Promise<StoredTenant> {
     const { platform, gate, now } = this.#options;
     const totals = state === "archived" || state === "purging" ? await this.totalsOf(tenant) : null;
     const moved = { ...tenant, state, totals, stateChangedAt: now(), version: tenant.version + 1 };
     const change = { subject: subjectOf(tenant.id), data: {}, before: { state: tenant.state }, after: { state } };
-    await platform.transact([writeTenant(moved), platformEntry(origin, { type: ENTRY_TYPES[state], ...change }, moved.stateChangedAt)]);
+    await platform.transact([writeTenant(moved), platformEntry(actor, { type: ENTRY_TYPES[state], ...change }, moved.stateChangedAt)]);
     gate.set(tenant.id, state);
     return moved;
   }

@@ -61,7 +61,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       const tenant = { ...newTenant(id, now()), name, note };
       const answer = created(`tenants/${id}`, tenant.version, await this.#view(tenant));
       const entry = { type: "tenant.created", subject: subjectOf(id), data: {}, before: null, after: { state: tenant.state } } as const;
-      await platform.transact([writeTenant(tenant), platformEntry(call.origin, entry, tenant.createdAt), ...call.keepAnswer(answer)]);
+      await platform.transact([writeTenant(tenant), platformEntry(call.actor, entry, tenant.createdAt), ...call.keepAnswer(answer)]);
       // Its first use creates the registry, too. The directory logs a failure.
       await sessions.openTenant(id).catch(() => undefined);
       return answer;
@@ -72,7 +72,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
     return this.#versioned(found(await this.#options.store.read(tenantId), "tenant"));
   }
 
-  update({ tenantId, body, ...preconditions }: rest.TenantsUpdateInput, { origin }: Call) {
+  update({ tenantId, body, ...preconditions }: rest.TenantsUpdateInput, { actor }: Call) {
     const { platform, now } = this.#options;
     return this.#changing(tenantId, async (tenant) => {
       checkPreconditions(preconditions, tenant.version, "tenant");
@@ -82,12 +82,12 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       const fields = (["name", "note"] as const).filter((field) => changed[field] !== tenant[field]);
       if (fields.length === 0) return this.#versioned(tenant);
       const entry = { type: "tenant.changed", subject: subjectOf(tenantId), data: { fields }, before: {}, after: {} } as const;
-      await platform.transact([writeTenant(changed), platformEntry(origin, entry, now())]);
+      await platform.transact([writeTenant(changed), platformEntry(actor, entry, now())]);
       return this.#versioned(changed);
     });
   }
 
-  invite({ tenantId }: rest.TenantsInviteInput, { origin, http }: Call) {
+  invite({ tenantId }: rest.TenantsInviteInput, { actor, http }: Call) {
     const { platform, store, invitations, sessions, now } = this.#options;
     return this.#changing(tenantId, async ({ state }) => {
       if (state !== "active") throw new GatewayError("CONFLICT", `The tenant is ${state}. Resume it first.`);
@@ -96,10 +96,10 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       const { members, sessions: sessionCount } = await store.totals(tenantId);
       if (members + sessionCount > 0)
         throw new GatewayError("CONFLICT", "The tenant has members. Ask one of its owners for an invitation.");
-      await platform.transact([platformEvent(origin, { type: "tenant.owner_invited", subject: subjectOf(tenantId), data: {} }, now())]);
-      for (const { id } of await invitations.list(tenantId)) await invitations.delete(tenantId, id, origin);
+      await platform.transact([platformEvent(actor, { type: "tenant.owner_invited", subject: subjectOf(tenantId), data: {} }, now())]);
+      for (const { id } of await invitations.list(tenantId)) await invitations.delete(tenantId, id, actor);
       const invitation = { tenantId, role: "owner", email: null, createdBy: BY_OPERATOR, expiresInMs: INVITATION_MS };
-      const { row, token } = await invitations.create(invitation, origin);
+      const { row, token } = await invitations.create(invitation, actor);
       const body = { link: joinLink(http.gatewayUrl, token, row.id), expiresAt: new Date(row.expires_at).toISOString() };
       return { status: 200, body } as const;
     });
@@ -117,7 +117,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
     return this.#move(tenantId, "archived", call);
   }
 
-  purge({ tenantId, body }: rest.TenantsPurgeInput, { origin, membership }: Call) {
+  purge({ tenantId, body }: rest.TenantsPurgeInput, { actor, membership }: Call) {
     const { store, lifecycle, purges, hasAccounts } = this.#options;
     return lifecycle.inTurn(tenantId, async (existing) => {
       let tenant = found(existing, "tenant");
@@ -134,7 +134,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
         if (own !== null && isPurged(own)) {
           throw new GatewayError("CONFLICT", "The tenant that you are signed in to was purged. Switch to another one.");
         }
-        tenant = await lifecycle.beginPurge(tenant, origin);
+        tenant = await lifecycle.beginPurge(tenant, actor);
         purges.begin(tenantId);
       }
       return { status: 202, body: await this.#view(tenant) } as const;
@@ -145,8 +145,8 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
     return { status: 200, body: { isOperator: await this.#options.operators.includes(membership) } } as const;
   }
 
-  #move(tenantId: string, state: "active" | "suspended" | "archived", { origin }: Call) {
-    return this.#changing(tenantId, async (tenant) => this.#versioned(await this.#options.lifecycle.move(tenant, state, origin)));
+  #move(tenantId: string, state: "active" | "suspended" | "archived", { actor }: Call) {
+    return this.#changing(tenantId, async (tenant) => this.#versioned(await this.#options.lifecycle.move(tenant, state, actor)));
   }
 
   /** Runs a change of a tenant after the earlier ones. @throws GatewayError NOT_FOUND; CONFLICT if its purge has begun */

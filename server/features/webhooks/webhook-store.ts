@@ -1,6 +1,6 @@
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { type Columns, flag, fromRows, json, toSql } from "../../core/storage/columns.ts";
-import { BY_GATEWAY, type EntryDraft, journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, type EntryDraft, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { DisabledReason, EndpointHealth } from "./endpoint-health.ts";
@@ -99,7 +99,7 @@ export class WebhookStore {
    * @param most maximum number of webhooks of the tenant
    * @throws StorageError `condition` if the tenant has that many
    */
-  async insert(tenantId: string, webhook: NewWebhookRow, secret: string, most: number, origin: Origin): Promise<void> {
+  async insert(tenantId: string, webhook: NewWebhookRow, secret: string, most: number, actor: Actor): Promise<void> {
     const { id, createdBy, createdAt } = webhook;
     const { names, placeholders, values } = toSql(SETTINGS, webhook);
     const sealed = await this.#seal(tenantId, id, [secret]);
@@ -110,7 +110,7 @@ export class WebhookStore {
             SELECT ${placeholders}, ?, ?, ${LAST_SEQUENCE}, ?, ? WHERE (SELECT count(*) FROM webhooks) < ?`,
       params: [...values, id, sealed, createdBy, createdAt, most],
     };
-    await this.#change(tenantId, statement, origin, { ...entryOf(id, "webhook.created"), before: null, after: auditedState(webhook) });
+    await this.#change(tenantId, statement, actor, { ...entryOf(id, "webhook.created"), before: null, after: auditedState(webhook) });
   }
 
   /**
@@ -122,7 +122,7 @@ export class WebhookStore {
     tenantId: string,
     webhook: StoredWebhook,
     settings: WebhookSettings,
-    origin: Origin,
+    actor: Actor,
     then: readonly Statement[],
   ): Promise<void> {
     const { url, isEnabled } = settings;
@@ -137,7 +137,7 @@ export class WebhookStore {
       params: [...values, webhook.id, webhook.version],
     };
     const change = { before: auditedState(webhook), after: auditedState(settings) };
-    await this.#change(tenantId, statement, origin, { ...entryOf(webhook.id, "webhook.changed"), ...change }, then);
+    await this.#change(tenantId, statement, actor, { ...entryOf(webhook.id, "webhook.changed"), ...change }, then);
   }
 
   /**
@@ -145,7 +145,7 @@ export class WebhookStore {
    *
    * @throws StorageError `condition` if the webhook has changed since it was read
    */
-  async rotate(tenantId: string, webhook: StoredWebhook, secret: string, previousExpiresAt: number, origin: Origin): Promise<void> {
+  async rotate(tenantId: string, webhook: StoredWebhook, secret: string, previousExpiresAt: number, actor: Actor): Promise<void> {
     const { id, version, sealed } = webhook;
     const [current = ""] = JSON.parse(await this.#secrets.open(ownerOf(tenantId, id), sealed)) as string[];
     const statement = {
@@ -153,22 +153,18 @@ export class WebhookStore {
       params: [await this.#seal(tenantId, id, [secret, current]), previousExpiresAt, id, version],
     };
     const state = auditedState(webhook);
-    await this.#change(tenantId, statement, origin, { ...entryOf(id, "webhook.rotated"), before: state, after: state });
+    await this.#change(tenantId, statement, actor, { ...entryOf(id, "webhook.rotated"), before: state, after: state });
   }
 
   /** @throws StorageError `condition` if the webhook has changed since it was read */
-  async delete(tenantId: string, webhook: StoredWebhook, origin: Origin, then: readonly Statement[]): Promise<void> {
+  async delete(tenantId: string, webhook: StoredWebhook, actor: Actor, then: readonly Statement[]): Promise<void> {
     const statement = { sql: "DELETE FROM webhooks WHERE id = ? AND version = ?", params: [webhook.id, webhook.version] };
     const entry = { ...entryOf(webhook.id, "webhook.deleted"), before: auditedState(webhook), after: null };
-    await this.#change(tenantId, statement, origin, entry, then);
+    await this.#change(tenantId, statement, actor, entry, then);
   }
 
-  async #change(tenantId: string, statement: Statement, origin: Origin, entry: EntryDraft, then: readonly Statement[] = []): Promise<void> {
-    await this.#storage.transact({ kind: "registry", tenantId }, [
-      { ...statement, expectChanges: 1 },
-      journalEntry(origin, entry),
-      ...then,
-    ]);
+  async #change(tenantId: string, statement: Statement, actor: Actor, entry: EntryDraft, then: readonly Statement[] = []): Promise<void> {
+    await this.#storage.transact({ kind: "registry", tenantId }, [{ ...statement, expectChanges: 1 }, journalEntry(actor, entry), ...then]);
   }
 
   #seal(tenantId: string, id: string, secrets: readonly string[]): Promise<string> {
@@ -202,12 +198,12 @@ export function disableWebhook(webhook: StoredWebhook, reason: DisabledReason): 
 }
 
 /** Returns the statements that disable the webhook of a member who is removed, whose endpoint it may be, and give it to a successor. */
-export function transferWebhook(webhook: StoredWebhook, successor: string | null, origin: Origin): Statement[] {
+export function transferWebhook(webhook: StoredWebhook, successor: string | null, actor: Actor): Statement[] {
   const createdBy = successor ?? webhook.createdBy;
   const before = { ...auditedState(webhook), createdBy: webhook.createdBy };
   return [
     { sql: "UPDATE webhooks SET is_enabled = 0, created_by = ?, version = version + 1 WHERE id = ?", params: [createdBy, webhook.id] },
-    journalEntry(origin, { ...entryOf(webhook.id, "webhook.changed"), before, after: { ...before, isEnabled: false, createdBy } }),
+    journalEntry(actor, { ...entryOf(webhook.id, "webhook.changed"), before, after: { ...before, isEnabled: false, createdBy } }),
   ];
 }
 

@@ -28,9 +28,9 @@ export function webhooksModule({ storage, gateways, config, secrets, now }: Modu
         name: new URL(url).origin,
         outcome: "transferred",
       })),
-    onMemberRemoval: async (tenantId, userId, origin, successor) =>
+    onMemberRemoval: async (tenantId, userId, actor, successor) =>
       (await webhooks.ofUser(tenantId, userId)).flatMap((webhook) => [
-        ...transferWebhook(webhook, successor, origin),
+        ...transferWebhook(webhook, successor, actor),
         ...cancelAll(webhook.id),
       ]),
   } satisfies Module;

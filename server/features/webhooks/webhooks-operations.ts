@@ -51,7 +51,7 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
     const webhook = { id: randomUUID(), url, types, description, isEnabled: true, createdBy, createdAt: this.#options.now() };
     const secret = newSecret();
     try {
-      await this.#options.webhooks.insert(tenantId, webhook, secret, LIMITS.webhooks, call.origin);
+      await this.#options.webhooks.insert(tenantId, webhook, secret, LIMITS.webhooks, call.actor);
     } catch (error) {
       if (!isConditionFailure(error)) throw error;
       throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.webhooks} webhooks already. Delete one first.`);
@@ -72,7 +72,7 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
       const settings: WebhookSettings = { url, types, description, isEnabled: enabled };
       // Whatever waits because the old URL has failed is sent to the new one.
       const then = webhook.isEnabled && !enabled ? cancelAll(webhook.id) : url === webhook.url ? [] : [sendNow(webhook.id)];
-      await this.#options.webhooks.update(call.membership.tenantId, webhook, settings, call.origin, then);
+      await this.#options.webhooks.update(call.membership.tenantId, webhook, settings, call.actor, then);
       return respondWith(await this.#find(webhookId, call));
     });
   }
@@ -81,7 +81,7 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
     return retryOnConflict(async () => {
       const webhook = await this.#find(webhookId, call);
       checkPreconditions(preconditions, webhook.version, "webhook");
-      await this.#options.webhooks.delete(call.membership.tenantId, webhook, call.origin, cancelAll(webhook.id));
+      await this.#options.webhooks.delete(call.membership.tenantId, webhook, call.actor, cancelAll(webhook.id));
       return { status: 204 } as const;
     });
   }
@@ -91,7 +91,7 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
       const webhook = await this.#find(webhookId, call);
       const secret = newSecret();
       const previousExpiresAt = this.#options.now() + OVERLAP_MS;
-      await this.#options.webhooks.rotate(call.membership.tenantId, webhook, secret, previousExpiresAt, call.origin);
+      await this.#options.webhooks.rotate(call.membership.tenantId, webhook, secret, previousExpiresAt, call.actor);
       return { status: 200, body: { ...toView({ ...webhook, previousExpiresAt }), secret } } as const;
     });
   }
@@ -102,7 +102,7 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
     const webhook = await this.#find(webhookId, call);
     const id = randomUUID();
     await storage.transact({ kind: "registry", tenantId }, [
-      eventEntry(call.origin, { type: "webhook.tested", subject: `webhooks/${webhookId}`, data: {} }),
+      eventEntry(call.actor, { type: "webhook.tested", subject: `webhooks/${webhookId}`, data: {} }),
       addDeliveryOfNewest(webhookId, id, now()),
     ]);
     return this.#send(webhook, await this.#findDelivery(webhookId, id, call), call);

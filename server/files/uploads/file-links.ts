@@ -42,11 +42,11 @@ export class FileLinks implements rest.FileLinksOperations<Call> {
   }
 
   /** Signs a link to a file that the caller may read, and records that in the journal. */
-  async sign({ membership: { tenantId, userId, key }, origin, http }: Call, fileId: string, seconds: number): Promise<FileLink> {
+  async sign({ membership: { tenantId, userId, key }, actor, http }: Call, fileId: string, seconds: number): Promise<FileLink> {
     const { tokens, uploads } = this.#options;
     const signed = await tokens.sign({ tenantId, userId, keyId: key?.id ?? null, fileId }, seconds);
     const data = { expiresAt: new Date(signed.expiresAt).toISOString() };
-    const entry = eventEntry(origin, { type: "file.signed", subject: `files/${fileId}`, data, before: null, after: data });
+    const entry = eventEntry(actor, { type: "file.signed", subject: `files/${fileId}`, data, before: null, after: data });
     await uploads.transact(tenantId, [entry]);
     return { url: `${http.gatewayUrl}${PATHS["FileLinks.content"].replace("{token}", signed.token)}`, token: signed.token, ...data };
   }

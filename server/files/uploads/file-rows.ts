@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
-import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import { fileVisibleTo, IS_FILE_OF_TENANT } from "../../core/storage/session-visibility.ts";
 import { type FileReader, PRIVACY } from "./file-privacy.ts";
@@ -74,43 +74,43 @@ export function allOf(...conditions: readonly Condition[]): Condition {
 }
 
 /** Returns the statements that record a file. */
-export function insertion(origin: Origin, row: NewFileRow): Statement[] {
+export function insertion(actor: Actor, row: NewFileRow): Statement[] {
   const { id, mime_type: mimeType, size, hash } = row;
   const data = { mimeType, size, hash };
   const columns = Object.keys(row);
   return [
     { sql: "INSERT OR IGNORE INTO objects (hash, size) VALUES (?, ?)", params: [hash, size] },
     { sql: `INSERT INTO files (${columns.join(", ")}) VALUES (${columns.map(() => "?").join(", ")})`, params: Object.values(row) },
-    journalEntry(origin, { type: "file.uploaded", subject: `files/${id}`, data, before: null, after: data }),
+    journalEntry(actor, { type: "file.uploaded", subject: `files/${id}`, data, before: null, after: data }),
   ];
 }
 
 /** Returns the statements that delete a file. @param condition further condition under which it is deleted */
-export function deletion(origin: Origin, row: FileRow, now: number, condition = "TRUE"): Statement[] {
+export function deletion(actor: Actor, row: FileRow, now: number, condition = "TRUE"): Statement[] {
   return [
     { sql: `UPDATE files SET deleted_at = ? WHERE id = ? AND deleted_at IS NULL AND ${condition}`, params: [now, row.id] },
-    journalEntry(origin, { type: "file.deleted", subject: `files/${row.id}`, data: {}, before: auditedState(row), after: null }),
+    journalEntry(actor, { type: "file.deleted", subject: `files/${row.id}`, data: {}, before: auditedState(row), after: null }),
   ];
 }
 
 /** Returns the statements that restore a deleted file. They fail if the file no longer exists. */
-export function restoration(origin: Origin, row: FileRow, now: number): Statement[] {
+export function restoration(actor: Actor, row: FileRow, now: number): Statement[] {
   const { id } = row;
   return [
     { sql: `UPDATE files SET ${MARK_USED} WHERE id = ?`, params: [now, id], expectChanges: 1 },
     { sql: "UPDATE files SET deleted_at = NULL WHERE id = ? AND deleted_at IS NOT NULL", params: [id] },
-    journalEntry(origin, { type: "file.restored", subject: `files/${id}`, data: {}, before: null, after: auditedState(row) }),
+    journalEntry(actor, { type: "file.restored", subject: `files/${id}`, data: {}, before: null, after: auditedState(row) }),
   ];
 }
 
 /** Returns the statements that remove a file permanently. @param condition further condition under which it is removed */
-export function purge(origin: Origin, row: FileRow, now: number, [condition, ...params]: Condition = ["TRUE"]): Statement[] {
+export function purge(actor: Actor, row: FileRow, now: number, [condition, ...params]: Condition = ["TRUE"]): Statement[] {
   const { id, hash } = row;
   return [
     // Readers of the journal learn from `file.deleted` that a file is gone, in whichever way it goes.
-    ...(row.deleted_at === null ? deletion(origin, row, now) : []),
+    ...(row.deleted_at === null ? deletion(actor, row, now) : []),
     { sql: `DELETE FROM files WHERE id = ? AND ${condition}`, params: [id, ...params] },
-    journalEntry(origin, { type: "file.purged", subject: `files/${id}`, data: {}, before: auditedState(row), after: null }),
+    journalEntry(actor, { type: "file.purged", subject: `files/${id}`, data: {}, before: auditedState(row), after: null }),
     { sql: "DELETE FROM objects WHERE hash = ? AND NOT EXISTS (SELECT 1 FROM files WHERE hash = ?)", params: [hash, hash] },
   ];
 }

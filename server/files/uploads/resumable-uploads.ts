@@ -175,14 +175,14 @@ export class ResumableUploads {
   }
 
   /** Records the file of a complete upload. The bytes are removed only afterwards, so that a kill loses nothing. */
-  async #finish({ membership: { tenantId }, origin }: Call, row: UploadRow, path: string, also: Statement[]): Promise<void> {
+  async #finish({ membership: { tenantId }, actor }: Call, row: UploadRow, path: string, also: Statement[]): Promise<void> {
     const { id, name, mime_type, size, purpose, created_by: createdBy } = row;
     const facts = (await this.#partial.summaryOf(path, size)).facts(mime_type ?? undefined);
     const forImport = purpose === "import" && { privacy: "sessions" as const, expiresAt: this.#now() + LIMITS.unusedUploadTime };
     const privacy = purpose === "draft" ? "draft" : "none";
     const isKept = purpose === "keep" || purpose === "import";
     const file: LocalFile = { id, name, createdBy, privacy, ...facts, ...forImport, path, isKept, quota: "reserved" };
-    await this.#uploads.add(tenantId, origin, [file], () => also);
+    await this.#uploads.add(tenantId, actor, [file], () => also);
     await this.#partial.remove(path);
   }
 

@@ -7,7 +7,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { cleanFileName } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
@@ -78,14 +78,14 @@ export class Uploads {
    * @param also returns further statements of the same transaction
    * @throws GatewayError QUOTA_EXCEEDED, OBJECTS_UNAVAILABLE
    */
-  async add(tenantId: string, origin: Origin, local: readonly LocalFile[], also: (files: UploadedFile[]) => Statement[]) {
+  async add(tenantId: string, actor: Actor, local: readonly LocalFile[], also: (files: UploadedFile[]) => Statement[]) {
     const counted = local.filter(({ quota }) => quota === "counted");
     const bytes = counted.reduce((sum, { size }) => sum + size, 0);
     const commit = counted.length > 0 ? await this.quota.admit(tenantId, bytes) : (all: Statement[]) => this.transact(tenantId, all);
     return this.objects.add(tenantId, local, async () => {
       const added = local.map((file) => newRow(file, this.#now()));
       const files = added.map(rows.toUploadedFile);
-      await commit([...added.flatMap((row) => rows.insertion(origin, row)), ...also(files)]);
+      await commit([...added.flatMap((row) => rows.insertion(actor, row)), ...also(files)]);
       return files;
     });
   }
@@ -99,7 +99,7 @@ export class Uploads {
    */
   async store(
     tenantId: string,
-    origin: Origin,
+    actor: Actor,
     content: AsyncIterable<Uint8Array> | { readonly path: string },
     file: NewFile,
     also: (file: UploadedFile) => Statement[] = () => [],
@@ -108,7 +108,7 @@ export class Uploads {
     const add = async (path: string, summary: ContentSummary) => {
       const quota = file.expiresAt === undefined ? "counted" : "exempt";
       const local = { ...file, ...summary.facts(file.mimeType), name: cleanFileName(file.name), path, isKept: true, quota } as const;
-      const [added] = await this.add(tenantId, origin, [local], (files) => files.flatMap((one) => also(one)));
+      const [added] = await this.add(tenantId, actor, [local], (files) => files.flatMap((one) => also(one)));
       return added as UploadedFile;
     };
     if (Symbol.asyncIterator in content) {
@@ -161,14 +161,14 @@ export class Uploads {
   }
 
   /** Deletes a file. It can be restored for some days. Returns false if it was deleted in the meantime. */
-  async delete(tenantId: string, origin: Origin, row: rows.FileRow): Promise<boolean> {
-    const [changes] = await this.#storage.transact({ kind: "registry", tenantId }, rows.deletion(origin, row, this.#now()));
+  async delete(tenantId: string, actor: Actor, row: rows.FileRow): Promise<boolean> {
+    const [changes] = await this.#storage.transact({ kind: "registry", tenantId }, rows.deletion(actor, row, this.#now()));
     return changes === 1;
   }
 
   /** Removes a file permanently, and its content unless another file has it. Returns false if it was removed in the meantime. */
-  async purge(tenantId: string, origin: Origin, row: rows.FileRow): Promise<boolean> {
-    const changes = await this.#storage.transact({ kind: "registry", tenantId }, rows.purge(origin, row, this.#now()));
+  async purge(tenantId: string, actor: Actor, row: rows.FileRow): Promise<boolean> {
+    const changes = await this.#storage.transact({ kind: "registry", tenantId }, rows.purge(actor, row, this.#now()));
     await this.objects.release(tenantId, row.hash);
     return changes.includes(1);
   }
@@ -179,11 +179,11 @@ export class Uploads {
    * @param also returns further statements of the same transaction
    * @throws GatewayError FILE_NOT_FOUND if it was removed in the meantime
    */
-  async restore(tenantId: string, origin: Origin, row: rows.FileRow, also: (row: rows.FileRow) => Statement[]): Promise<rows.FileRow> {
+  async restore(tenantId: string, actor: Actor, row: rows.FileRow, also: (row: rows.FileRow) => Statement[]): Promise<rows.FileRow> {
     if (row.deleted_at === null) return row;
     const now = Math.max(this.#now(), row.created_at + 1);
     const restored = { ...row, deleted_at: null, used_at: row.used_at ?? now };
-    await this.transact(tenantId, [...rows.restoration(origin, row, now), ...also(restored)]).catch((error: unknown) => {
+    await this.transact(tenantId, [...rows.restoration(actor, row, now), ...also(restored)]).catch((error: unknown) => {
       throw isConditionFailure(error) ? fileNotFound() : error;
     });
     return restored;

@@ -86,10 +86,10 @@ export class Operators {
       const time = now();
       const type = before === null ? "member.added" : "member.role_changed";
       const change = { data: { role: "owner" }, before, after: { role: "owner" } };
-      const origin = { actor: `operator:${userId}`, address: null, correlationId: null };
+      const actor = { actor: `operator:${userId}`, address: null, correlationId: null };
       await storage.transact({ kind: "registry", tenantId }, [
         makeOwner(userId, email ?? "", time),
-        journalEntry(origin, { type, subject: `members/${userId}`, ...change }, time),
+        journalEntry(actor, { type, subject: `members/${userId}`, ...change }, time),
       ]);
       await onOwner(tenantId, userId);
     });

@@ -1,4 +1,4 @@
-import { BY_GATEWAY, type EntryDraft, eventEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, type EntryDraft, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { SignInEvent } from "../provider/protocol.ts";
@@ -29,14 +29,14 @@ export class SignInJournal {
     }
     for (const tenantId of tenants) {
       // Other tenants must not learn where else the person works.
-      const entry = eventEntry(originOf(event), draftOf(event, tenantId === company ? name : undefined), event.time);
+      const entry = eventEntry(actorOf(event), draftOf(event, tenantId === company ? name : undefined), event.time);
       await storage.transact({ kind: "registry", tenantId }, [entry]);
     }
   }
 }
 
 /** Nobody knows who has failed to sign in, so that is not the member. */
-function originOf({ kind, userId, address }: SignInEvent): Origin {
+function actorOf({ kind, userId, address }: SignInEvent): Actor {
   const actor = kind === "failed" || kind === "expired" ? BY_GATEWAY.actor : `user:${userId}`;
   return { ...BY_GATEWAY, actor, address };
 }

@@ -216,9 +216,9 @@ export function peopleModule(
         ({ id, email }) => ({ kind: "invitation", id, ...(email !== null && { name: email }), outcome: "deleted" }) as const,
       ),
     ],
-    onMemberRemoval: async (tenantId, userId, origin) => [
-      ...(await keys.store.deletionsOf(tenantId, userId, origin)),
-      ...(await invitations.ofMember(tenantId, userId)).flatMap(({ id }) => deleteInvitation(id, origin)),
+    onMemberRemoval: async (tenantId, userId, actor) => [
+      ...(await keys.store.deletionsOf(tenantId, userId, actor)),
+      ...(await invitations.ofMember(tenantId, userId)).flatMap(({ id }) => deleteInvitation(id, actor)),
     ],
     onMemberErasure: async (tenantId, userId) => ((await members.read(tenantId, userId))?.removed === 1 ? forgetPerson(userId) : []),
     encryptedColumns: [PROVIDER_SECRETS],

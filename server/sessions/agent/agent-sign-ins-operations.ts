@@ -18,7 +18,7 @@ export class AgentSignInsOperations implements rest.AgentSignInsOperations<Call>
     const { tenantId, userId } = call.membership;
     return {
       status: 202,
-      body: await this.#signIns.start(body, { caller: { tenantId, userId }, isPersonal: this.#isPersonal }, call.origin),
+      body: await this.#signIns.start(body, { caller: { tenantId, userId }, isPersonal: this.#isPersonal }, call.actor),
     } as const;
   }
 

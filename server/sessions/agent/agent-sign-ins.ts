@@ -4,7 +4,7 @@ import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
 import type { SignInRun } from "./run-sign-in.ts";
 import { RunningSignIn, type RunningSignInOptions } from "./running-sign-in.ts";
@@ -26,7 +26,7 @@ export interface SignInChange {
   /** The member whose sessions use it; null if it is for all tenants. */
   readonly owner: Person | null;
   readonly agentType: string;
-  readonly origin: Origin;
+  readonly actor: Actor;
 }
 
 /** Storage of completed sign-ins. */
@@ -64,13 +64,13 @@ export class AgentSignIns {
   async start(
     request: AgentSignInRequest,
     { caller, isPersonal }: Pick<SignInRun, "caller" | "isPersonal">,
-    origin: Origin,
+    actor: Actor,
   ): Promise<AgentSignIn> {
     const { catalogue, keeper, run, now, timeoutMs = LIMITS.agentSignInTimeout } = this.#options;
     const { agentType } = request;
     catalogue.check(agentType);
     const owner = isPersonal ? caller : null;
-    const change = { owner, agentType, origin };
+    const change = { owner, agentType, actor };
     await keeper.recordStart(change);
     for (const earlier of this.#signIns.values()) {
       if (isSameOwner(earlier.owner, owner) && (owner !== null || earlier.state.agentType === agentType)) void earlier.cancel();

@@ -4,7 +4,7 @@ import { Log } from "../../../packages/event-log/log.ts";
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { KeptAnswer } from "../../core/storage/kept-answer.ts";
 
 /** Sequence number and timestamp assigned to an appended event. */
@@ -66,10 +66,10 @@ export class SessionLog extends Log {
   /**
    * Records that the session is deleted. Nothing may be appended afterwards.
    *
-   * @param origin who deletes the session, for the journal of the tenant
+   * @param actor who deletes the session, for the journal of the tenant
    * @throws StorageError if the deletion could not be recorded
    */
-  recordDeletion(origin: Origin): Promise<void> {
-    return this.record(SECTION.deleted, JSON.stringify(origin));
+  recordDeletion(actor: Actor): Promise<void> {
+    return this.record(SECTION.deleted, JSON.stringify(actor));
   }
 }

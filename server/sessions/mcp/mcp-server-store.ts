@@ -6,7 +6,7 @@ import { type McpSummary, summaryOf } from "../../agents/mcp/mcp-config.ts";
 import type { EncryptedColumn } from "../../core/modules/module.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, json, type Row } from "../../core/storage/columns.ts";
-import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 
@@ -87,7 +87,7 @@ export function readServerNames(storage: Pick<Storage, "query">, tenantId: strin
 }
 
 /** Returns the statements that add or replace a server. They fail if the owner would have more than `mcpServers`. */
-export function putServer(origin: Origin, owner: McpOwner, { id, name, summary, config }: SealedServer): Statement[] {
+export function putServer(actor: Actor, owner: McpOwner, { id, name, summary, config }: SealedServer): Statement[] {
   const [path, subject] = [pathOf(owner), subjectOf(owner, name)];
   const sql = `INSERT INTO mcp_servers (id, owner, session_id, name, summary, config)
     SELECT ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM mcp_servers WHERE owner = ? AND name <> ?) < ?
@@ -95,7 +95,7 @@ export function putServer(origin: Origin, owner: McpOwner, { id, name, summary, 
   const row = [id, path, "sessionId" in owner ? owner.sessionId : null, name, JSON.stringify(summary), config];
   return [
     { sql, params: [...row, path, name, LIMITS.mcpServers], expectChanges: 1 },
-    journalEntry(origin, {
+    journalEntry(actor, {
       type: "mcp_server.changed",
       subject,
       data: { name },
@@ -112,12 +112,12 @@ export function expectVersion(owner: McpOwner, name: string, id: string | null):
 }
 
 /** Returns the statements that remove a server. They fail if it does not exist, or if its row has another `id`. */
-export function deleteServer(origin: Origin, owner: McpOwner, name: string, id?: string): Statement[] {
+export function deleteServer(actor: Actor, owner: McpOwner, name: string, id?: string): Statement[] {
   const subject = subjectOf(owner, name);
   const byName = { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [pathOf(owner), name], expectChanges: 1 };
   return [
     id === undefined ? byName : expectVersion(owner, name, id),
-    journalEntry(origin, { type: "mcp_server.deleted", subject, data: { name }, before: { name }, after: null }),
+    journalEntry(actor, { type: "mcp_server.deleted", subject, data: { name }, before: { name }, after: null }),
   ];
 }
 

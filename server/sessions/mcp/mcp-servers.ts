@@ -32,7 +32,7 @@ export interface McpTarget {
   readonly sessionId?: string;
 }
 
-type Caller = Pick<Call, "membership" | "origin">;
+type Caller = Pick<Call, "membership" | "actor">;
 
 /** Returns the statements that give servers to a session, for the transaction that creates it. */
 type StoreServers = (sessionId: string) => Statement[];
@@ -73,21 +73,21 @@ export class McpServers {
     const message = `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`;
     await this.#options.store.change(
       tenantId,
-      putServer(caller.origin, ownerOf(target), server),
+      putServer(caller.actor, ownerOf(target), server),
       new GatewayError("INVALID_MESSAGE", message),
     );
     return { name, source: target.sessionId === undefined ? "agent" : "session", ...server.summary };
   }
 
   /** @throws GatewayError NOT_FOUND */
-  delete({ membership, origin }: Caller, target: McpTarget, name: string): Promise<void> {
+  delete({ membership, actor }: Caller, target: McpTarget, name: string): Promise<void> {
     const message =
       target.sessionId === undefined
         ? "The tenant has set no such MCP server for the agent. Only the operator can remove a server of the agents file."
         : "The session has no such MCP server of its own. A server of the agent can only be removed from the agent.";
     return this.#options.store.change(
       membership.tenantId,
-      deleteServer(origin, ownerOf(target), name),
+      deleteServer(actor, ownerOf(target), name),
       new GatewayError("NOT_FOUND", message),
     );
   }
@@ -252,8 +252,8 @@ function withoutFolder(config: McpServerConfig): McpServerConfig {
   return config.command === undefined ? config : { ...config, command: basename(config.command) };
 }
 
-function storing({ origin }: Caller, servers: readonly SealedServer[]): StoreServers {
-  return (sessionId) => servers.flatMap((server) => putServer(origin, { sessionId }, server));
+function storing({ actor }: Caller, servers: readonly SealedServer[]): StoreServers {
+  return (sessionId) => servers.flatMap((server) => putServer(actor, { sessionId }, server));
 }
 
 /** @throws AgentError */

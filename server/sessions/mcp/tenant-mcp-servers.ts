@@ -24,7 +24,7 @@ export interface TenantMcpServersOptions {
   readonly networks: readonly string[];
 }
 
-type Caller = Pick<Call, "membership" | "origin">;
+type Caller = Pick<Call, "membership" | "actor">;
 
 /** A server with the ID of its row, which every write replaces. */
 interface VersionedServer {
@@ -56,7 +56,7 @@ export class TenantMcpServers {
 
   /** Adds or replaces a server. @throws GatewayError FORBIDDEN, INVALID_MESSAGE, VERSION_CONFLICT, PRECONDITION_FAILED */
   async write(
-    { membership: { tenantId }, origin }: Caller,
+    { membership: { tenantId }, actor }: Caller,
     name: string,
     body: TenantMcpServerConfig,
     preconditions: Preconditions,
@@ -80,18 +80,18 @@ export class TenantMcpServers {
       if (version === null && all.length >= LIMITS.mcpServers) {
         throw new GatewayError("INVALID_MESSAGE", `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`);
       }
-      await store.change(tenantId, [expectVersion(TENANT, name, version), ...putServer(origin, TENANT, server)], conflict());
+      await store.change(tenantId, [expectVersion(TENANT, name, version), ...putServer(actor, TENANT, server)], conflict());
       await this.#changed(tenantId, name);
       return { version: server.id, view: viewOf(server), isNew: version === null };
     });
   }
 
   /** @throws GatewayError NOT_FOUND, VERSION_CONFLICT, PRECONDITION_FAILED */
-  delete({ membership: { tenantId }, origin }: Caller, name: string, preconditions: Preconditions): Promise<void> {
+  delete({ membership: { tenantId }, actor }: Caller, name: string, preconditions: Preconditions): Promise<void> {
     return retryOnConflict(async () => {
       const { version } = await this.read(tenantId, name);
       checkPreconditions(preconditions, version, "MCP server");
-      await this.#options.store.change(tenantId, deleteServer(origin, TENANT, name, version), conflict());
+      await this.#options.store.change(tenantId, deleteServer(actor, TENANT, name, version), conflict());
       await this.#changed(tenantId, name);
     });
   }

@@ -40,7 +40,7 @@ export async function startInBackground(
     } else if (isAsked && message.processId === processId && message.update.snapshot) screen.resolve(message.update.data);
   });
   try {
-    await starter.start(process, SIZE, { session, origin: { ...BY_GATEWAY, actor: `agent:${agentType}` } });
+    await starter.start(process, SIZE, { session, actor: { ...BY_GATEWAY, actor: `agent:${agentType}` } });
     const exitCode = await waitAtMost(exit.promise, FIRST_OUTPUT_MS);
     isAsked = true;
     await hosts.processesOf(sessionId)?.call(sessionId, "requestSnapshot", processId);

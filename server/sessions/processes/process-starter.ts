@@ -4,7 +4,7 @@ import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.t
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
 import { AgentError, type AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { eventEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
@@ -25,7 +25,7 @@ export interface ProcessStarterOptions extends Pick<SessionParts, "catalogue" | 
 /** The cause of a start. */
 interface StartRequest {
   readonly session: SessionRuntime;
-  readonly origin: Origin;
+  readonly actor: Actor;
   /** Checks the caller, once nothing else speaks against the start. */
   readonly admit?: () => Promise<void>;
   /** Returns further statements for the transaction that records the start. */
@@ -46,7 +46,7 @@ export class ProcessStarter {
   async start(
     process: SessionProcess,
     size: Pick<ProcessOrder, "columns" | "rows">,
-    { session, origin, admit, also }: StartRequest,
+    { session, actor, admit, also }: StartRequest,
   ): Promise<void> {
     const { hosts, storage } = this.#options;
     const { tenantId } = session.log;
@@ -72,7 +72,7 @@ export class ProcessStarter {
     const draft = { type: "session.process_started", subject: `sessions/${record.id}`, data, before: null, after: data } as const;
     try {
       checkOpen(session);
-      await storage.transact({ kind: "registry", tenantId }, [eventEntry(origin, draft), ...(also?.() ?? [])]);
+      await storage.transact({ kind: "registry", tenantId }, [eventEntry(actor, draft), ...(also?.() ?? [])]);
     } catch (error) {
       // No terminal may stay open without its entry, or in a session that was closed during the start.
       const removing = hosts.processesOf(record.id)?.call(record.id, "remove", process.id);

@@ -34,7 +34,7 @@ export class SessionProcessesOperations implements rest.SessionProcessesOperatio
 
   async create({ body: { command, columns, rows } }: rest.SessionProcessesCreateInput, call: SessionCall) {
     const { starter, now } = this.#options;
-    const { session, origin, membership } = call;
+    const { session, actor, membership } = call;
     const process: SessionProcess = {
       id: await call.resourceId(),
       ...omitUndefined({ command }),
@@ -45,7 +45,7 @@ export class SessionProcessesOperations implements rest.SessionProcessesOperatio
     await starter.start(
       process,
       { columns, rows },
-      { session, origin, admit: () => session.scope.admit(call), also: () => call.keepAnswer(answer) },
+      { session, actor, admit: () => session.scope.admit(call), also: () => call.keepAnswer(answer) },
     );
     return answer;
   }
@@ -55,7 +55,7 @@ export class SessionProcessesOperations implements rest.SessionProcessesOperatio
     await (await service.admit(processId, call)).call(sessionId, "remove", processId);
     const data = { processId };
     const draft = { type: "session.process_removed", subject: `sessions/${sessionId}`, data, before: data, after: null } as const;
-    await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [eventEntry(call.origin, draft)]);
+    await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [eventEntry(call.actor, draft)]);
     return { status: 204 } as const;
   }
 }

@@ -3,7 +3,7 @@ import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { type Readers, readersOf } from "../../core/request/session-access.ts";
 import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
-import { BY_GATEWAY, type Origin } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
@@ -68,11 +68,11 @@ export class AttemptAccess {
    *
    * @throws GatewayError INVALID_STATE if an attempt would get readers that its session lacks
    */
-  async follow(tenantId: string, origin: Origin, changed: SessionRecord): Promise<{ statements: Statement[]; announce(): Promise<void> }> {
+  async follow(tenantId: string, actor: Actor, changed: SessionRecord): Promise<{ statements: Statement[]; announce(): Promise<void> }> {
     const session = await this.#sessionOf(tenantId, changed);
     if (session !== null) checkAttemptAccess(changed, session);
     const { id, hasOwnAccess, excludesCreator } = changed;
-    const changes = await this.#changesBelow(tenantId, origin, changed);
+    const changes = await this.#changesBelow(tenantId, actor, changed);
     return {
       statements: [
         setSessionFields(id, { hasOwnAccess, excludesCreator }),
@@ -117,25 +117,25 @@ export class AttemptAccess {
     return attemptOf === null ? null : readSession(this.#options.storage, tenantId, attemptOf);
   }
 
-  async #changesBelow(tenantId: string, origin: Origin, session: SessionRecord): Promise<AttemptChange[]> {
+  async #changesBelow(tenantId: string, actor: Actor, session: SessionRecord): Promise<AttemptChange[]> {
     const attempts = await readAttempts(this.#options.storage, tenantId, session.id);
-    const changes = attempts.map((attempt) => this.#changesOf(tenantId, origin, attempt, inheritedAccess(attempt, session)));
+    const changes = attempts.map((attempt) => this.#changesOf(tenantId, actor, attempt, inheritedAccess(attempt, session)));
     return (await Promise.all(changes)).flat();
   }
 
   /** Returns the changes that give an attempt some access, with those of its own attempts. */
-  async #changesOf(tenantId: string, origin: Origin, before: SessionRecord, access: AccessState): Promise<AttemptChange[]> {
+  async #changesOf(tenantId: string, actor: Actor, before: SessionRecord, access: AccessState): Promise<AttemptChange[]> {
     const after = { ...before, ...access };
     const isChanged = changesAccess(before, after);
     if (!isChanged && before.attemptOf !== null) return [];
     const news = { sessionId: after.id, access, before: readersOf(before), readers: readersOf(after) };
     const statements: Statement[] = [
       { ...setSessionFields(after.id, access), notification: { type: "session.access_inherited", ...news } },
-      ...(isChanged ? [changeEntry(origin, before, after)] : []),
+      ...(isChanged ? [changeEntry(actor, before, after)] : []),
       ...(await this.#options.accessChanges.statementsFor(tenantId, after)),
       ...forDeletedAttempts(after),
     ];
-    return [{ before, after, statements }, ...(await this.#changesBelow(tenantId, origin, after))];
+    return [{ before, after, statements }, ...(await this.#changesBelow(tenantId, actor, after))];
   }
 
   /** Presents changed attempts to their readers, and as new to those who have gained access. Never rejects. */

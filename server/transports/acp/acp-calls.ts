@@ -8,7 +8,7 @@ import { resultFrame } from "../../../generated/runtime/rpc.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { canonicalId, requirePermissionOrOwn } from "../../core/request/authorize.ts";
-import { currentOrigin } from "../../core/request/current-origin.ts";
+import { currentActor } from "../../core/request/current-actor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import type { Denials } from "../../features/audit/denials.ts";
@@ -129,9 +129,9 @@ export class AcpCalls {
     if (configuration !== undefined) {
       const { member, subscriber, channel, clientId } = client;
       check(configuration.validate, params);
-      const origin = { actor: member.actor, address: channel.address, correlationId: clientId };
+      const actor = { actor: member.actor, address: channel.address, correlationId: clientId };
       const handle = () => configuration.handle(this.#options.config, params, { membership: member, subscriber });
-      return configuration.serialize((await currentOrigin.run(origin, handle)) as never);
+      return configuration.serialize((await currentActor.run(actor, handle)) as never);
     }
     if (!isCallable(method)) throw new GatewayError("METHOD_NOT_FOUND", "The method does not exist.", { method: method.slice(0, 256) });
     if (isEarly(method)) {

@@ -53,14 +53,14 @@ export async function callTool(
     if (reply.stream !== undefined) throw new Error(`${operation} has answered a tool call with a stream.`);
     return end(reply.status, reply.body);
   } catch (error) {
-    const problem = toProblem(toGatewayError(error, log), call.origin.correlationId ?? "");
+    const problem = toProblem(toGatewayError(error, log), call.actor.correlationId ?? "");
     const details = problem.details?.map(({ path, message }) => ({ path: path.replace(PLACE, ""), message }));
     return end(problem.status, JSON.stringify({ ...problem, details }));
   }
 }
 
 /** Distributes the arguments of a tool over path, query and body. @throws GatewayError INVALID_MESSAGE */
-function requestOf({ row, definition }: RoutedTool, given: Arguments, { http, origin }: SessionCall): HttpRequest {
+function requestOf({ row, definition }: RoutedTool, given: Arguments, { http, actor }: SessionCall): HttpRequest {
   const headers = { accept: "application/json", prefer: `wait=${WAIT_SECONDS}` };
   const places = { path: {}, query: {}, header: headers, body: {} };
   const { properties } = definition.inputSchema;
@@ -85,7 +85,7 @@ function requestOf({ row, definition }: RoutedTool, given: Arguments, { http, or
     gatewayUrl,
     closed,
     end,
-    address: origin.address ?? "",
-    requestId: origin.correlationId ?? "",
+    address: actor.address ?? "",
+    requestId: actor.correlationId ?? "",
   };
 }

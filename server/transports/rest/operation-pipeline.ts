@@ -8,7 +8,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call, type HttpContext } from "../../core/request/call.ts";
-import { currentOrigin } from "../../core/request/current-origin.ts";
+import { currentActor } from "../../core/request/current-actor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Denials } from "../../features/audit/denials.ts";
@@ -195,7 +195,7 @@ export class OperationPipeline {
     try {
       const handle = () => row.handle(this.#options.operations, input, call);
       // Requests without a caller change no configuration.
-      return await (row.authenticated ? currentOrigin.run(call.origin, handle) : handle());
+      return await (row.authenticated ? currentActor.run(call.actor, handle) : handle());
     } catch (error) {
       throw placed(row, error);
     }

@@ -13,7 +13,7 @@ import { closedTenant, type TenantGate } from "../../core/platform/tenant-gate.t
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { RoomDirectory } from "../../features/rooms/room-directory.ts";
@@ -122,7 +122,7 @@ class AdmittedCaller implements Admission, MemberUser {
     return this.#caller.membership;
   }
 
-  get origin(): Origin {
+  get actor(): Actor {
     return { actor: this.auth.actor, address: this.#address, correlationId: this.#clientId };
   }
 

@@ -54,7 +54,7 @@ export class AutomationRunStepsOperations implements rest.AutomationRunStepsOper
     try {
       await storage.transact({ kind: "registry", tenantId }, [
         { ...decideStep(run.id, decided.place, { approved, comment, userId }, time), expectChanges: 1 },
-        journalEntry(call.origin, entry),
+        journalEntry(call.actor, entry),
         resumeRun(run.id),
         ...withdrawQuestions(automation, run.id, [decided]),
         runJobNow({ type: RUN_JOB, dedupeKey: run.id }),

@@ -17,7 +17,7 @@ export class GithubJournal {
 
   /** Records what a request has created. Never rejects: a client that sees an error would create it again. */
   async created(call: Call, type: CreationType, data: GithubItemData): Promise<void> {
-    const entry = eventEntry(call.origin, { type, subject: "integrations/github", data, before: null, after: { ...data } });
+    const entry = eventEntry(call.actor, { type, subject: "integrations/github", data, before: null, after: { ...data } });
     try {
       await this.#storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [entry]);
     } catch (error) {

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { InboxEntry, NotificationKind } from "../../../../generated/gateway/types.ts";
-import { BY_GATEWAY, journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import { IS_VISIBLE, sessionInSubject } from "../../../core/storage/session-visibility.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
@@ -105,14 +105,14 @@ export class InboxStore {
           params: [by.now, by.now, itemId],
         }
       : { sql: "UPDATE inbox_items SET read_at = ? WHERE id = ? AND read_at IS NULL", params: [by.now, itemId] };
-    const entry = journalEntry(by.origin, { type: "notification.read", subject: `members/${item.userId}`, data: { itemId } });
+    const entry = journalEntry(by.actor, { type: "notification.read", subject: `members/${item.userId}`, data: { itemId } });
     await this.#transact(tenantId, [change, entry, ...by.keep]);
   }
 
   /** Marks all items of a person as read. @param keepAnswer returns the statements that store the answer */
   async readAll(tenantId: string, userId: string, by: ChangeOfPerson): Promise<void> {
     const sql = "UPDATE inbox_items SET read_at = ? WHERE user_id = ? AND is_listed = 1 AND read_at IS NULL";
-    const entry = journalEntry(by.origin, { type: "notification.all_read", subject: `members/${userId}`, data: {} });
+    const entry = journalEntry(by.actor, { type: "notification.all_read", subject: `members/${userId}`, data: {} });
     await this.#transact(tenantId, [{ sql, params: [by.now, userId] }, entry, ...by.keep]);
   }
 
@@ -138,7 +138,7 @@ export class InboxStore {
 
 /** A change that a person makes. */
 export interface ChangeOfPerson {
-  readonly origin: Origin;
+  readonly actor: Actor;
   /** Unix milliseconds. */
   readonly now: number;
   /** Statements that store the answer of the request. */

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
-import { type EntryDraft, journalEntry, type Origin as Requester } from "../../../core/storage/journal-entry.ts";
+import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Origin } from "./origin.ts";
@@ -76,34 +76,34 @@ export class RepositoryStore {
   }
 
   /** @param then further statements of the transaction @throws StorageError `condition` at the limit, or if the location is registered */
-  async insert(tenantId: string, repository: RepositoryFields, requester: Requester, then: readonly Statement[]): Promise<void> {
+  async insert(tenantId: string, repository: RepositoryFields, actor: Actor, then: readonly Statement[]): Promise<void> {
     const { names, placeholders, values } = toSql(FIELDS, repository);
     const statement = {
       sql: `INSERT INTO repositories (${names}) SELECT ${placeholders} WHERE (SELECT count(*) FROM repositories) < ? ON CONFLICT DO NOTHING`,
       params: [...values, LIMITS.repositories],
     };
-    await this.#change(tenantId, statement, requester, entryOf("repository.created", null, repository), then);
+    await this.#change(tenantId, statement, actor, entryOf("repository.created", null, repository), then);
   }
 
   /** @throws StorageError `condition` if the repository has changed since it was read, or if another one has the location */
-  async update(tenantId: string, repository: RepositoryFields, settings: RepositorySettings, requester: Requester): Promise<void> {
+  async update(tenantId: string, repository: RepositoryFields, settings: RepositorySettings, actor: Actor): Promise<void> {
     const { assignments, values } = toSql(SETTINGS, settings);
     const statement = {
       sql: `UPDATE repositories SET ${assignments}, version = version + 1 WHERE id = ? AND version = ?
         AND NOT EXISTS (SELECT 1 FROM repositories AS other WHERE other.location = ? AND other.id <> ?)`,
       params: [...values, repository.id, repository.version, settings.location, repository.id],
     };
-    await this.#change(tenantId, statement, requester, entryOf("repository.changed", repository, { ...repository, ...settings }));
+    await this.#change(tenantId, statement, actor, entryOf("repository.changed", repository, { ...repository, ...settings }));
   }
 
   /** @throws StorageError `condition` if the repository has changed since it was read */
-  async delete(tenantId: string, repository: RepositoryFields, requester: Requester): Promise<void> {
+  async delete(tenantId: string, repository: RepositoryFields, actor: Actor): Promise<void> {
     const statement = { sql: "DELETE FROM repositories WHERE id = ? AND version = ?", params: [repository.id, repository.version] };
-    await this.#change(tenantId, statement, requester, entryOf("repository.deleted", repository, null));
+    await this.#change(tenantId, statement, actor, entryOf("repository.deleted", repository, null));
   }
 
-  async #change(tenantId: string, statement: Statement, requester: Requester, entry: EntryDraft, then: readonly Statement[] = []) {
-    const statements = [{ ...statement, expectChanges: 1 }, journalEntry(requester, entry), ...then];
+  async #change(tenantId: string, statement: Statement, actor: Actor, entry: EntryDraft, then: readonly Statement[] = []) {
+    const statements = [{ ...statement, expectChanges: 1 }, journalEntry(actor, entry), ...then];
     await this.#storage.transact({ kind: "registry", tenantId }, statements);
   }
 

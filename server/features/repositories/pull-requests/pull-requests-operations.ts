@@ -34,6 +34,6 @@ export async function recordProposal(storage: Pick<Storage, "transact">, call: S
   const { number, commit, head, base } = pullRequest;
   const data = { number, commit, head, base, isNew };
   const subject = `sessions/${call.session.record.id}`;
-  const entry = eventEntry(call.origin, { type: "pull_request.proposed", subject, data, before: null, after: { ...data } });
+  const entry = eventEntry(call.actor, { type: "pull_request.proposed", subject, data, before: null, after: { ...data } });
   await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [entry]);
 }

@@ -62,7 +62,7 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
     devMode: false,
     now: () => world.now,
   });
-  const call = { session, membership: { tenantId: "acme", userId: "ada" }, origin: BY_GATEWAY, http: { closed: AbortSignal.abort() } };
+  const call = { session, membership: { tenantId: "acme", userId: "ada" }, actor: BY_GATEWAY, http: { closed: AbortSignal.abort() } };
   /** Returns the types of the events, jobs and journal entries since the last call. */
   const effects = () => [...events.splice(0), ...statements.splice(0).map(({ notification }) => notification)].map((each) => each?.type);
   return { service, storage, session, host, push, world, call, events, statements, effects };

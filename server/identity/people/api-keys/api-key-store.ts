@@ -1,6 +1,6 @@
 import type { Permission } from "../../../../generated/gateway/types.ts";
 import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
-import { type EntryDraft, journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 
@@ -78,7 +78,7 @@ export class ApiKeyStore {
    * @param most maximum number of keys of its owner
    * @throws StorageError `condition` if the owner has that many, or was removed from the tenant
    */
-  async insert(tenantId: string, key: Omit<StoredKey, "number">, most: number, origin: Origin): Promise<void> {
+  async insert(tenantId: string, key: Omit<StoredKey, "number">, most: number, actor: Actor): Promise<void> {
     const { names, placeholders, values } = toSql(COLUMNS, key);
     // @reads members: a member who is removed at the same time must not keep a key.
     const statement = {
@@ -86,18 +86,18 @@ export class ApiKeyStore {
             WHERE user_id = ? AND removed = 0 AND (SELECT count(*) FROM api_keys WHERE created_by = user_id) < ?`,
       params: [...values, key.createdBy, most],
     };
-    await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.created"), before: null, after: auditedState(key) });
+    await this.#change(tenantId, statement, actor, { ...entryOf(key.id, "api_key.created"), before: null, after: auditedState(key) });
   }
 
   /** @throws StorageError `condition` if the key has changed since it was read */
-  async update(tenantId: string, key: StoredKey, settings: KeySettings, origin: Origin): Promise<void> {
+  async update(tenantId: string, key: StoredKey, settings: KeySettings, actor: Actor): Promise<void> {
     const { assignments, values } = toSql(SETTINGS, settings);
     const statement = {
       sql: `UPDATE api_keys SET ${assignments}, version = version + 1 WHERE id = ? AND version = ?`,
       params: [...values, key.id, key.version],
     };
     const change = { before: auditedState(key), after: auditedState(settings) };
-    await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.changed"), ...change });
+    await this.#change(tenantId, statement, actor, { ...entryOf(key.id, "api_key.changed"), ...change });
   }
 
   /**
@@ -105,19 +105,19 @@ export class ApiKeyStore {
    *
    * @throws StorageError `condition` if the key has changed since it was read
    */
-  async rotate(tenantId: string, key: StoredKey, hash: string, previousExpiresAt: number | null, origin: Origin): Promise<void> {
+  async rotate(tenantId: string, key: StoredKey, hash: string, previousExpiresAt: number | null, actor: Actor): Promise<void> {
     const statement = {
       sql: `UPDATE api_keys SET hash = ?, previous_hash = ?, previous_expires_at = ?, version = version + 1 WHERE id = ? AND version = ?`,
       params: [hash, previousExpiresAt === null ? null : key.hash, previousExpiresAt, key.id, key.version],
     };
     const state = auditedState(key);
-    await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.rotated"), before: state, after: state });
+    await this.#change(tenantId, statement, actor, { ...entryOf(key.id, "api_key.rotated"), before: state, after: state });
   }
 
   /** @throws StorageError `condition` if the key has changed since it was read */
-  async delete(tenantId: string, key: StoredKey, origin: Origin): Promise<void> {
+  async delete(tenantId: string, key: StoredKey, actor: Actor): Promise<void> {
     const statement = { sql: "DELETE FROM api_keys WHERE id = ? AND version = ?", params: [key.id, key.version] };
-    await this.#change(tenantId, statement, origin, { ...entryOf(key.id, "api_key.deleted"), before: auditedState(key), after: null });
+    await this.#change(tenantId, statement, actor, { ...entryOf(key.id, "api_key.deleted"), before: auditedState(key), after: null });
   }
 
   ofUser(tenantId: string, userId: string): Promise<StoredKey[]> {
@@ -125,10 +125,10 @@ export class ApiKeyStore {
   }
 
   /** Returns the statements that delete the keys of a member. */
-  async deletionsOf(tenantId: string, userId: string, origin: Origin): Promise<Statement[]> {
+  async deletionsOf(tenantId: string, userId: string, actor: Actor): Promise<Statement[]> {
     return (await this.ofUser(tenantId, userId)).flatMap((key) => [
       { sql: "DELETE FROM api_keys WHERE id = ?", params: [key.id] },
-      journalEntry(origin, { ...entryOf(key.id, "api_key.deleted"), before: auditedState(key), after: null }),
+      journalEntry(actor, { ...entryOf(key.id, "api_key.deleted"), before: auditedState(key), after: null }),
     ]);
   }
 
@@ -139,8 +139,8 @@ export class ApiKeyStore {
     ]);
   }
 
-  async #change(tenantId: string, statement: Statement, origin: Origin, entry: EntryDraft): Promise<void> {
-    await this.#storage.transact({ kind: "registry", tenantId }, [{ ...statement, expectChanges: 1 }, journalEntry(origin, entry)]);
+  async #change(tenantId: string, statement: Statement, actor: Actor, entry: EntryDraft): Promise<void> {
+    await this.#storage.transact({ kind: "registry", tenantId }, [{ ...statement, expectChanges: 1 }, journalEntry(actor, entry)]);
   }
 
   async #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<StoredKey[]> {

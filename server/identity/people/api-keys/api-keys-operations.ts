@@ -56,7 +56,7 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
     const stored = { id, ...settings, ...fresh, hash: await files.hash(key) };
     await files.add(id, tenantId);
     try {
-      await changes.run(tenantId, () => store.insert(tenantId, stored, LIMITS.apiKeys, call.origin));
+      await changes.run(tenantId, () => store.insert(tenantId, stored, LIMITS.apiKeys, call.actor));
     } catch (error) {
       await files.remove(id);
       if (!isConditionFailure(error)) throw error;
@@ -77,7 +77,7 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
       const { name = key.name, permissions = key.permissions, allowedAddresses = key.allowedAddresses } = body;
       const expiresAt = body.expiresAt === undefined ? key.expiresAt : timeOf(body.expiresAt);
       const settings = this.#checked({ name, permissions, allowedAddresses, expiresAt }, body, call);
-      await this.#options.store.update(call.membership.tenantId, key, settings, call.origin);
+      await this.#options.store.update(call.membership.tenantId, key, settings, call.actor);
       this.#closeEarlier(key);
       return versioned(key.version + 1, toView({ ...key, ...settings }));
     });
@@ -88,7 +88,7 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
       const { store, files, directory, access } = this.#options;
       const key = await this.#find(apiKeyId, call);
       checkPreconditions(preconditions, key.version, "API key");
-      await store.delete(call.membership.tenantId, key, call.origin);
+      await store.delete(call.membership.tenantId, key, call.actor);
       directory.forget(key.id);
       access.end((held) => held.key?.id === key.id, ACCESS_ENDS.keyRevoked);
       await files.remove(key.id);
@@ -102,7 +102,7 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
       const key = await this.#findOwn(apiKeyId, call);
       const text = newKeyText(key.id);
       const previousExpiresAt = body.overlapMinutes === 0 ? null : now() + body.overlapMinutes * MINUTE_MS;
-      await store.rotate(call.membership.tenantId, key, await files.hash(text), previousExpiresAt, call.origin);
+      await store.rotate(call.membership.tenantId, key, await files.hash(text), previousExpiresAt, call.actor);
       this.#closeEarlier(key);
       return { status: 200, body: { ...toView({ ...key, previousExpiresAt }), key: text } } as const;
     });

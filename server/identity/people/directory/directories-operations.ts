@@ -52,7 +52,7 @@ export class DirectoriesOperations implements rest.DirectoriesOperations<Call> {
     return this.#change(name, call, async (existing) => {
       checkPreconditions(preconditions, existing.version, "sign-in provider");
       const provider = await this.#write(existing, { rules: await this.#checked(tenantId, body, existing.rules) }, call);
-      await directories.change(directories.of(tenantId, provider, call.origin), (directory) => directoryMembers.assignRoles(directory));
+      await directories.change(directories.of(tenantId, provider, call.actor), (directory) => directoryMembers.assignRoles(directory));
       return versioned(provider.version, toView(provider, call));
     });
   }
@@ -83,7 +83,7 @@ export class DirectoriesOperations implements rest.DirectoriesOperations<Call> {
 
   async #write(existing: StoredProvider, change: Partial<Pick<StoredProvider, "rules" | "scimTokenHash">>, call: Call) {
     const { store, onChange } = this.#options;
-    await store.writeDirectory(call.membership.tenantId, existing, { ...existing, ...change }, call.origin);
+    await store.writeDirectory(call.membership.tenantId, existing, { ...existing, ...change }, call.actor);
     onChange(call.membership.tenantId);
     return this.#find(existing.name, call);
   }

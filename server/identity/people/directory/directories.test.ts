@@ -35,7 +35,7 @@ async function open(rules: DirectoryRules = {}) {
     tenantId: "acme",
     provider: (await providers.read("acme", name)) ?? expect.unreachable(),
     store: new DirectoryStore(storage, "acme", name),
-    origin: BY_GATEWAY,
+    actor: BY_GATEWAY,
     baseUrl: "",
     selection: new Selection(undefined, undefined),
   });

@@ -2,7 +2,7 @@ import type { TenantGate } from "../../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isSameSecret } from "../../../core/security/is-same-secret.ts";
 import { hashOfToken } from "../../../core/security/random-token.ts";
-import type { Origin } from "../../../core/storage/journal-entry.ts";
+import type { Actor } from "../../../core/storage/journal-entry.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
@@ -22,8 +22,8 @@ export interface DirectoriesOptions {
   readonly changes: Queue;
 }
 
-/** Source of a request, without its actor. */
-type Source = Omit<Origin, "actor">;
+/** Source of a request, without the name of its actor. */
+type Source = Omit<Actor, "actor">;
 
 const UNKNOWN_SOURCE: Source = { address: null, correlationId: null };
 
@@ -49,8 +49,8 @@ export class Directories {
     return provider === null ? null : this.of(tenantId, provider, { ...source, actor: `directory:${provider.name}` });
   }
 
-  of(tenantId: string, provider: StoredProvider, origin: Origin): Directory {
-    return { tenantId, provider, store: new DirectoryStore(this.#options.storage, tenantId, provider.name), origin };
+  of(tenantId: string, provider: StoredProvider, actor: Actor): Directory {
+    return { tenantId, provider, store: new DirectoryStore(this.#options.storage, tenantId, provider.name), actor };
   }
 
   /** Finds the directory that sends a SCIM request. @throws GatewayError AUTH_FAILED, AUTH_RATE_LIMITED, TENANT_SUSPENDED, TENANT_ARCHIVED */
@@ -71,11 +71,11 @@ export class Directories {
   }
 
   /** Runs a change after the earlier changes of the tenant's members, with the rules of that time. @throws GatewayError NOT_FOUND */
-  change<Result>({ tenantId, provider, origin }: Directory, run: (directory: Directory) => Promise<Result>): Promise<Result> {
+  change<Result>({ tenantId, provider, actor }: Directory, run: (directory: Directory) => Promise<Result>): Promise<Result> {
     return this.#options.changes.run(tenantId, async () => {
       const current = await this.#options.store.read(tenantId, provider.name);
       if (current === null) throw new GatewayError("NOT_FOUND", "The sign-in provider does not exist.");
-      return run(this.of(tenantId, current, origin));
+      return run(this.of(tenantId, current, actor));
     });
   }
 }

@@ -2,7 +2,7 @@ import { isConditionFailure } from "../../../../packages/event-log/storage-error
 import type { Logger } from "../../../core/observability/logger.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { predefinedGrant, type RoleGrant } from "../../../core/request/role-grant.ts";
-import { journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Departures } from "../members/departures.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
@@ -18,7 +18,7 @@ export interface Directory {
   readonly tenantId: string;
   readonly provider: StoredProvider;
   readonly store: DirectoryStore;
-  readonly origin: Origin;
+  readonly actor: Actor;
 }
 
 export interface DirectoryMembersOptions {
@@ -58,10 +58,10 @@ export class DirectoryMembers {
    */
   async join(directory: Directory, userId: string, email: string, role: string | null, further: readonly Statement[]): Promise<void> {
     const { index, roleChanges, now } = this.#options;
-    const { tenantId, provider, store, origin } = directory;
+    const { tenantId, provider, store, actor } = directory;
     const grant = (await this.#grant(tenantId, role)) ?? (await this.#grant(tenantId, provider.role)) ?? predefinedGrant("member");
     const data = { role: grant.name };
-    const entry = journalEntry(origin, { type: "member.added", subject: `members/${userId}`, data, before: null, after: data });
+    const entry = journalEntry(actor, { type: "member.added", subject: `members/${userId}`, data, before: null, after: data });
     await index.add(tenantId, userId);
     await store.transact([replaceMember({ userId, email, ...data }, now()), entry, ...further]);
     roleChanges.apply(tenantId, userId, grant);
@@ -76,10 +76,10 @@ export class DirectoryMembers {
    */
   async leave(directory: Directory, userId: string, further: readonly Statement[], preferred?: string): Promise<void> {
     const { departures } = this.#options;
-    const { tenantId, provider, store, origin } = directory;
+    const { tenantId, provider, store, actor } = directory;
     if ((await this.current(directory, userId)) === undefined) return store.transact(further);
     const successor = await departures.defaultSuccessor(tenantId, userId, preferred ?? provider.rules.successor);
-    await departures.remove(tenantId, userId, origin, { successor, further });
+    await departures.remove(tenantId, userId, actor, { successor, further });
   }
 
   /** Reads which roles the groups of a directory give. */
@@ -105,7 +105,7 @@ export class DirectoryMembers {
   /** @param role role of the person's groups; null if they give none */
   async #assign(directory: Directory, person: DirectoryPerson, member: MemberRow, role: string | null): Promise<void> {
     const { roleChanges, log, now } = this.#options;
-    const { tenantId, provider, store, origin } = directory;
+    const { tenantId, provider, store, actor } = directory;
     const { userId, hasGroupRole } = person;
     if (role === null ? !hasGroupRole : hasGroupRole && role === member.role) return;
     const grant = (await this.#grant(tenantId, role)) ?? (await this.#grant(tenantId, provider.role)) ?? predefinedGrant("viewer");
@@ -113,7 +113,7 @@ export class DirectoryMembers {
     if (grant.name === member.role) return store.transact([noting]);
     const data = { role: grant.name };
     const change = { data, before: { role: member.role }, after: data };
-    const entry = journalEntry(origin, { type: "member.role_changed", subject: `members/${userId}`, ...change });
+    const entry = journalEntry(actor, { type: "member.role_changed", subject: `members/${userId}`, ...change });
     try {
       await store.transact([setRole(userId, grant.name, now()), entry, noting]);
     } catch (error) {

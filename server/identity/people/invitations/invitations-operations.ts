@@ -49,7 +49,7 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
     for (const permission of neededToGrant(grant.permissions, call.membership.member)) requirePermission(call.membership, permission);
     if (role === "owner" && !mayManageOwners(call.membership)) throw new GatewayError("FORBIDDEN", "Only an owner can invite an owner.");
     const invitation = { tenantId, role, email, createdBy: userId, expiresInMs: expiresInHours * HOUR_MS };
-    const { row, token } = await this.#invitations.create(invitation, call.origin);
+    const { row, token } = await this.#invitations.create(invitation, call.actor);
     const link = joinLink(call.http.gatewayUrl, token, row.id);
     return { status: 201, body: { ...toView(row), token, link, mailed: await this.#deliver(row, link, call) } } as const;
   }
@@ -68,17 +68,17 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
   }
 
   async delete({ invitationId }: rest.InvitationsDeleteInput, call: Call) {
-    const isDeleted = await this.#invitations.delete(call.membership.tenantId, invitationId, call.origin);
+    const isDeleted = await this.#invitations.delete(call.membership.tenantId, invitationId, call.actor);
     if (!isDeleted) throw new GatewayError("NOT_FOUND", "The invitation does not exist, or was accepted.");
     return { status: 204 } as const;
   }
 
-  async accept({ invitationId, body }: rest.InvitationsAcceptInput, { membership, origin }: Call) {
+  async accept({ invitationId, body }: rest.InvitationsAcceptInput, { membership, actor }: Call) {
     const { tenantId, userId, email, key } = membership;
     if (key !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
     const expected = { tenantId, id: invitationId };
     const person = { token: body.token, userId, email, isVerified: !this.#hasAccounts };
-    return { status: 200, body: await this.#invitations.accept(person, expected, origin) } as const;
+    return { status: 200, body: await this.#invitations.accept(person, expected, actor) } as const;
   }
 }
 

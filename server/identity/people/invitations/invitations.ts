@@ -5,7 +5,7 @@ import type { MembershipIndex } from "../../../core/platform/membership-index.ts
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { neededToGrant, type RoleGrant } from "../../../core/request/role-grant.ts";
 import { hashOfToken, newToken } from "../../../core/security/random-token.ts";
-import { byUser, journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import { type Actor, byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
@@ -92,7 +92,7 @@ export class Invitations {
    */
   async create(
     { tenantId, role, email, createdBy, expiresInMs }: NewInvitation,
-    origin: Origin,
+    actor: Actor,
   ): Promise<{ row: InvitationRow; token: string }> {
     const { storage, sessions, now } = this.#options;
     const secret = newToken();
@@ -107,7 +107,7 @@ export class Invitations {
       accepted_by: null,
     };
     await sessions.openTenant(tenantId);
-    const entry = journalEntry(origin, {
+    const entry = journalEntry(actor, {
       type: "invitation.created",
       subject: subjectOf(row.id),
       data: { role },
@@ -131,8 +131,8 @@ export class Invitations {
   }
 
   /** Deletes an invitation. Returns false if there is none, or if it was accepted. */
-  async delete(tenantId: string, id: string, origin: Origin): Promise<boolean> {
-    const [changes] = await this.#options.storage.transact({ kind: "registry", tenantId }, deleteInvitation(id, origin));
+  async delete(tenantId: string, id: string, actor: Actor): Promise<boolean> {
+    const [changes] = await this.#options.storage.transact({ kind: "registry", tenantId }, deleteInvitation(id, actor));
     return changes === 1;
   }
 
@@ -186,14 +186,14 @@ export class Invitations {
   async accept(
     { token, ...person }: InvitedPerson,
     expected?: { readonly tenantId: string; readonly id: string },
-    origin = byUser(person.userId),
+    actor = byUser(person.userId),
   ): Promise<{ tenantId: string; role: string }> {
     const found = await this.#find(token, person.userId);
     if (found === null) throw notValid();
     const { tenantId, row } = found;
     if (expected !== undefined && expected.tenantId !== tenantId) throw otherTenant(tenantId, expected.tenantId);
     if (expected !== undefined && expected.id !== row.id) throw notValid();
-    return this.#options.changes.run(tenantId, () => this.#join(found, person, origin));
+    return this.#options.changes.run(tenantId, () => this.#join(found, person, actor));
   }
 
   /**
@@ -221,13 +221,13 @@ export class Invitations {
   async #join(
     { tenantId, row }: { tenantId: string; row: InvitationRow },
     { userId, email, isVerified }: Newcomer,
-    origin: Origin,
+    actor: Actor,
   ): Promise<{ tenantId: string; role: string }> {
     const { storage, members, index, now, onJoined } = this.#options;
     const member = await readMember(storage, tenantId, userId);
     if (member?.removed === 0) {
       if (member.email_unverified === 1 && row.email === email.toLowerCase()) {
-        if (row.accepted_by === null) await this.#use(tenantId, row, { userId, role: member.role }, [], origin);
+        if (row.accepted_by === null) await this.#use(tenantId, row, { userId, role: member.role }, [], actor);
         await members.storeEmail(tenantId, userId, email);
       }
       return { tenantId, role: member.role };
@@ -237,7 +237,7 @@ export class Invitations {
     const isVouchedFor = row.email !== null || row.created_by === BY_OPERATOR;
     const join = replaceMember({ userId, email, hasUnverifiedEmail: !isVerified && !isVouchedFor, role: row.role }, now());
     await index.add(tenantId, userId);
-    onJoined(tenantId, userId, await this.#use(tenantId, row, { userId, role: row.role }, [join], origin));
+    onJoined(tenantId, userId, await this.#use(tenantId, row, { userId, role: row.role }, [join], actor));
     return { tenantId, role: row.role };
   }
 
@@ -252,7 +252,7 @@ export class Invitations {
     row: InvitationRow,
     data: { userId: string; role: string },
     further: readonly Statement[],
-    origin: Origin,
+    actor: Actor,
   ): Promise<RoleGrant> {
     const { storage, now } = this.#options;
     const grant = await this.#backedGrant(tenantId, row);
@@ -263,7 +263,7 @@ export class Invitations {
       params: [data.userId, time, row.id, time],
       expectChanges: 1,
     };
-    const entry = journalEntry(origin, {
+    const entry = journalEntry(actor, {
       type: "invitation.accepted",
       subject: subjectOf(row.id),
       data,
@@ -314,10 +314,10 @@ export class Invitations {
 }
 
 /** Returns the statements that delete an invitation, unless it was accepted. */
-export function deleteInvitation(id: string, origin: Origin): Statement[] {
+export function deleteInvitation(id: string, actor: Actor): Statement[] {
   return [
     { sql: "DELETE FROM invitations WHERE id = ? AND accepted_by IS NULL", params: [id] },
-    journalEntry(origin, { type: "invitation.deleted", subject: subjectOf(id), data: {}, before: {}, after: null }),
+    journalEntry(actor, { type: "invitation.deleted", subject: subjectOf(id), data: {}, before: {}, after: null }),
   ];
 }
 

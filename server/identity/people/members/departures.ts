@@ -3,7 +3,7 @@ import { isConditionFailure } from "../../../../packages/event-log/storage-error
 import { addJob } from "../../../core/jobs/add-job.ts";
 import type { JobDefinition } from "../../../core/jobs/job.ts";
 import type { Module } from "../../../core/modules/module.ts";
-import { journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
@@ -37,7 +37,8 @@ export interface Removal {
 interface Departure {
   readonly userId: string;
   readonly successor: string | undefined;
-  readonly origin: Origin;
+  /** Stored under this name in the input of jobs. */
+  readonly origin: Actor;
 }
 
 /** Times after a removal at which it is repeated, in ms. The second one is for requests that wait for another service. */
@@ -68,16 +69,16 @@ export class Departures {
    *
    * @throws GatewayError MEMBER_NOT_FOUND, LAST_OWNER
    */
-  async remove(tenantId: string, userId: string, origin: Origin, removal: Removal = {}): Promise<void> {
+  async remove(tenantId: string, userId: string, actor: Actor, removal: Removal = {}): Promise<void> {
     const { storage, members, roleChanges, modules, onRemoved, now } = this.#options;
     const { further = [], afterReply = (close) => close() } = removal;
     const row = await members.read(tenantId, userId);
     if (row === undefined || row.removed === 1) throw notAMember();
     const successor = removal.successor ?? (await this.defaultSuccessor(tenantId, userId));
     const entry = { type: "member.removed", subject: `members/${userId}`, data: {}, before: { role: row.role }, after: null } as const;
-    const statements = [removeMember(userId, now()), journalEntry(origin, entry)];
-    for (const module of modules) statements.push(...((await module.onMemberRemoval?.(tenantId, userId, origin, successor ?? null)) ?? []));
-    const repetition = { type: this.job.type, input: { userId, successor, origin }, priority: "high" } as const;
+    const statements = [removeMember(userId, now()), journalEntry(actor, entry)];
+    for (const module of modules) statements.push(...((await module.onMemberRemoval?.(tenantId, userId, actor, successor ?? null)) ?? []));
+    const repetition = { type: this.job.type, input: { userId, successor, origin: actor }, priority: "high" } as const;
     for (const delay of REPEAT_AFTER_MS) statements.push(...addJob({ ...repetition, runAt: now() + delay }));
     try {
       await storage.transact({ kind: "registry", tenantId }, [...statements, ...further]);
@@ -85,10 +86,10 @@ export class Departures {
       throw isConditionFailure(error) && row.role === "owner" ? lastOwner() : error;
     }
     onRemoved(tenantId, userId);
-    await roleChanges.applyRemoval(tenantId, userId, origin, afterReply);
+    await roleChanges.applyRemoval(tenantId, userId, actor, afterReply);
   }
 
-  async #repeat(tenantId: string, { userId, successor: preferred, origin }: Departure): Promise<void> {
+  async #repeat(tenantId: string, { userId, successor: preferred, origin: actor }: Departure): Promise<void> {
     const { storage, members, modules } = this.#options;
     if ((await members.read(tenantId, userId))?.removed !== 1) return;
     const successor = (await this.defaultSuccessor(tenantId, userId, preferred)) ?? null;
@@ -97,7 +98,7 @@ export class Departures {
       // A module that cannot list its holdings now may have some.
       const holdings = await module.holdingsOf?.(tenantId, userId).catch(() => null);
       if (holdings !== null && !holdings?.some(({ outcome }) => outcome !== "kept")) continue;
-      await storage.transact({ kind: "registry", tenantId }, await module.onMemberRemoval(tenantId, userId, origin, successor));
+      await storage.transact({ kind: "registry", tenantId }, await module.onMemberRemoval(tenantId, userId, actor, successor));
     }
   }
 

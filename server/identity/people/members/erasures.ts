@@ -1,7 +1,7 @@
 import { addJob } from "../../../core/jobs/add-job.ts";
 import type { JobDefinition, JobType } from "../../../core/jobs/job.ts";
 import type { Module } from "../../../core/modules/module.ts";
-import { journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "./member-directory.ts";
@@ -48,11 +48,11 @@ export class Erasures {
   };
 
   /** Forgets the address of a former member, and adds the job for the rest. Call it in the queue of the tenant's member changes. */
-  async erase(tenantId: string, row: MemberRow, origin: Origin): Promise<void> {
+  async erase(tenantId: string, row: MemberRow, actor: Actor): Promise<void> {
     const { user_id: userId } = row;
     await this.#options.storage.transact({ kind: "registry", tenantId }, [
       eraseMember(userId),
-      journalEntry(origin, { type: "member.erased", subject: `members/${userId}`, data: {}, before: {}, after: null }),
+      journalEntry(actor, { type: "member.erased", subject: `members/${userId}`, data: {}, before: {}, after: null }),
       this.#options.forgetInvitationsFor(userId, verifiedEmailOf(row)),
       ...addJob({ type: ERASE_JOB, input: { userId } }),
     ]);

@@ -85,7 +85,7 @@ export class MembersService implements MembersHandlers<Call> {
       const { user_id: userId } = row;
       const successor =
         named === undefined ? await departures.defaultSuccessor(tenantId, userId, caller) : await this.#successor(tenantId, userId, named);
-      await departures.remove(tenantId, userId, call.origin, { successor, afterReply: (close) => call.afterReply(close) });
+      await departures.remove(tenantId, userId, call.actor, { successor, afterReply: (close) => call.afterReply(close) });
     });
   }
 
@@ -98,7 +98,7 @@ export class MembersService implements MembersHandlers<Call> {
       if (row === undefined) throw notAMember();
       requireRank(row, call);
       if (row.removed === 0) throw new GatewayError("CONFLICT", "The user is a member. Remove them first.");
-      await erasures.erase(tenantId, row, call.origin);
+      await erasures.erase(tenantId, row, call.actor);
     });
   }
 
@@ -157,7 +157,7 @@ export class MembersService implements MembersHandlers<Call> {
   async #transact(call: Call, statement: Statement, entry: EntryDraft, rejection: () => GatewayError): Promise<void> {
     const registry = { kind: "registry", tenantId: call.membership.tenantId } as const;
     try {
-      await this.#options.storage.transact(registry, [statement, journalEntry(call.origin, entry)]);
+      await this.#options.storage.transact(registry, [statement, journalEntry(call.actor, entry)]);
     } catch (error) {
       throw isConditionFailure(error) ? rejection() : error;
     }

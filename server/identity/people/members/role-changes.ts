@@ -3,7 +3,7 @@ import { textFrame } from "../../../../packages/event-log/text-frame.ts";
 import type { OperatorAuthority } from "../../../core/platform/operator-authority.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { type RoleGrant, roleFields } from "../../../core/request/role-grant.ts";
-import type { Origin } from "../../../core/storage/journal-entry.ts";
+import type { Actor } from "../../../core/storage/journal-entry.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import { ACCESS_ENDS, type OpenAccess } from "../access/open-access.ts";
 import type { MemberDirectory } from "./member-directory.ts";
@@ -42,9 +42,9 @@ export class RoleChanges {
    *
    * @param afterReply runs a function that may close the connection of the request
    */
-  async applyRemoval(tenantId: string, userId: string, origin: Origin, afterReply: (close: () => void) => void): Promise<void> {
+  async applyRemoval(tenantId: string, userId: string, actor: Actor, afterReply: (close: () => void) => void): Promise<void> {
     this.apply(tenantId, userId, null, afterReply);
-    await this.#options.operators.onMemberRemoved(userId, origin);
+    await this.#options.operators.onMemberRemoved(userId, actor);
   }
 
   /**

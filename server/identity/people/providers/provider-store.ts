@@ -2,7 +2,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { DirectoryRules } from "../../../../generated/gateway/types.ts";
 import type { SealedSecrets } from "../../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
-import { journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { ProviderEndpoints } from "../../provider/protocol.ts";
@@ -80,13 +80,7 @@ export class ProviderStore {
    *
    * @param existing the provider that is replaced; null if there is none
    */
-  async write(
-    tenantId: string,
-    provider: NewStoredProvider,
-    secret: string,
-    existing: StoredProvider | null,
-    origin: Origin,
-  ): Promise<void> {
+  async write(tenantId: string, provider: NewStoredProvider, secret: string, existing: StoredProvider | null, actor: Actor): Promise<void> {
     const { name } = provider;
     const clientSecret = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, secret);
     const { names, placeholders, assignments, values } = toSql(SETTINGS, { ...provider, clientSecret });
@@ -94,7 +88,7 @@ export class ProviderStore {
       existing === null
         ? { sql: `INSERT INTO sign_in_providers (${names}) VALUES (${placeholders})`, params: values }
         : { sql: `UPDATE sign_in_providers SET ${assignments}, version = version + 1 WHERE name = ?`, params: [...values, name] };
-    const entry = journalEntry(origin, {
+    const entry = journalEntry(actor, {
       type: existing === null ? "sign_in_provider.created" : "sign_in_provider.changed",
       subject: subjectOf(name),
       data: {},
@@ -105,7 +99,7 @@ export class ProviderStore {
   }
 
   /** Stores the rules and the SCIM token of a provider's directory. */
-  async writeDirectory(tenantId: string, before: StoredProvider, after: StoredProvider, origin: Origin): Promise<void> {
+  async writeDirectory(tenantId: string, before: StoredProvider, after: StoredProvider, actor: Actor): Promise<void> {
     const { name, rules, scimTokenHash } = after;
     const sql = "UPDATE sign_in_providers SET rules = ?, scim_token_hash = ?, version = version + 1 WHERE name = ?";
     const isReplaced = before.scimTokenHash !== null && scimTokenHash !== before.scimTokenHash;
@@ -113,16 +107,16 @@ export class ProviderStore {
       before: { ...before.rules, scimToken: before.scimTokenHash && "set" },
       after: { ...rules, scimToken: scimTokenHash && (isReplaced ? "replaced" : "set") },
     };
-    const entry = journalEntry(origin, { type: "sign_in_provider.changed", subject: subjectOf(name), data: {}, ...change });
+    const entry = journalEntry(actor, { type: "sign_in_provider.changed", subject: subjectOf(name), data: {}, ...change });
     await this.#storage.transact({ kind: "registry", tenantId }, [{ sql, params: [JSON.stringify(rules), scimTokenHash, name] }, entry]);
   }
 
   /** @param further statements of the same transaction */
-  async delete(tenantId: string, provider: StoredProvider, origin: Origin, further: readonly Statement[]): Promise<void> {
+  async delete(tenantId: string, provider: StoredProvider, actor: Actor, further: readonly Statement[]): Promise<void> {
     const { name } = provider;
     const statement = { sql: "DELETE FROM sign_in_providers WHERE name = ?", params: [name] };
     const change = { before: audited(provider), after: null };
-    const entry = journalEntry(origin, { type: "sign_in_provider.deleted", subject: subjectOf(name), data: {}, ...change });
+    const entry = journalEntry(actor, { type: "sign_in_provider.deleted", subject: subjectOf(name), data: {}, ...change });
     await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry, ...further]);
   }
 

@@ -67,7 +67,7 @@ export class SignInProvidersOperations implements rest.SignInProvidersOperations
       if (clientSecret === null) throw invalidField("/clientSecret", "is required for a new issuer or client ID");
       const redirectUrl = redirectUrlOf(name, call);
       const endpoints = await checkProvider({ issuer, clientId, clientSecret, redirectUrl }, networks);
-      await store.write(tenantId, { name, company, issuer, clientId, role, endpoints }, clientSecret, existing, call.origin);
+      await store.write(tenantId, { name, company, issuer, clientId, role, endpoints }, clientSecret, existing, call.actor);
       onChange(tenantId);
       const written = await this.#find(name, call);
       const view = await this.#view(written, call);
@@ -82,7 +82,7 @@ export class SignInProvidersOperations implements rest.SignInProvidersOperations
       const provider = await this.#find(name, call);
       checkPreconditions(preconditions, provider.version, "sign-in provider");
       checkDirectory(provider, call);
-      await store.delete(tenantId, provider, call.origin, this.#options.deletionsOf(name));
+      await store.delete(tenantId, provider, call.actor, this.#options.deletionsOf(name));
       onChange(tenantId);
       return { status: 204 } as const;
     });

@@ -3,7 +3,7 @@ import type { Permission } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { customGrant, isPredefined, predefinedGrant, type RoleGrant } from "../../../core/request/role-grant.ts";
 import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
-import { journalEntry, type Origin } from "../../../core/storage/journal-entry.ts";
+import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 
@@ -56,7 +56,7 @@ export class RoleStore {
    * @param existing the role that is replaced; null if there is none
    * @throws GatewayError CONFLICT if the tenant has too many
    */
-  async write(tenantId: string, role: Omit<StoredRole, "version">, existing: StoredRole | null, origin: Origin): Promise<void> {
+  async write(tenantId: string, role: Omit<StoredRole, "version">, existing: StoredRole | null, actor: Actor): Promise<void> {
     const { name } = role;
     const { names, placeholders, assignments, values } = toSql(SETTINGS, role);
     const statement =
@@ -66,7 +66,7 @@ export class RoleStore {
             params: [...values, LIMITS.ownRoles],
           }
         : { sql: `UPDATE roles SET ${assignments}, version = version + 1 WHERE name = ?`, params: [...values, name] };
-    const entry = journalEntry(origin, {
+    const entry = journalEntry(actor, {
       type: existing === null ? "role.created" : "role.changed",
       subject: `roles/${name}`,
       data: {},
@@ -78,14 +78,14 @@ export class RoleStore {
   }
 
   /** Deletes a role unless a member has it. Returns whether it was deleted. */
-  async delete(tenantId: string, { name, permissions }: StoredRole, origin: Origin): Promise<boolean> {
+  async delete(tenantId: string, { name, permissions }: StoredRole, actor: Actor): Promise<boolean> {
     // @reads members: nobody may get the role between the check and the deletion.
     const statement = {
       sql: "DELETE FROM roles WHERE name = ? AND NOT EXISTS (SELECT 1 FROM members WHERE role = ? AND removed = 0)",
       params: [name, name],
     };
     const change = { before: { permissions }, after: null };
-    const entry = journalEntry(origin, { type: "role.deleted", subject: `roles/${name}`, data: {}, ...change });
+    const entry = journalEntry(actor, { type: "role.deleted", subject: `roles/${name}`, data: {}, ...change });
     const [deleted] = await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);
     return deleted === 1;
   }

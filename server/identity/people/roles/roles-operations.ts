@@ -51,7 +51,7 @@ export class RolesOperations implements rest.RolesOperations<Call> {
       checkPreconditions(preconditions, existing?.version ?? null, "role");
       requireAll(call.membership, [...body.permissions, ...(existing?.permissions ?? [])]);
       const role = { name, description: body.description, permissions: [...new Set(body.permissions)] };
-      await store.write(tenantId, role, existing, call.origin);
+      await store.write(tenantId, role, existing, call.actor);
       const stored = { ...role, version: (existing?.version ?? 0) + 1 };
       if (existing === null) return created(`roles/${name}`, stored.version, toView(stored));
       // The caller may have the role.
@@ -66,7 +66,7 @@ export class RolesOperations implements rest.RolesOperations<Call> {
       const role = found(existing, "role");
       checkPreconditions(preconditions, role.version, "role");
       requireAll(call.membership, role.permissions);
-      const isUnused = await this.#options.store.delete(tenantId, role, call.origin);
+      const isUnused = await this.#options.store.delete(tenantId, role, call.actor);
       if (!isUnused) throw new GatewayError("CONFLICT", `Members have the role "${name}". Give them another role first.`);
       return { status: 204 } as const;
     });

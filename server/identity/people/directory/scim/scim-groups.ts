@@ -49,13 +49,13 @@ export class ScimGroups implements ScimResources {
   }
 
   async delete(call: ScimCall, id: string): Promise<void> {
-    const { store, origin } = call;
+    const { store, actor } = call;
     // If a step fails, the group still exists for the request that the directory repeats.
     await this.update(call, id, (attributes) => ({ ...attributes, members: [] }));
     const group = found(await store.group(id), "group");
     const { name } = group;
     const entry = { type: "directory_group.deleted", subject: `directory-groups/${id}`, data: {}, before: { name }, after: null } as const;
-    await store.transact([...store.deleteGroup(id), journalEntry(origin, entry), ...(await forgettingClaims(call, group))]);
+    await store.transact([...store.deleteGroup(id), journalEntry(actor, entry), ...(await forgettingClaims(call, group))]);
   }
 
   async #store(
@@ -64,7 +64,7 @@ export class ScimGroups implements ScimResources {
     { members, ...attributes }: Attributes,
     before: { readonly group: DirectoryEntry; readonly userIds: readonly string[] } | null,
   ): Promise<void> {
-    const { store, origin } = call;
+    const { store, actor } = call;
     const group = { id, ...keysOf(attributes, "displayName"), attributes, createdAt, updatedAt: this.#now() };
     if (group.name !== before?.group.name) await checkRoom(call, group.name, before === null);
     const [wanted, had] = [userIdsOf(members), new Set(before?.userIds)];
@@ -72,7 +72,7 @@ export class ScimGroups implements ScimResources {
     const added = await existingUsers(call, named);
     const unknownMembers = named.length - added.length;
     if (named.length + removed.length > 0 || JSON.stringify(attributes) !== JSON.stringify(before?.group.attributes)) {
-      const entry = journalEntry(origin, {
+      const entry = journalEntry(actor, {
         type: before === null ? "directory_group.created" : "directory_group.changed",
         subject: `directory-groups/${id}`,
         data: {},

@@ -81,7 +81,7 @@ export class ScimUsers implements ScimResources {
   }
 
   async delete(call: ScimCall, id: string): Promise<void> {
-    const { store, origin } = call;
+    const { store, actor } = call;
     // If a step fails, the user still exists for the request that the directory repeats.
     await this.update(call, id, (attributes) => ({ ...attributes, active: false }));
     const user = await userOf(call, id);
@@ -92,7 +92,7 @@ export class ScimUsers implements ScimResources {
       before: audited(user),
       after: null,
     } as const;
-    await store.transact([...store.deleteUser(id), journalEntry(origin, entry)]);
+    await store.transact([...store.deleteUser(id), journalEntry(actor, entry)]);
   }
 
   async #checked({ store, tenantId }: ScimCall, sent: Attributes, before: DirectoryUser | null) {
@@ -132,7 +132,7 @@ export class ScimUsers implements ScimResources {
   }
 
   async #deactivate(call: ScimCall, user: DirectoryUser, before: DirectoryUser | null, writing: readonly Statement[]): Promise<void> {
-    const { store, tenantId, origin } = call;
+    const { store, tenantId, actor } = call;
     const isReplaced = (await store.findUsers("userId", user.userId)).some((other) => other.isActive && other.id !== user.id);
     if (isReplaced) return store.transact(writing);
     const addresses = await this.#addressesOf(call, user, before ?? user);
@@ -140,7 +140,7 @@ export class ScimUsers implements ScimResources {
     // Further accounts of the person go first: a repeated request lacks the former names.
     for (const userId of namesakes) if (userId !== user.userId) await this.#remove(call, userId, []);
     const invitations = (await this.#options.invitations.list(tenantId)).filter(({ email }) => email !== null && addresses.includes(email));
-    await this.#remove(call, user.userId, [...writing, ...invitations.flatMap(({ id }) => deleteInvitation(id, origin))]);
+    await this.#remove(call, user.userId, [...writing, ...invitations.flatMap(({ id }) => deleteInvitation(id, actor))]);
   }
 
   /** Removes a member, and ends their sign-ins. @param further statements of the same transaction */
@@ -196,9 +196,9 @@ async function userOf({ store }: ScimCall, id: string): Promise<DirectoryUser> {
   return found((await store.findUsers("id", id))[0], "user");
 }
 
-function entryOf({ origin }: ScimCall, user: DirectoryUser, before: DirectoryUser | null): Statement {
+function entryOf({ actor }: ScimCall, user: DirectoryUser, before: DirectoryUser | null): Statement {
   const type = before === null ? "directory_user.created" : "directory_user.changed";
-  return journalEntry(origin, {
+  return journalEntry(actor, {
     type,
     subject: `directory-users/${user.id}`,
     data: {},

@@ -1,5 +1,5 @@
-import { currentOrigin } from "../../core/request/current-origin.ts";
-import type { Origin } from "../../core/storage/journal-entry.ts";
+import { currentActor } from "../../core/request/current-actor.ts";
+import type { Actor } from "../../core/storage/journal-entry.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 
 /** Entry that is written. */
@@ -8,16 +8,16 @@ interface Place {
   readonly key: string;
 }
 
-/** Number of changes whose origins are kept. The journal needs them within moments. */
+/** Number of changes whose actors are kept. The journal needs them within moments. */
 const KEPT = 2000;
 
 /**
  * Remembers who made the latest changes of this gateway in the configuration store, for their entries in the journal. The store itself knows
  * only the user, so changes that were made just before a restart are recorded without an address.
  */
-export class ChangeOrigins {
+export class ChangeActors {
   /** By namespace, key and version. */
-  readonly #known = new BoundedMap<string, Origin>(KEPT);
+  readonly #known = new BoundedMap<string, Actor>(KEPT);
   /** Writes in progress. The store may report a change before it answers. */
   readonly #running = new Map<string, Promise<unknown>>();
 
@@ -31,10 +31,10 @@ export class ChangeOrigins {
     write: () => Promise<Result>,
     versionsOf: (result: Result) => readonly number[],
   ): Promise<Result> {
-    const origin = currentOrigin.getStore();
-    if (origin === undefined) return write();
+    const actor = currentActor.getStore();
+    if (actor === undefined) return write();
     const running = write().then((result) => {
-      for (const [index, version] of versionsOf(result).entries()) this.#keep(places[index], version, origin);
+      for (const [index, version] of versionsOf(result).entries()) this.#keep(places[index], version, actor);
       return result;
     });
     const ids = places.map(({ namespace, key }) => idOf(namespace, key));
@@ -46,17 +46,17 @@ export class ChangeOrigins {
     return running;
   }
 
-  /** Returns the origin of a change; null if this gateway has not made it. */
-  async of({ namespace, key, version }: Place & { readonly version: number }): Promise<Origin | null> {
+  /** Returns the actor of a change; null if this gateway has not made it. */
+  async of({ namespace, key, version }: Place & { readonly version: number }): Promise<Actor | null> {
     const id = idOf(namespace, key);
     const known = `${id}\n${version}`;
     if (!this.#known.has(known)) await this.#running.get(id);
     return this.#known.get(known) ?? null;
   }
 
-  #keep(place: Place | undefined, version: number, origin: Origin): void {
+  #keep(place: Place | undefined, version: number, actor: Actor): void {
     if (place === undefined) return;
-    this.#known.set(`${idOf(place.namespace, place.key)}\n${version}`, origin);
+    this.#known.set(`${idOf(place.namespace, place.key)}\n${version}`, actor);
   }
 }
 
