@@ -1,9 +1,9 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { permittedHost, restrictedRequest } from "../../core/security/restricted-fetch.ts";
 import { JournalReader } from "../audit/journal-reader.ts";
-import { cancelAll, Deliveries } from "./deliveries.ts";
 import { DeliveryStore } from "./delivery-store.ts";
 import { EndpointClient } from "./endpoint-client.ts";
+import { cancelAll, WebhookSender } from "./webhook-sender.ts";
 import { transferWebhook, WebhookStore } from "./webhook-store.ts";
 import { WebhooksOperations } from "./webhooks-operations.ts";
 import { webhooksReader } from "./webhooks-reader.ts";
@@ -13,7 +13,7 @@ export function webhooksModule({ storage, gateways, config, secrets, now }: Modu
   const webhooks = new WebhookStore(storage, secrets);
   const deliveries = new DeliveryStore(storage);
   const client = new EndpointClient({ open: restrictedRequest(networks), now });
-  const sender = new Deliveries({ storage, gateways, webhooks, deliveries, journal: new JournalReader(storage), client, now });
+  const sender = new WebhookSender({ storage, gateways, webhooks, deliveries, journal: new JournalReader(storage), client, now });
   return {
     operations: { webhooks: new WebhooksOperations({ storage, webhooks, deliveries, sender, isPermitted: permittedHost(networks), now }) },
     jobs: [sender.job],

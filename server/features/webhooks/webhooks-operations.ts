@@ -13,16 +13,16 @@ import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { isoTime } from "../../core/util/iso-time.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
-import { afterSuccess, cancelAll, type Deliveries, deliverable, sendNow, withoutJob } from "./deliveries.ts";
 import { addDeliveryOfNewest, type DeliveryStore, type StoredDelivery, storeAttempt } from "./delivery-store.ts";
 import { newSecret } from "./signature.ts";
+import { afterSuccess, cancelAll, deliverable, sendNow, type WebhookSender, withoutJob } from "./webhook-sender.ts";
 import type { NewWebhookRow, StoredWebhook, WebhookSettings, WebhookStore } from "./webhook-store.ts";
 
 export interface WebhooksOptions {
   readonly storage: Pick<Storage, "transact" | "query">;
   readonly webhooks: WebhookStore;
   readonly deliveries: DeliveryStore;
-  readonly sender: Deliveries;
+  readonly sender: WebhookSender;
   /** Whether the host of a URL may be contacted, as far as that is known without a look-up. */
   readonly isPermitted: (url: URL) => boolean;
   /** Returns the time in Unix milliseconds. */

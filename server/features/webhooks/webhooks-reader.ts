@@ -3,8 +3,8 @@ import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
 import { subscriberLookup } from "../../core/jobs/routine-entries.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { deliverable, deliverLater } from "./deliveries.ts";
 import { addDelivery } from "./delivery-store.ts";
+import { deliverable, deliverLater } from "./webhook-sender.ts";
 import type { StoredWebhook, WebhookStore } from "./webhook-store.ts";
 
 /** Adds a delivery for each new entry and each webhook that receives it. */

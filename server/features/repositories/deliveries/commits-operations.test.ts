@@ -5,9 +5,9 @@ import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { createRepository, git } from "../../../test/fixtures/git-repository.ts";
 import { originOf, recordOf, SOURCE } from "../clones/testing/clone-records.ts";
 import { baseOrigins } from "./base-origins.ts";
+import { CommitDelivery } from "./commit-delivery.ts";
 import { CommitsOperations } from "./commits-operations.ts";
 import { Committer } from "./committer.ts";
-import { Deliveries } from "./deliveries.ts";
 import { sh } from "./testing/test-review.ts";
 
 const COMMIT = "1".repeat(40);
@@ -52,7 +52,7 @@ test("work is delivered only to a folder that the session began with and may sti
     "did not begin with a folder",
   );
   const { deliver, ofSession, session } = startOperations("site", { devMode: false });
-  vi.spyOn(Deliveries.prototype, "deliver").mockRejectedValue(new GitError("Damaged."));
+  vi.spyOn(CommitDelivery.prototype, "deliver").mockRejectedValue(new GitError("Damaged."));
   await expect(deliver()).rejects.toMatchObject({ code: "INVALID_STATE", message: "Damaged." });
   session.log.assertNotStalled.mockImplementation(() => {
     throw new Error("Stalled.");
@@ -66,7 +66,7 @@ test("the author is the caller, except in development mode for a folder that has
   const folder = await createRepository();
   await sh(folder, "printf '[user]\\nname = Grace\\nemail = grace@example.com\\n' >> .git/config");
   const commit = vi.spyOn(Committer.prototype, "commit").mockResolvedValue({ commit: COMMIT, tree: COMMIT });
-  const deliver = vi.spyOn(Deliveries.prototype, "deliver").mockResolvedValue({ how: "branch" });
+  const deliver = vi.spyOn(CommitDelivery.prototype, "deliver").mockResolvedValue({ how: "branch" });
   const [gone, hosted] = [startOperations(folder), startOperations(folder, { devMode: false, email: "" })];
   gone.ofSession.mockRejectedValue(new GatewayError("NOT_FOUND", "Gone."));
   for (const operations of [startOperations(folder, {}, { source: null, inPlaceFolder: folder }), gone, hosted]) await operations.commit();

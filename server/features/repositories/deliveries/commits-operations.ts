@@ -9,13 +9,13 @@ import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { Origins } from "../origins/origins.ts";
 import { type Author, folderAuthor } from "../origins/user-git.ts";
+import { CommitDelivery } from "./commit-delivery.ts";
 import { Committer } from "./committer.ts";
-import { Deliveries } from "./deliveries.ts";
 
 /** REST operations that commit the files of a session, and bring its work into a folder. */
 export class CommitsOperations implements rest.SessionCommitsOperations<SessionCall> {
   readonly #committer: Committer;
-  readonly #deliveries: Deliveries;
+  readonly #delivery: CommitDelivery;
   readonly #origins: Pick<Origins, "ofSession">;
   readonly #devMode: boolean;
 
@@ -25,7 +25,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     origins: Pick<Origins, "ofSession">,
   ) {
     this.#committer = new Committer(parts, new CheckpointHistory(storage));
-    this.#deliveries = new Deliveries(storage, parts.git.checkpoints, gateways.queue("deliveries"));
+    this.#delivery = new CommitDelivery(storage, parts.git.checkpoints, gateways.queue("deliveries"));
     this.#origins = origins;
     this.#devMode = config.devMode;
   }
@@ -58,7 +58,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     expectCloned(session);
     session.log.assertNotStalled();
     const receipt = await reportingGitErrors(async () =>
-      this.#deliveries.deliver(body, { folder, branch: source.branch, author: await this.#authorOf(call, folder) }, call),
+      this.#delivery.deliver(body, { folder, branch: source.branch, author: await this.#authorOf(call, folder) }, call),
     );
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;

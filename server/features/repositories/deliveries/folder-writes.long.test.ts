@@ -9,10 +9,10 @@ import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.
 import { Git } from "../../../sessions/git/git.ts";
 import { commitFiles, createRepository } from "../../../test/fixtures/git-repository.ts";
 import { fingerprint } from "../clones/testing/test-clones.ts";
+import { CommitDelivery } from "./commit-delivery.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";
 import { deliverMerge } from "./deliver-merge.ts";
-import { Deliveries } from "./deliveries.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { withStaging } from "./staging.ts";
 import { sh } from "./testing/test-review.ts";
@@ -240,7 +240,7 @@ test("apply knows the files of the last ten deliveries, needs the first checkpoi
   await mkdir(layout.session("a"), { recursive: true });
   const store = { path: options.store, git: Git.outside(options.workspace), read: async () => ({}) };
   const queue = { run: vi.fn((_key: string, deliver: () => Promise<unknown>) => deliver()) };
-  const deliveries = new Deliveries({ layout } as never, { storeOf: async () => store } as never, queue as never);
+  const commitDelivery = new CommitDelivery({ layout } as never, { storeOf: async () => store } as never, queue as never);
   const [append, keepAnswer] = [vi.fn(), vi.fn()];
   const apply = async (content: string, deletion: object | null = null) => {
     await writeFile(join(folder, "a"), `${content}\n`);
@@ -249,7 +249,7 @@ test("apply knows the files of the last ten deliveries, needs the first checkpoi
       membership: {},
       keptAnswer: (kept: object) => kept,
     };
-    return deliveries.deliver({ commit, how: "apply" }, { folder, branch: "work", author: options.author }, call as never);
+    return commitDelivery.deliver({ commit, how: "apply" }, { folder, branch: "work", author: options.author }, call as never);
   };
   await expect(apply("1")).rejects.toMatchObject({ code: "CONFLICT" });
   await apply("2");

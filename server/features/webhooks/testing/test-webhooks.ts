@@ -8,10 +8,10 @@ import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import { SealedSecrets } from "../../../core/security/sealed-secrets.ts";
 import { BY_GATEWAY, eventEntry } from "../../../core/storage/journal-entry.ts";
 import { JournalReader } from "../../audit/journal-reader.ts";
-import { Deliveries } from "../deliveries.ts";
 import { DeliveryStore } from "../delivery-store.ts";
 import { EndpointClient } from "../endpoint-client.ts";
 import { newSecret } from "../signature.ts";
+import { WebhookSender } from "../webhook-sender.ts";
 import { WebhookStore } from "../webhook-store.ts";
 import { webhooksReader } from "../webhooks-reader.ts";
 
@@ -25,7 +25,7 @@ export async function openTestWebhooks() {
   const webhooks = new WebhookStore(storage, secrets);
   const deliveries = new DeliveryStore(storage);
   const client = new EndpointClient({ open: restrictedRequest(["127.0.0.1"]), now });
-  const sender = new Deliveries({ storage, webhooks, deliveries, journal: new JournalReader(storage), client, now });
+  const sender = new WebhookSender({ storage, webhooks, deliveries, journal: new JournalReader(storage), client, now });
   runner.defineJob(sender.job);
   const readers = new JournalReaders({ storage, log });
   readers.defineReader(webhooksReader(storage, webhooks, now));

@@ -21,7 +21,7 @@ import { afterFailure, FAILURES_BEFORE_REST } from "./endpoint-health.ts";
 import { signatureHeaders } from "./signature.ts";
 import { disableWebhook, markWorking, type StoredWebhook, storeHealth, type WebhookStore } from "./webhook-store.ts";
 
-export interface DeliveriesOptions {
+export interface WebhookSenderOptions {
   readonly storage: Pick<Storage, "query" | "transact">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
@@ -46,8 +46,8 @@ const REQUESTS_AT_ONCE = 10;
 const JOB_MS = 20 * ANSWER_MS;
 
 /** Sends entries of the journal to the endpoints of webhooks. */
-export class Deliveries {
-  readonly #options: DeliveriesOptions;
+export class WebhookSender {
+  readonly #options: WebhookSenderOptions;
   /** Requests by the place that they take at their endpoint. */
   readonly #requests = new SerialQueue();
   /** Failures by webhook, so that each counts. */
@@ -57,7 +57,7 @@ export class Deliveries {
   readonly #gateways: Gateways;
   #jobs = 0;
 
-  constructor(options: DeliveriesOptions) {
+  constructor(options: WebhookSenderOptions) {
     this.#options = options;
     this.#gateways = options.gateways ?? ALONE;
     this.#failures = this.#gateways.queue("webhook-failures");

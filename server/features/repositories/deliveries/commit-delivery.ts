@@ -28,7 +28,7 @@ export interface Destination {
 const MAX_APPLIED = 10;
 
 /** Brings the work of sessions into folders, one delivery to a folder at a time. Reads commits only from the session's store. */
-export class Deliveries {
+export class CommitDelivery {
   readonly #storage: Storage;
   readonly #checkpoints: Checkpoints;
   readonly #history: CheckpointHistory;
