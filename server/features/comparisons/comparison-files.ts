@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { noRepository } from "../../sessions/changes/comparisons.ts";
+import { noRepository } from "../../sessions/changes/diffs.ts";
 import { type TreeChange, totalsOf } from "../../sessions/changes/tree-diff.ts";
 import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";

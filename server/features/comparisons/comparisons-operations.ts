@@ -10,7 +10,7 @@ import { listed, pageNewestFirst } from "../../core/request/paging.ts";
 import { created, found, versioned } from "../../core/request/resource.ts";
 import { type EntryDraft, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { reportingGitErrors } from "../../sessions/changes/comparisons.ts";
+import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { CredentialScopeGuard } from "../../sessions/credential-scope.ts";
 import { sessionArchived } from "../../sessions/session-archived.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";

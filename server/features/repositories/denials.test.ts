@@ -40,7 +40,7 @@ test("an automation proposes work only for a member, and none of a private sessi
   const run = (name: "commit" | "propose", visibility: string, memberOf: () => Promise<Member | null>) => {
     const define = (_name: string, operation: (...call: unknown[]) => unknown) => (work: unknown) =>
       operation({ record: { visibility } }, work);
-    const parts = { owners: { define }, memberOf, comparisons: { ofBranch: pass }, pullRequests: { propose: pass } };
+    const parts = { owners: { define }, memberOf, diffs: { ofBranch: pass }, pullRequests: { propose: pass } };
     return unattendedProposals(stub(parts))[name](stub({ commit: "commit" }));
   };
   await expectNeedsMember((memberOf) => run("propose", "tenant", memberOf));

@@ -41,7 +41,7 @@ export function repositoriesModule(
     repositories: clones.service,
     filler: clones.filler,
     registry: { store, registration },
-    proposalParts: { owners: parts.owners, comparisons: changes.comparisons, commits, pullRequests: pullRequests.service },
+    proposalParts: { owners: parts.owners, diffs: changes.diffs, commits, pullRequests: pullRequests.service },
     operations: {
       repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, hasCredential, now }),
       folders: new FoldersOperations(folders),

@@ -12,7 +12,7 @@ import { listed, pageByKey, pageNewestFirst } from "../../core/request/paging.ts
 import { checkPreconditions, created, found, rejectFixedFields, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { isoTime } from "../../core/util/iso-time.ts";
 import { PathSearch } from "../../files/workspace/path-search.ts";
-import { reportingGitErrors } from "../../sessions/changes/comparisons.ts";
+import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { presentCloneSettings, storedCloneSettings } from "./clone-settings.ts";

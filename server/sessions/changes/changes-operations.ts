@@ -14,7 +14,7 @@ import type { SessionCall } from "../session-call.ts";
 import type { BaseOrigins } from "./branch-bases.ts";
 import type { ChangeTracker } from "./change-tracker.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
-import { type Comparison, type Comparisons, noRepository, reportingGitErrors } from "./comparisons.ts";
+import { type Diff, type Diffs, noRepository, reportingGitErrors } from "./diffs.ts";
 import { diffPaths, pathDiff } from "./file-diff.ts";
 import { isHook } from "./hook-paths.ts";
 import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
@@ -23,7 +23,7 @@ import { changedFiles, changedPaths, patchOf, totalsOf } from "./tree-diff.ts";
 
 export interface ChangesOperationsOptions {
   readonly checkpoints: Checkpoints;
-  readonly comparisons: Comparisons;
+  readonly diffs: Diffs;
   readonly history: CheckpointHistory;
   readonly tracker: ChangeTracker;
   readonly origins: Pick<BaseOrigins, "hooksPath">;
@@ -32,7 +32,7 @@ export interface ChangesOperationsOptions {
 /** Scope, checkpoint, tree `from`, commit `since` or nothing, and the number of files on earlier pages. */
 type Position = [scope: string, checkpoint: string, from: string, since: string, offset: number];
 
-/** Number of paged comparisons whose files are kept, and of their files in total. */
+/** Number of paged diffs whose files are kept, and of their files in total. */
 const CACHED_LISTS = 32;
 const CACHED_FILES = 200_000;
 
@@ -52,20 +52,20 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const position = cursor === undefined ? null : decodePosition(cursor, scope);
     const { session, membership } = call;
     const { tenantId } = membership;
-    const { tracker, comparisons } = this.#options;
+    const { tracker, diffs } = this.#options;
     const isCounted = scope === "branch" && position === null;
     const review = async () => {
-      const [comparison, hooksPath] = await Promise.all([
+      const [diff, hooksPath] = await Promise.all([
         position === null ? this.#compare(scope, turnId, call) : this.#resume(position, call),
         this.#options.origins.hooksPath(tenantId, session.record),
       ]);
-      const { store, from, checkpoint, since, unpushed } = comparison;
+      const { store, from, checkpoint, since, unpushed } = diff;
       const { id, tree, head, branch, skipped } = checkpoint;
       const [files, commits, uncommitted, personal] = await Promise.all([
         this.#filesOf(store, from, tree, limit),
         commitsBetween(store.git, since, head),
         changedPaths(store.git, head ?? EMPTY_TREE, tree),
-        scope === "turn" ? NO_PERSONAL_FILES : comparisons.personalFiles(session, comparison),
+        scope === "turn" ? NO_PERSONAL_FILES : diffs.personalFiles(session, diff),
       ]);
       const totals = totalsOf(files);
       if (isCounted) await tracker.report(tenantId, session, checkpoint, totals);
@@ -74,7 +74,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
         encodeCursor([scope, id, from, since ?? "", offset + limit] satisfies Position),
       );
       const dirty = new Set(scope === "turn" ? [] : uncommitted.map(({ path }) => path));
-      const warning = comparison.warnings.filter((text) => text !== undefined).join(" ");
+      const warning = diff.warnings.filter((text) => text !== undefined).join(" ");
       const isWork = ({ path }: { path: string }) => (personal.uncommitted.get(path) ?? "edited") === "edited";
       const body: ChangedFilePage = {
         items: items.map((file) => withFlags(file, dirty, hooksPath, personal)),
@@ -114,14 +114,14 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
   }
 
   #compare(scope: rest.SessionChangesListInput["scope"], turnId: string | undefined, { membership, session }: SessionCall) {
-    const { comparisons } = this.#options;
-    if (turnId !== undefined) return comparisons.ofTurn(membership.tenantId, session, turnId);
-    if (scope === "uncommitted") return comparisons.ofUncommitted(membership.tenantId, session);
-    return comparisons.ofBranch(membership.tenantId, session, scope === "push" ? scope : "branch");
+    const { diffs } = this.#options;
+    if (turnId !== undefined) return diffs.ofTurn(membership.tenantId, session, turnId);
+    if (scope === "uncommitted") return diffs.ofUncommitted(membership.tenantId, session);
+    return diffs.ofBranch(membership.tenantId, session, scope === "push" ? scope : "branch");
   }
 
-  /** Returns the comparison of an earlier page. */
-  async #resume([, id, from, since]: Position, call: SessionCall): Promise<Comparison> {
+  /** Returns the diff of an earlier page. */
+  async #resume([, id, from, since]: Position, call: SessionCall): Promise<Diff> {
     const store = await this.#storeOf(call);
     const checkpoint = await store.read(id);
     const found = await resolveRevisions(store.git, [`${from}^{tree}`, ...(since === "" ? [] : [`${since}^{commit}`])]);

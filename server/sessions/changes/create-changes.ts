@@ -4,7 +4,7 @@ import { type BaseOrigins, BranchBases } from "./branch-bases.ts";
 import { ChangeTracker } from "./change-tracker.ts";
 import { ChangesOperations } from "./changes-operations.ts";
 import { CheckpointHistory } from "./checkpoint-history.ts";
-import { Comparisons } from "./comparisons.ts";
+import { Diffs } from "./diffs.ts";
 
 /** Creates the endpoints for reviews, and lets `Session.changes` follow the checkpoints until `stop` is called. */
 export function createChanges({ storage, log }: Pick<ModuleContext, "storage" | "log">, git: SessionGit, origins: BaseOrigins) {
@@ -13,7 +13,7 @@ export function createChanges({ storage, log }: Pick<ModuleContext, "storage" | 
   const bases = new BranchBases({ layout: storage.layout, origins, history, log });
   const tracker = new ChangeTracker({ git, bases, log });
   checkpoints.onTaken((tenantId, session, checkpoint) => tracker.follow(tenantId, session, checkpoint));
-  const comparisons = new Comparisons({ checkpoints, history, bases, origins });
-  const operations = new ChangesOperations({ checkpoints, comparisons, history, tracker, origins });
-  return { operations, comparisons, stop: () => tracker.stop() };
+  const diffs = new Diffs({ checkpoints, history, bases, origins });
+  const operations = new ChangesOperations({ checkpoints, diffs, history, tracker, origins });
+  return { operations, diffs, stop: () => tracker.stop() };
 }

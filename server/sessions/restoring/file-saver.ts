@@ -13,7 +13,7 @@ import { PAUSE_MS } from "../../files/uploads/form-receiver.ts";
 import type { SaveResult } from "../../files/workspace/save-file.ts";
 import type { Content } from "../../files/workspace/version-blobs.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
-import { expectCloned } from "../changes/comparisons.ts";
+import { expectCloned } from "../changes/diffs.ts";
 import type { SessionCall } from "../session-call.ts";
 import { persisted } from "./persisted.ts";
 

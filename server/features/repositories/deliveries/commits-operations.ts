@@ -4,7 +4,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { projectOf } from "../../../files/workspace/project-folder.ts";
 import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
-import { expectCloned, reportingGitErrors } from "../../../sessions/changes/comparisons.ts";
+import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { Origins } from "../origins/origins.ts";

@@ -5,7 +5,7 @@ import { GatewayError, invalidField } from "../../../core/request/gateway-error.
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { normalizePath } from "../../../files/workspace/workspace-path.ts";
 import type { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
-import { expectCloned, noRepository } from "../../../sessions/changes/comparisons.ts";
+import { expectCloned, noRepository } from "../../../sessions/changes/diffs.ts";
 import { findPersonalFiles, type PersonalFiles } from "../../../sessions/changes/personal-files.ts";
 import { commitsBetween, MAX_NAMED_PATHS, subjectOf, treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";

@@ -287,7 +287,7 @@ test("an automation commits only uncommitted work, publishes none of a user, and
   const { commit, propose } = unattendedProposals(
     stub({
       owners: { define: (_name: string, operation: (...given: unknown[]) => unknown) => (work: unknown) => operation(session, work) },
-      comparisons: {
+      diffs: {
         ofBranch: async () => ({ store, from: "base", checkpoint: { tree, head: OLD }, unpushed }),
         personalFiles: async () => personal,
       },

@@ -4,7 +4,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
-import { expectCloned, reportingGitErrors } from "../../../sessions/changes/comparisons.ts";
+import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
 import type { SessionGit } from "../../../sessions/git/session-git.ts";
 import { sessionArchived } from "../../../sessions/session-archived.ts";

@@ -4,7 +4,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { type Comparisons, reportingGitErrors } from "../../../sessions/changes/comparisons.ts";
+import { type Diffs, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
 import type { OwnerCalls, SessionKey, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
@@ -19,7 +19,7 @@ import { recordProposal } from "./pull-requests-operations.ts";
 /** Parts from the module of repositories. */
 export interface ProposalParts {
   readonly owners: Pick<OwnerCalls, "define">;
-  readonly comparisons: Pick<Comparisons, "ofBranch" | "personalFiles">;
+  readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
   readonly commits: Pick<CommitsOperations, "create">;
   readonly pullRequests: Pick<PullRequests, "propose">;
 }
@@ -54,7 +54,7 @@ function needsReview(cause: string): GatewayError {
   return new GatewayError("INVALID_STATE", safeMessage(`${cause} Review the changes of the session, and push them yourself.`));
 }
 
-export function unattendedProposals({ owners, comparisons, commits, pullRequests, storage, memberOf, log }: Options): UnattendedProposals {
+export function unattendedProposals({ owners, diffs, commits, pullRequests, storage, memberOf, log }: Options): UnattendedProposals {
   async function callFor(session: SessionRuntime, { tenantId, userId, correlationId }: SessionKey & Work): Promise<SessionCall> {
     const membership = await memberOf(tenantId, userId);
     if (membership === null) throw new GatewayError("FORBIDDEN", "The user is not a member of the tenant any more.");
@@ -64,11 +64,11 @@ export function unattendedProposals({ owners, comparisons, commits, pullRequests
     commit: owners.define("session.commit_work", (session, work) =>
       reportingGitErrors(async () => {
         if (session.record.visibility === "private") throw sessionMadePrivate();
-        const comparison = await comparisons.ofBranch(work.tenantId, session);
-        const { store, from, checkpoint, unpushed } = comparison;
+        const diff = await diffs.ofBranch(work.tenantId, session);
+        const { store, from, checkpoint, unpushed } = diff;
         const { tree, head } = checkpoint;
         if (tree === from) return null;
-        const { uncommitted, committed } = await comparisons.personalFiles(session, comparison);
+        const { uncommitted, committed } = await diffs.personalFiles(session, diff);
         const headTree = await treeOf(store.git, head);
         const mixed = [...committed.keys(), ...[...uncommitted.keys()].filter((path) => uncommitted.get(path) === "edited")];
         if (mixed.length > 0) throw needsReview(`The work contains uncommitted changes of the folder: ${someOf(mixed)}.`);

@@ -13,7 +13,7 @@ import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf } from "./store-quer
 import { changedPaths } from "./tree-diff.ts";
 
 /** The two sides of a review. */
-export interface Comparison {
+export interface Diff {
   readonly store: CheckpointStore;
   /** Tree before the changes. */
   readonly from: string;
@@ -25,7 +25,7 @@ export interface Comparison {
   readonly unpushed?: UnpushedCommits;
 }
 
-export interface ComparisonsOptions {
+export interface DiffsOptions {
   readonly checkpoints: Checkpoints;
   readonly history: CheckpointHistory;
   readonly bases: BranchBases;
@@ -33,48 +33,48 @@ export interface ComparisonsOptions {
 }
 
 /** Chooses the trees that each scope of a review compares. All methods throw a GatewayError INVALID_STATE if there is no repository. */
-export class Comparisons {
-  readonly #options: ComparisonsOptions;
+export class Diffs {
+  readonly #options: DiffsOptions;
 
-  constructor(options: ComparisonsOptions) {
+  constructor(options: DiffsOptions) {
     this.#options = options;
   }
 
   /** @param scope `push` begins before the unpushed commits of a folder */
-  async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch"): Promise<Comparison> {
+  async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch"): Promise<Diff> {
     const reading = this.#current(tenantId, session);
     const { commit, tip, warning } = await this.#options.bases.fetchAndFind(tenantId, session, reading);
     const { store, checkpoint, warnings } = await reading;
-    const comparison = { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning] };
-    if (commit === null) return comparison;
+    const diff = { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning] };
+    if (commit === null) return diff;
     const found = await this.#options.origins.unpushed(tenantId, session.record, store.path, commit).catch(returnGitError);
-    if (found === null) return comparison;
+    if (found === null) return diff;
     if (found instanceof GitError) {
-      return { ...comparison, warnings: [...comparison.warnings, `A push may also publish commits of the folder. ${found.message}`] };
+      return { ...diff, warnings: [...diff.warnings, `A push may also publish commits of the folder. ${found.message}`] };
     }
     const since = found.pushed.length === 0 ? null : await mergeBase(store.git, commit, ...found.pushed);
     const from = await treeOf(store.git, since);
     const [commits, changes] = await Promise.all([
       commitsBetween(store.git, null, commit, found.pushed),
-      changedPaths(store.git, from, comparison.from),
+      changedPaths(store.git, from, diff.from),
     ]);
     const unpushed = { count: found.count, commits, paths: changes.slice(0, MAX_NAMED_PATHS).map(({ path }) => path) };
-    return { ...comparison, unpushed, ...(scope === "push" && { from, since }) };
+    return { ...diff, unpushed, ...(scope === "push" && { from, since }) };
   }
 
-  /** Returns the files of a comparison that are not the work of its session. */
-  personalFiles(session: SessionRuntime, comparison: Comparison): Promise<PersonalFiles> {
-    return findPersonalFiles(this.#options.history, session, comparison);
+  /** Returns the files of a diff that are not the work of its session. */
+  personalFiles(session: SessionRuntime, diff: Diff): Promise<PersonalFiles> {
+    return findPersonalFiles(this.#options.history, session, diff);
   }
 
-  async ofUncommitted(tenantId: string, session: SessionRuntime): Promise<Comparison> {
+  async ofUncommitted(tenantId: string, session: SessionRuntime): Promise<Diff> {
     const current = await this.#current(tenantId, session);
     const { head } = current.checkpoint;
     return { ...current, from: await treeOf(current.store.git, head), since: head };
   }
 
   /** @throws GatewayError NOT_FOUND */
-  async ofTurn(tenantId: string, session: SessionRuntime, turnId: string): Promise<Comparison> {
+  async ofTurn(tenantId: string, session: SessionRuntime, turnId: string): Promise<Diff> {
     const turn = await this.#options.history.ofTurn(session, turnId);
     if (turn === null) throw new GatewayError("NOT_FOUND", "The session has no such turn, or it has not started.");
     const unrecorded = new GatewayError("INVALID_STATE", "The turn has no checkpoint. The versions of its files show what it changed.");
@@ -92,7 +92,7 @@ export class Comparisons {
   }
 
   /** Takes a checkpoint. If that fails, returns the newest one with a warning. */
-  async #current(tenantId: string, session: SessionRuntime): Promise<Pick<Comparison, "store" | "checkpoint" | "warnings">> {
+  async #current(tenantId: string, session: SessionRuntime): Promise<Pick<Diff, "store" | "checkpoint" | "warnings">> {
     const { checkpoints, history } = this.#options;
     expectCloned(session);
     const taken = await checkpoints.take(tenantId, session).catch(returnGitError);
