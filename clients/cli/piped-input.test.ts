@@ -4,17 +4,17 @@ import { readPipedInput, withInput } from "./piped-input.ts";
 
 test("a silent pipe is given up with a warning, and one that has begun is read to its end", async () => {
   const warnings: string[] = [];
-  const silent = await readPipedInput(new PassThrough(), { waits: false, patienceMs: 1, warn: (text) => warnings.push(text) });
+  const silent = await readPipedInput(new PassThrough(), { waits: false, timeoutMs: 1, warn: (text) => warnings.push(text) });
   expect([silent.length, warnings]).toEqual([0, [expect.stringMatching(/is not sent.*--stdin/)]]);
 
   const slow = new PassThrough();
   slow.write("one ");
-  expect(String(await readPipedInput(slow, { waits: false, patienceMs: 1, warn: () => slow.end("two") }))).toBe("one two");
+  expect(String(await readPipedInput(slow, { waits: false, timeoutMs: 1, warn: () => slow.end("two") }))).toBe("one two");
 });
 
 test("with --stdin, input may begin late", async () => {
   const late = new PassThrough();
-  const reading = readPipedInput(late, { waits: true, patienceMs: 1, warn: () => expect.fail() });
+  const reading = readPipedInput(late, { waits: true, timeoutMs: 1, warn: () => expect.fail() });
   setTimeout(() => late.end("late"), 2);
   expect(String(await reading)).toBe("late");
 });

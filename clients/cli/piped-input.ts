@@ -4,7 +4,7 @@ import { SCALARS } from "../../generated/gateway/scalars.ts";
 import { UsageError } from "./arguments.ts";
 
 /** Time in which input has to begin, in ms. Many programs start commands with a pipe that they neither use nor close. */
-const PATIENCE_MS = 3000;
+const TIMEOUT_MS = 3000;
 /** Limits the memory that an endless input takes. */
 const MAX_MIB = 64;
 
@@ -12,11 +12,11 @@ interface ReadOptions {
   /** Whether to wait for input that does not begin in time. */
   readonly waits: boolean;
   readonly warn: (message: string) => void;
-  readonly patienceMs?: number;
+  readonly timeoutMs?: number;
 }
 
 /** Reads the input that accompanies a prompt, up to its end. Returns nothing if it does not begin in time. @throws UsageError */
-export async function readPipedInput(input: Readable, { waits, warn, patienceMs = PATIENCE_MS }: ReadOptions): Promise<Buffer> {
+export async function readPipedInput(input: Readable, { waits, warn, timeoutMs = TIMEOUT_MS }: ReadOptions): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let size = 0;
   let isAbandoned = false;
@@ -25,7 +25,7 @@ export async function readPipedInput(input: Readable, { waits, warn, patienceMs 
     isAbandoned = size === 0;
     if (isAbandoned) input.destroy();
     else warn("Waiting for the end of standard input …");
-  }, patienceMs);
+  }, timeoutMs);
   try {
     for await (const chunk of input as AsyncIterable<Buffer>) {
       size += chunk.length;
@@ -34,7 +34,7 @@ export async function readPipedInput(input: Readable, { waits, warn, patienceMs 
     }
   } catch (error) {
     if (!isAbandoned) throw error;
-    warn(`Standard input was silent for ${patienceMs / 1000} s and is not sent. --stdin waits for it; < /dev/null skips it.`);
+    warn(`Standard input was silent for ${timeoutMs / 1000} s and is not sent. --stdin waits for it; < /dev/null skips it.`);
   } finally {
     clearTimeout(timer);
   }

@@ -15,12 +15,12 @@ const FAULTS: readonly FaultName[] = [
 ];
 const sample = useSample();
 const SECONDS = sample.size(10, 60);
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 testWith("prlimit")(
   "under crashes, suspensions, partitions, full disks and wrong clocks, no acknowledged write is lost and every watcher receives all changes",
   {
-    timeout: PATIENCE_MS,
+    timeout: TIMEOUT_MS,
   },
   async () => {
     const folder = await temporaryFolder();

@@ -251,7 +251,7 @@ class Run {
 
 /** Varies timeouts, whether a client uses forwarding, and how it sends expected versions. */
 function habitsOf(client: number, thinkMs: number): ClientBehavior {
-  return { forward: client % 2 === 0, patienceMs: client % 4 < 2 ? 1_000 : 6_000, thinkMs, usesHeaders: client % 4 === 1 };
+  return { forward: client % 2 === 0, timeoutMs: client % 4 < 2 ? 1_000 : 6_000, thinkMs, usesHeaders: client % 4 === 1 };
 }
 
 function occurrences(text: string, part: string): number {

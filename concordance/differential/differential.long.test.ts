@@ -24,7 +24,7 @@ import { restTransport, streamTransport } from "./transports.ts";
 const sample = useSample();
 const SEQUENCES = sample.size(12, 200, "SEQUENCES");
 /** Each sequence makes about 120 calls, one after the other. */
-const PATIENCE_MS = 600_000;
+const TIMEOUT_MS = 600_000;
 
 /** Long timeouts, so that a slow machine causes no elections. */
 const PATIENT = ["--election-ms", "2000", "--heartbeat-ms", "100"];
@@ -75,7 +75,7 @@ const oneNode = () => restTransport(alone.nodes[0]?.address ?? "");
 
 withEtcd(
   `${SEQUENCES} sequences have equal results on etcd, on one node over REST, and on a follower of three over /stream`,
-  { timeout: PATIENCE_MS },
+  { timeout: TIMEOUT_MS },
   async () => {
     let [steps, conflicts, events] = [0, 0, 0];
     const property = fc.asyncProperty(sequence, async (given: Step[]) => {

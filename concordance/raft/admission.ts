@@ -97,7 +97,7 @@ function speedForRecovery(raft: RaftState): number {
 function waitsForRecovery(raft: RaftState): boolean {
   let waits = false;
   for (const [id, follower] of raft.progress) {
-    if (!isRecovering(follower, raft.now, raft.options.recoveryPatienceMs) || !maySlowDown(raft, id, follower)) continue;
+    if (!isRecovering(follower, raft.now, raft.options.recoveryTimeoutMs) || !maySlowDown(raft, id, follower)) continue;
     recordSlowing(raft, id, follower);
     waits = true;
   }

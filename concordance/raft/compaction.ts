@@ -96,6 +96,6 @@ function neededAfter(raft: RaftState): number {
 function isKeptFor(raft: RaftState, id: NodeId, progress: Progress, has: number): boolean {
   const { log, now, options } = raft;
   if (!keepsLogForRecovery(raft)) return false;
-  if (isRecovering(progress, now, options.recoveryPatienceMs) && maySlowDown(raft, id, progress)) return true;
+  if (isRecovering(progress, now, options.recoveryTimeoutMs) && maySlowDown(raft, id, progress)) return true;
   return now - progress.heardAt <= options.electionTimeoutMaxMs && log.bytesBetween(has, log.lastIndex) <= options.maxLogBytes / 2;
 }

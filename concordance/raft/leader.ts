@@ -96,7 +96,7 @@ export function onUnreachable(raft: RaftState, peer: NodeId): void {
   if (progress.mode === "replicate") probe(progress);
   // A busy node may lose its connection while it installs a snapshot. If it returns soon, it continues with the log.
   const { recovery } = progress;
-  if (recovery !== null) recovery.advancedAt = Math.min(recovery.advancedAt, raft.now + RETURN_MS - raft.options.recoveryPatienceMs);
+  if (recovery !== null) recovery.advancedAt = Math.min(recovery.advancedAt, raft.now + RETURN_MS - raft.options.recoveryTimeoutMs);
 }
 
 /** Starts a heartbeat round: sends the leadership and the commit index to all other nodes. */

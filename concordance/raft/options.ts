@@ -31,7 +31,7 @@ export interface RaftOptions {
   /** Maximum size of the proposals that wait for room in the log. Further ones are rejected. */
   readonly maxWaitingBytes: number;
   /** Time without progress after which the log is no longer kept for a follower that recovers by a snapshot. */
-  readonly recoveryPatienceMs: number;
+  readonly recoveryTimeoutMs: number;
   /** Time after which an unanswered chunk is sent again. */
   readonly snapshotRetryMs: number;
   /** Client timeout. Used by the shell only, not by the core. */
@@ -53,7 +53,7 @@ export const DEFAULT_OPTIONS: RaftOptions = {
   snapshotTrailingBytes: 8 * 1024 * 1024,
   maxLogBytes: 128 * 1024 * 1024,
   maxWaitingBytes: 64 * 1024 * 1024,
-  recoveryPatienceMs: 30_000,
+  recoveryTimeoutMs: 30_000,
   snapshotRetryMs: 300,
   proposalTimeoutMs: 5_000,
 };

@@ -71,8 +71,8 @@ export function probe(progress: Progress): void {
 }
 
 /** Whether a follower recovers by a snapshot and makes progress. */
-export function isRecovering({ recovery }: Progress, now: number, patienceMs: number): boolean {
-  return recovery !== null && now - recovery.advancedAt <= patienceMs;
+export function isRecovering({ recovery }: Progress, now: number, timeoutMs: number): boolean {
+  return recovery !== null && now - recovery.advancedAt <= timeoutMs;
 }
 
 /** Records that the follower's log matches up to `match`. */

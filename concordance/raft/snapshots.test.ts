@@ -142,7 +142,7 @@ test("the log is no longer kept for a follower that makes no progress", () => {
   exchange(lab);
   writeOn(lab, "4", "5", "6", "7");
   expect(lab.node("a").log.baseIndex).toBe(4);
-  lab.now += lab.node("a").options.recoveryPatienceMs + 1;
+  lab.now += lab.node("a").options.recoveryTimeoutMs + 1;
   writeOn(lab, "8", "9", "10", "11");
   expect(lab.node("a").log.baseIndex).toBe(12);
 });

@@ -100,7 +100,7 @@ export function scenarioOf(random: Random): Scenario {
       payloadBytes,
       maxLogBytes,
       maxWaitingBytes: maxLogBytes,
-      recoveryPatienceMs: 1000,
+      recoveryTimeoutMs: 1000,
       snapshotBytes: maxLogBytes / 8,
       snapshotTrailingBytes: maxLogBytes / 16,
       snapshotThreshold: random.pick([5, 15, 40, 10_000]),

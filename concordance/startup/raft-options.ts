@@ -19,7 +19,7 @@ export function raftOptions({ electionMs, heartbeatMs }: Pick<NodeOptions, "elec
     snapshotTrailingBytes: LIMITS.snapshotTrailingBytes,
     maxLogBytes: LIMITS.logBytes,
     maxWaitingBytes: LIMITS.pendingProposalBytes,
-    recoveryPatienceMs: LIMITS.snapshotPatience,
+    recoveryTimeoutMs: LIMITS.snapshotPatience,
     snapshotRetryMs: LIMITS.snapshotRetry,
     proposalTimeoutMs: LIMITS.proposalTimeout,
     payloadBytes: (payload) => bytesInMemory((payload as EncodedCommand).text),

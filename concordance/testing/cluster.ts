@@ -14,7 +14,7 @@ export interface ClusterOptions {
 
 const KEY = "dev";
 const PATIENT = ["--election-ms", "1500", "--heartbeat-ms", "100"];
-const PATIENCE_MS = 100_000;
+const TIMEOUT_MS = 100_000;
 
 /** A cluster of node processes. The caller must `end` it. */
 export class Cluster {
@@ -88,7 +88,7 @@ export async function statusOf(node: NodeProcess, signal: AbortSignal | null = n
 
 /** Polls until a condition holds. @throws Error after a timeout */
 export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
+  const deadline = performance.now() + TIMEOUT_MS;
   while (!(await holds())) {
     if (performance.now() > deadline) throw new Error(`Timed out waiting until ${what}.`);
     await delay(50);

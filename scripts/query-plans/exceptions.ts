@@ -197,7 +197,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "packages/rooms/src/folder.ts: AND ts > ?",
       "server/features/automations/run-store.ts: DELETE FROM automation_runs WHERE automation_id = ?",
       "server/features/automations/run-store.ts: AND status = 'failed' ORDER BY number DESC",
-      "server/features/automations/brakes/causing-run.ts: WHERE created_at > ?",
+      "server/features/automations/limits/causing-run.ts: WHERE created_at > ?",
       "server/core/jobs/job-store.ts: state = 'dead'",
       "server/core/jobs/job-store.ts: ORDER BY number DESC",
       "server/features/notifications/inbox/inbox-store.ts: WHERE user_id = ? AND is_listed = 1",

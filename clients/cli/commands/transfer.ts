@@ -22,7 +22,7 @@ const PAGE = { limit: 200 };
 /** Shortest and longest time between two requests for the progress, in ms. */
 const POLL_MS = { first: 50, most: 1000 };
 /** Time for which the gateway may be unreachable, in ms. Its jobs continue after a restart. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 export const COMMANDS = [
   command({
@@ -120,7 +120,7 @@ async function follow<View extends Export | Import>(rest: RestClient, begun: Vie
         readAt = performance.now();
       } catch (error) {
         const isTemporary = error instanceof ConnectionLostError || (error instanceof GatewayError && error.retryable);
-        if (!isTemporary || performance.now() - readAt > PATIENCE_MS) throw error;
+        if (!isTemporary || performance.now() - readAt > TIMEOUT_MS) throw error;
       }
     }
     return view;

@@ -14,7 +14,7 @@ export interface ClientBehavior {
   /** Whether nodes forward its calls to the leader. Otherwise it connects to the leader itself. */
   readonly forward: boolean;
   /** Timeout for a response, in ms. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   /** Maximum pause between two operations, in ms. */
   readonly thinkMs: number;
   /** Whether it sends expected versions over REST, as `If-Match` and `If-None-Match`. */
@@ -65,14 +65,14 @@ export class Client {
   }
 
   async #do(plan: PlannedOperation): Promise<Reply> {
-    const { forward, patienceMs, usesHeaders } = this.#habits;
+    const { forward, timeoutMs, usesHeaders } = this.#habits;
     const connection = await this.#connected();
     if (connection === null) return { kind: "unsent" };
     const start = this.#history.now();
     const reply =
       usesHeaders && isConditional(plan)
-        ? await requestConditionally(this.#node.address, plan, patienceMs)
-        : await connection.call(...callOf(plan, forward), patienceMs);
+        ? await requestConditionally(this.#node.address, plan, timeoutMs)
+        : await connection.call(...callOf(plan, forward), timeoutMs);
     const occasion = { process: this.#process, start, end: this.#history.now() };
     for (const entry of entriesOf(plan, reply, occasion)) {
       this.#history.record(entry);

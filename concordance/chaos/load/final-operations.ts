@@ -4,7 +4,7 @@ import type { History } from "./history.ts";
 import { entriesOf } from "./history-entries.ts";
 import { type EntryAddress, nameOf, type PlannedOperation, ROOT } from "./plan.ts";
 
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 /** Number of keys per call. */
 const AT_ONCE = 500;
 
@@ -41,7 +41,7 @@ export async function readEverything(cluster: ChaosCluster, history: History): P
 async function recorded(address: string, history: History, plan: PlannedOperation, method: string, params: object): Promise<void> {
   const connection = await Connection.open(address);
   const start = history.now();
-  const reply = (await connection?.call(method, params, PATIENCE_MS)) ?? { kind: "unsent" };
+  const reply = (await connection?.call(method, params, TIMEOUT_MS)) ?? { kind: "unsent" };
   const end = history.now();
   connection?.end();
   if (reply.kind !== "result") throw new Error(`${method} at ${address} fails on a healthy cluster: ${JSON.stringify(reply)}`);

@@ -7,7 +7,7 @@ import { ROOT } from "./plan.ts";
 export const FLOOD = `${ROOT}/flood`;
 const AT_ONCE = 200;
 const KEYS = 100;
-const PATIENCE_MS = 25_000;
+const TIMEOUT_MS = 25_000;
 const CALL_MS = 2_000;
 const PAUSE_MS = 50;
 
@@ -17,7 +17,7 @@ const PAUSE_MS = 50;
  * @param nodes nodes that include the current or next leader
  */
 export async function flood(nodes: readonly ChaosNode[], writes: number, stopped: AbortSignal, value: unknown = 0): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
+  const deadline = performance.now() + TIMEOUT_MS;
   let done = 0;
   while (done < writes && performance.now() < deadline && !stopped.aborted) {
     const statuses = await Promise.all(nodes.map(async (node) => ({ node, status: await node.status() })));

@@ -17,7 +17,7 @@ export interface AcpOwnerLinkOptions {
   /** Beginning of the IDs of the owner's requests to the client. */
   readonly idPrefix: string;
   /** Time in which the owner has to accept the link, in ms. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   /** Called once, when the link takes no more messages. */
   readonly onEnd: () => void;
 }
@@ -50,13 +50,13 @@ export class AcpOwnerLink {
   #hasDelivered = false;
   #isOver = false;
 
-  constructor({ owner, client, peers, idPrefix, patienceMs, onEnd }: AcpOwnerLinkOptions) {
+  constructor({ owner, client, peers, idPrefix, timeoutMs, onEnd }: AcpOwnerLinkOptions) {
     this.idPrefix = idPrefix;
     this.#client = client;
     this.#onEnd = onEnd;
     const query: AcpLinkQuery = { clientId: client.clientId, address: client.channel.address, from: peers.gateways.id, idPrefix };
     this.#socket = new PeerSocket(owner, `${ACP_LINK_PATH}?${new URLSearchParams(query)}`, peers, {
-      patienceMs,
+      timeoutMs,
       received: (data) => this.#receive(data),
       isUnused: () => this.#open.size === 0 && this.#calls.size === 0,
       onIdle: () => this.close(),

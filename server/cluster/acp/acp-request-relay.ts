@@ -55,7 +55,7 @@ export class AcpRequestRelay implements AcpRequests {
     this.#binding = binding;
     this.#peers = peers;
     this.#log = log;
-    this.#failures = new RelayFailures(peers.gateways, peers.search.patienceMs);
+    this.#failures = new RelayFailures(peers.gateways, peers.search.timeoutMs);
   }
 
   authenticate(request: IncomingMessage): Promise<Authenticated | null> {
@@ -116,18 +116,18 @@ export class AcpRequestRelay implements AcpRequests {
         if (owner !== undefined) throw new OwnedElsewhereError("acp-connection", owner);
         return here();
       },
-      async (owner, patienceMs) => there(await this.#pass(asked, owner, patienceMs)),
+      async (owner, timeoutMs) => there(await this.#pass(asked, owner, timeoutMs)),
     );
   }
 
-  async #pass({ action, headers, caller, body }: Asked, owner: Peer, patienceMs: number): Promise<Reply> {
+  async #pass({ action, headers, caller, body }: Asked, owner: Peer, timeoutMs: number): Promise<Reply> {
     const sent: AcpRequestHead = {
       action,
       headers: { [CONNECTION_HEADER]: headers[CONNECTION_HEADER], [SESSION_HEADER]: headers[SESSION_HEADER] },
       caller: caller === null ? null : { membership: describeCaller(caller.membership), expiresAt: caller.expiresAt },
     };
     const upload = body === undefined ? null : Readable.from([body]);
-    const relayed = new OwnerRequest(owner, this.#peers, sent, upload, patienceMs, ACP_REQUEST_PATH);
+    const relayed = new OwnerRequest(owner, this.#peers, sent, upload, timeoutMs, ACP_REQUEST_PATH);
     const { head, rest } = await relayed.response().catch((error: unknown) => {
       relayed.abort();
       this.#failures.report(owner.id, error, this.#log);

@@ -67,10 +67,10 @@ export class ClientRouting implements AcpRouting {
       }
     }
     const { membership } = this.#client;
-    const result = await this.#peers.search.follow<string | null>(here, (owner, patienceMs) => {
+    const result = await this.#peers.search.follow<string | null>(here, (owner, timeoutMs) => {
       if (membership === null || !this.#client.belongsTo(membership)) throw new GatewayError("INVALID_STATE", "The client has left.");
       if (opensSession(request)) this.#client.checkSessionLimit(sessionIn(request) ?? "");
-      return this.#linkTo(owner, patienceMs).call(request);
+      return this.#linkTo(owner, timeoutMs).call(request);
     });
     if (request.method === "authenticate") for (const link of this.#links.values()) link.sendCaller();
     return result;
@@ -88,7 +88,7 @@ export class ClientRouting implements AcpRouting {
     return sessionId === null ? undefined : this.#links.values().find(({ sessions }) => sessions.has(sessionId));
   }
 
-  #linkTo(owner: Peer, patienceMs: number): AcpOwnerLink {
+  #linkTo(owner: Peer, timeoutMs: number): AcpOwnerLink {
     const link =
       this.#links.get(owner.id) ??
       new AcpOwnerLink({
@@ -97,7 +97,7 @@ export class ClientRouting implements AcpRouting {
         peers: this.#peers,
         // Numbered, so that a late response is not taken for one to a request of a later link.
         idPrefix: `${owner.id}/${++this.#linkCount}/`,
-        patienceMs,
+        timeoutMs,
         onEnd: () => this.#links.delete(owner.id),
       });
     this.#links.set(owner.id, link);

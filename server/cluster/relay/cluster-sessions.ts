@@ -34,7 +34,7 @@ const DELETED = "activity.deleted";
 const ACTIVITIES = "activity.query";
 const CURRENT = "sessions.current";
 /** Time for which a list waits for the state of running sessions before it uses the stored one, in ms. */
-const LIST_PATIENCE_MS = 2000;
+const LIST_TIMEOUT_MS = 2000;
 /** Pause before an owner that has not answered is asked again, in ms. */
 const RETRY_MS = 500;
 
@@ -104,8 +104,8 @@ export class ClusterSessions implements RemoteSessions {
 
   async activities(tenantId: string, query: ActivityQuery): Promise<Activity[]> {
     const { peers, ownersOf } = this.#options;
-    const deadline = performance.now() + peers.search.patienceMs;
-    for (let left = peers.search.patienceMs; left > 0; left = deadline - performance.now()) {
+    const deadline = performance.now() + peers.search.timeoutMs;
+    for (let left = peers.search.timeoutMs; left > 0; left = deadline - performance.now()) {
       const answers = await this.#ask<Activity>(await ownersOf(tenantId), ACTIVITIES, { tenantId, query }, left);
       if (answers.every((answer) => answer !== null)) {
         if (answers.length > 0) await peers.gateways.sync();
@@ -117,16 +117,16 @@ export class ClusterSessions implements RemoteSessions {
   }
 
   async current(tenantId: string, sessionIds: readonly string[]): Promise<Session[]> {
-    const answers = await this.#ask<Session>(await this.#options.ownersOf(tenantId), CURRENT, { tenantId, sessionIds }, LIST_PATIENCE_MS);
+    const answers = await this.#ask<Session>(await this.#options.ownersOf(tenantId), CURRENT, { tenantId, sessionIds }, LIST_TIMEOUT_MS);
     return answers.flatMap((answer) => answer ?? []);
   }
 
   /** Calls several gateways. Returns null for each one that does not answer. */
-  #ask<Item>(owners: readonly Peer[], name: string, request: object, patienceMs: number): Promise<(Item[] | null)[]> {
+  #ask<Item>(owners: readonly Peer[], name: string, request: object, timeoutMs: number): Promise<(Item[] | null)[]> {
     const { gateways, search } = this.#options.peers;
     const ask = (owner: Peer) =>
       search
-        .whileAlive(owner, patienceMs, (signal) => gateways.call<Item[]>(owner, name, request, signal))
+        .whileAlive(owner, timeoutMs, (signal) => gateways.call<Item[]>(owner, name, request, signal))
         .catch((error: unknown) => {
           if (error instanceof Unreachable) return null;
           throw error;

@@ -19,15 +19,15 @@ export class MessageRelay implements MessageRouter<ClientConnection> {
     const { gateways, search } = this.#peers;
     return search.follow(
       () => gateways.sync().then(handle),
-      (owner, patienceMs) => this.#pass(client, frame, decoded, owner, patienceMs),
+      (owner, timeoutMs) => this.#pass(client, frame, decoded, owner, timeoutMs),
     );
   }
 
-  async #pass(client: ClientConnection, frame: Buffer, decoded: DecodedMessage, owner: Peer, patienceMs: number): Promise<string> {
+  async #pass(client: ClientConnection, frame: Buffer, decoded: DecodedMessage, owner: Peer, timeoutMs: number): Promise<string> {
     checkOpen(client);
     const links = client.relays instanceof ClientLinks ? client.relays : new ClientLinks(client, this.#peers);
     client.relays = links;
-    const link = links.to(owner, patienceMs);
+    const link = links.to(owner, timeoutMs);
     await link.opened;
     checkOpen(client);
     const result = await link.pass(frame);
@@ -54,9 +54,9 @@ class ClientLinks implements Relays {
   }
 
   /** Returns the link to an owner, and opens it if there is none. */
-  to(owner: Peer, patienceMs: number): OwnerLink {
+  to(owner: Peer, timeoutMs: number): OwnerLink {
     const link =
-      this.#links.get(owner.id) ?? new OwnerLink(owner, this.#client, this.#peers, patienceMs, () => this.#links.delete(owner.id));
+      this.#links.get(owner.id) ?? new OwnerLink(owner, this.#client, this.#peers, timeoutMs, () => this.#links.delete(owner.id));
     this.#links.set(owner.id, link);
     return link;
   }

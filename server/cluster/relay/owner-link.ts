@@ -29,12 +29,12 @@ export class OwnerLink {
   #isOver = false;
 
   /** @param onEnd called once, when the link takes no more messages */
-  constructor(owner: Peer, client: ClientConnection, peers: PeerAccess, patienceMs: number, onEnd: () => void) {
+  constructor(owner: Peer, client: ClientConnection, peers: PeerAccess, timeoutMs: number, onEnd: () => void) {
     const query: LinkQuery = { clientId: client.clientId, address: client.address, from: peers.gateways.id };
     this.#client = client;
     this.#onEnd = onEnd;
     this.#socket = new PeerSocket(owner, `${LINK_PATH}?${new URLSearchParams(query)}`, peers, {
-      patienceMs,
+      timeoutMs,
       received: (data, isBinary) => (isBinary ? this.#obey(JSON.parse(data.toString())) : this.#deliver(data)),
       isUnused: () => this.#pending === null && this.#holdsNothing,
       onIdle: () => this.close(false),

@@ -23,7 +23,7 @@ export class OwnerRequest {
     { search, headers }: PeerAccess,
     head: object,
     upload: AsyncIterable<Uint8Array> | null,
-    patienceMs: number,
+    timeoutMs: number,
     path = REQUEST_PATH,
   ) {
     const outgoing = request(new URL(path, owner.address), { method: "POST", headers, agent: AGENT });
@@ -37,7 +37,7 @@ export class OwnerRequest {
       this.#stopWaiting();
       cancel();
     });
-    this.expectData(patienceMs);
+    this.expectData(timeoutMs);
     outgoing.write(encodeHead(head));
   }
 

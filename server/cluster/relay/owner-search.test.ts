@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
-import { MIN_PATIENCE_MS, OwnerSearch, outcomeUnknown } from "./owner-search.ts";
+import { MIN_TIMEOUT_MS, OwnerSearch, outcomeUnknown } from "./owner-search.ts";
 
 const peer = (id: string): Peer => ({ id, address: `http://${id}.example` });
 const at = (id: string) => Promise.reject(new OwnedElsewhereError("session/1", peer(id)));
@@ -20,7 +20,7 @@ test("gateways that name each other as the owner are asked a few times, and the 
   start()
     .search.follow(() => at("first"), there)
     .catch(settled);
-  await vi.advanceTimersByTimeAsync(MIN_PATIENCE_MS - 1);
+  await vi.advanceTimersByTimeAsync(MIN_TIMEOUT_MS - 1);
   expect(settled).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(2);
   expect(settled).toHaveBeenCalledWith(expect.objectContaining({ code: "OWNER_UNAVAILABLE" }));
@@ -41,7 +41,7 @@ test.each([6000, 15_000])("a request goes to the next owner as soon as the forme
 });
 
 test("a request waits at least 10 s, and fails before the SDKs give up", () => {
-  expect([1000, 600_000].map((takeoverMs) => start(takeoverMs).search.patienceMs)).toEqual([10_000, 25_000]);
+  expect([1000, 600_000].map((takeoverMs) => start(takeoverMs).search.timeoutMs)).toEqual([10_000, 25_000]);
 });
 
 test("a request that may have had an effect is not repeated", async () => {

@@ -4,11 +4,11 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
 
 /** Minimum time that a request waits for an owner that answers, in ms. It applies with the default `TAKEOVER_TIME`. */
-export const MIN_PATIENCE_MS = 10_000;
+export const MIN_TIMEOUT_MS = 10_000;
 /** Time after a takeover in which the next owner answers, in ms. */
 const ADOPTION_MS = 4000;
 /** Below the 30 s after which the SDKs give up, so that their users learn that nothing was changed. */
-const MAX_PATIENCE_MS = 25_000;
+const MAX_TIMEOUT_MS = 25_000;
 /** Delays between attempts, except that the second follows at once. They end early when the owner is gone. */
 const BACKOFF = { firstMs: 20, maxMs: 1000 };
 
@@ -28,10 +28,10 @@ export class OwnerSearch {
   /** Listeners by the ID of the gateway whose end they wait for. */
   readonly #listeners = new Map<string, Set<() => void>>();
   /** Maximum time that a request waits for an owner that answers, in ms. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
 
   constructor(gateways: Pick<Gateways, "onGone">, takeoverMs: number) {
-    this.patienceMs = Math.min(Math.max(takeoverMs + ADOPTION_MS, MIN_PATIENCE_MS), MAX_PATIENCE_MS);
+    this.timeoutMs = Math.min(Math.max(takeoverMs + ADOPTION_MS, MIN_TIMEOUT_MS), MAX_TIMEOUT_MS);
     gateways.onGone((id) => {
       for (const listener of [...(this.#listeners.get(id) ?? [])]) listener();
     });
@@ -41,15 +41,15 @@ export class OwnerSearch {
    * Runs a request here, or at its owner. See `followOwner`.
    *
    * @param here throws `OwnedElsewhereError` if another gateway is the owner
-   * @param there throws `OwnedElsewhereError` or `Unreachable` only if the request may be repeated. `patienceMs` is the time left for a first answer
+   * @param there throws `OwnedElsewhereError` or `Unreachable` only if the request may be repeated. `timeoutMs` is the time left for a first answer
    * @throws GatewayError OWNER_UNAVAILABLE, and the other errors of `here` and `there`
    */
-  follow<Result>(here: () => Promise<Result>, there: (owner: Peer, patienceMs: number) => Promise<Result>): Promise<Result> {
+  follow<Result>(here: () => Promise<Result>, there: (owner: Peer, timeoutMs: number) => Promise<Result>): Promise<Result> {
     let deadline: number | undefined;
     const backoff = new Backoff(BACKOFF);
     let pauseMs = 0;
     const timeLeft = () => {
-      deadline ??= performance.now() + this.patienceMs;
+      deadline ??= performance.now() + this.timeoutMs;
       return deadline - performance.now();
     };
     const inTime = (owner: Peer) => {
@@ -75,10 +75,10 @@ export class OwnerSearch {
   }
 
   /** Runs a call with a signal that is aborted when a gateway is gone or the time is up. @throws Unreachable in these cases */
-  async whileAlive<Result>(peer: Peer, patienceMs: number, call: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+  async whileAlive<Result>(peer: Peer, timeoutMs: number, call: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
     const ended = new AbortController();
     const end = () => ended.abort(new Unreachable(`The gateway ${peer.id} does not answer.`));
-    const timer = setTimeout(end, Math.max(patienceMs, 0));
+    const timer = setTimeout(end, Math.max(timeoutMs, 0));
     const cancel = this.whenGone(peer.id, end);
     try {
       return await call(ended.signal);

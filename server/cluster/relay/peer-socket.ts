@@ -14,7 +14,7 @@ const IDLE_TICKS = 12;
 
 export interface PeerSocketOptions {
   /** Time in which the owner has to accept the link, in ms. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   readonly received: (data: Buffer, isBinary: boolean) => void;
   /** Whether the client would lose nothing with the link. */
   readonly isUnused: () => boolean;
@@ -38,7 +38,7 @@ export class PeerSocket {
   constructor(owner: Peer, target: string, { search, headers }: PeerAccess, options: PeerSocketOptions) {
     const socket = new WebSocket(new URL(target, owner.address), {
       headers,
-      handshakeTimeout: Math.ceil(options.patienceMs),
+      handshakeTimeout: Math.ceil(options.timeoutMs),
       perMessageDeflate: false,
       skipUTF8Validation: true,
       maxPayload: 0,

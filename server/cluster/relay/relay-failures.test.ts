@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { MIN_PATIENCE_MS } from "./owner-search.ts";
+import { MIN_TIMEOUT_MS } from "./owner-search.ts";
 import { RelayFailures } from "./relay-failures.ts";
 
 function given() {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const gateways = { others: [{ id: "owner", address: "http://127.0.0.1:1" }] };
-  const failures = new RelayFailures(gateways, MIN_PATIENCE_MS);
+  const failures = new RelayFailures(gateways, MIN_TIMEOUT_MS);
   const warn = vi.fn();
   return { gateways, warn, report: (error: Error) => failures.report("owner", error, { warn }) };
 }
@@ -26,7 +26,7 @@ test("an owner that refuses connections and stays in the cluster is logged once 
   const { warn, report } = given();
   for (const period of [1, 2]) {
     for (let count = 0; count < 100; count++) report(failure("ECONNREFUSED"));
-    vi.advanceTimersByTime(MIN_PATIENCE_MS);
+    vi.advanceTimersByTime(MIN_TIMEOUT_MS);
     expect(warn).toHaveBeenCalledTimes(period);
   }
 });

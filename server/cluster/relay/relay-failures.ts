@@ -9,12 +9,12 @@ export class RelayFailures {
   readonly #gateways: Pick<Gateways, "others">;
   /** IDs of the owners that seem lost. */
   readonly #suspects = new Set<string>();
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
 
-  /** @param patienceMs time within which a lost owner is declared gone */
-  constructor(gateways: Pick<Gateways, "others">, patienceMs: number) {
+  /** @param timeoutMs time within which a lost owner is declared gone */
+  constructor(gateways: Pick<Gateways, "others">, timeoutMs: number) {
     this.#gateways = gateways;
-    this.#patienceMs = patienceMs;
+    this.#timeoutMs = timeoutMs;
   }
 
   report(owner: string, error: unknown, log: Pick<Logger, "warn">): void {
@@ -29,7 +29,7 @@ export class RelayFailures {
     setTimeout(() => {
       this.#suspects.delete(owner);
       if (this.#isMember(owner)) warn();
-    }, this.#patienceMs).unref();
+    }, this.#timeoutMs).unref();
   }
 
   #isMember(id: string): boolean {

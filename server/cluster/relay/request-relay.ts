@@ -32,7 +32,7 @@ export class RequestRelay {
 
   constructor(options: RequestRelayOptions) {
     this.#options = options;
-    this.#failures = new RelayFailures(options.peers.gateways, options.peers.search.patienceMs);
+    this.#failures = new RelayFailures(options.peers.gateways, options.peers.search.timeoutMs);
   }
 
   async authenticate(row: RouteRow, headers: IncomingHttpHeaders, address: string): Promise<Authenticated | null> {
@@ -46,21 +46,21 @@ export class RequestRelay {
     const { peers, pipeline } = this.#options;
     return peers.search.follow(
       () => pipeline.handle(row, request, membership, log),
-      async (owner, patienceMs) => {
-        const reply = await this.#pass(row, request, headOf(row, request, membership), { owner, patienceMs, log });
+      async (owner, timeoutMs) => {
+        const reply = await this.#pass(row, request, headOf(row, request, membership), { owner, timeoutMs, log });
         return { reply, replied: () => undefined };
       },
     );
   }
 
-  async #pass(row: RouteRow, request: HttpRequest, sent: RequestHead, { owner, patienceMs, log }: Attempt): Promise<HttpReply> {
+  async #pass(row: RouteRow, request: HttpRequest, sent: RequestHead, { owner, timeoutMs, log }: Attempt): Promise<HttpReply> {
     const { closed, form } = request;
     if (closed.aborted) throw new GatewayError("OWNER_UNAVAILABLE", "The request ended before it was passed on. Nothing was changed.");
     const upload = row.takesFiles || row.takesBytes ? form : null;
     if (upload !== null && "readableDidRead" in upload && upload.readableDidRead) {
       throw new GatewayError("OWNER_UNAVAILABLE", "Another gateway became responsible during the upload. Send it again.");
     }
-    const relayed = new OwnerRequest(owner, this.#options.peers, sent, upload, patienceMs);
+    const relayed = new OwnerRequest(owner, this.#options.peers, sent, upload, timeoutMs);
     const { head, rest } = await relayed.response().catch((error: unknown) => {
       relayed.abort();
       this.#failures.report(owner.id, error, log());
@@ -101,7 +101,7 @@ export class RequestRelay {
 
 interface Attempt {
   readonly owner: Peer;
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
   readonly log: () => Logger;
 }
 

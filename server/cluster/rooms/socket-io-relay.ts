@@ -103,12 +103,12 @@ export class SocketIoRelay implements SocketIoPeers {
   atOwner<Result>({ conn, handshake }: Socket, address: string, here: () => Promise<Result>): Promise<Result> {
     const { authorization } = handshake.headers;
     const headers = { ...this.#cluster.peerServer.headers, [ADDRESS]: address, ...(authorization !== undefined && { authorization }) };
-    return this.#search.follow(here, async (owner, patienceMs) => {
+    return this.#search.follow(here, async (owner, timeoutMs) => {
       const url = urlAt(owner, handshake.url);
       url.searchParams.set("transport", "websocket");
       url.searchParams.delete("b64");
       const bridge = await this.#search
-        .whileAlive(owner, patienceMs, (signal) => SocketIoBridge.open(conn, url, headers, signal))
+        .whileAlive(owner, timeoutMs, (signal) => SocketIoBridge.open(conn, url, headers, signal))
         .catch((cause: unknown) => Promise.reject(new Unreachable(`The gateway ${owner.id} accepts no client of Socket.IO.`, { cause })));
       throw new ConnectionTaken((auth) => bridge.serve(auth).finally(this.#search.whenGone(owner.id, () => bridge.cut())));
     });

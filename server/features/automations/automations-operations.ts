@@ -30,9 +30,9 @@ import {
   timetableOf,
   updateAutomation,
 } from "./automation-store.ts";
-import { endPause } from "./brakes/brake-store.ts";
 import { checkCostLimit } from "./check-cost-limit.ts";
 import { checkDefinition, type DefinitionChecks } from "./check-definition.ts";
+import { endPause } from "./limits/brake-store.ts";
 import { checkHosts, type HostChecks } from "./policy/check-policy.ts";
 import { fitsOwnSession, statedPolicy } from "./policy/policy.ts";
 import { toAutomation, toRun } from "./present-automation.ts";

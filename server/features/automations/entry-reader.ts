@@ -12,7 +12,7 @@ import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { StoredAutomation } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
-import { causeOfEntry, chainAfter } from "./brakes/causing-run.ts";
+import { causeOfEntry, chainAfter } from "./limits/causing-run.ts";
 import { toRun } from "./present-automation.ts";
 import { addRun, type RunStore } from "./run-store.ts";
 

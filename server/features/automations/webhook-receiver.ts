@@ -12,7 +12,7 @@ import { pause } from "../../core/util/time-slice.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { StoredAutomation } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
-import { causeOfRequest, chainAfter } from "./brakes/causing-run.ts";
+import { causeOfRequest, chainAfter } from "./limits/causing-run.ts";
 import { queueIsFull, repeatRun, repetitionOf } from "./repeats/repeat-run.ts";
 import { addRun, expectRuns, type RunStore } from "./run-store.ts";
 import { textOfField } from "./template.ts";

@@ -42,7 +42,7 @@ export function notificationsModule(
     webhook: new WebhookChannel({ settings, fetch, publicUrl, log }),
   };
   const delivery = new DeliveryService({ inbox, settings, channels, members, links, sessions, now });
-  const reminders = new Reminders({ sessions, members, delivery, patienceMs: reminderMs });
+  const reminders = new Reminders({ sessions, members, delivery, delayMs: reminderMs });
   const feed = new InboxFeed(inbox, broadcaster);
   // If the owner does not answer at once, its subscribers have most likely missed the end of the turn.
   const isWatchedElsewhere = async (tenantId: string, sessionId: string) =>

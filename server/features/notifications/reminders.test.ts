@@ -58,7 +58,7 @@ test("after 29 s nobody is told that an agent waits, after 31 s whoever runs the
         return [];
       },
     },
-    patienceMs: 30_000,
+    delayMs: 30_000,
   } as unknown as RemindersOptions);
   runner.defineJob(reminders.job);
   const ran = { count: 0 };

@@ -24,7 +24,7 @@ const DELAY_MS = 2000;
 /** Delay before something that has failed is tried again, in ms. */
 const RETRY_MS = 30_000;
 /** Maximum time that a search waits for the index, in ms. */
-const PATIENCE_MS = 1000;
+const TIMEOUT_MS = 1000;
 /** Time after which a step loads no further source, in ms, so that messages are indexed between slow documents. */
 const LOADING_MS = 500;
 /** Delays before an index that another gateway writes is tried again. */
@@ -90,8 +90,8 @@ export class TenantIndexer {
     if (!this.#isDamaged && (isCurrent || this.#isSettledAt(newest))) return true;
     this.#isAwaited = true;
     // A run that has lasted long is a rebuild, which no search should wait for.
-    const patienceMs = PATIENCE_MS - this.#indexing.elapsedMs;
-    await waitAtMost(this.#indexing.run(), patienceMs);
+    const timeoutMs = TIMEOUT_MS - this.#indexing.elapsedMs;
+    await waitAtMost(this.#indexing.run(), timeoutMs);
     return this.#reached !== null && !this.#reached.isBlocked && this.#reached.sequence >= newest;
   }
 

@@ -21,7 +21,7 @@ export interface HostListener {
 }
 
 /** Time in which an agent host has to answer, in ms. One that is suspended does not keep the gateway from starting. */
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 /** The gateway's connection to an agent host. */
 export class HostLink {
@@ -65,7 +65,7 @@ export class HostLink {
    * Connects to an agent host. Resolves with null if none answers in time, or it speaks another version. An agent host that answers later
    * ends.
    */
-  static async open(path: string, patienceMs = PATIENCE_MS): Promise<HostLink | null> {
+  static async open(path: string, timeoutMs = TIMEOUT_MS): Promise<HostLink | null> {
     const socket = connect(path);
     const listeners = new Map<string, HostListener>();
     const unavailable = new Set<string>();
@@ -86,7 +86,7 @@ export class HostLink {
       for (const [sessionId, received] of bySession) listeners.get(sessionId)?.receive(received);
     });
     void channel.closed.then(() => hello.resolve(null));
-    const greeting = (await waitAtMost(hello.promise, patienceMs)) ?? null;
+    const greeting = (await waitAtMost(hello.promise, timeoutMs)) ?? null;
     if (greeting !== null) {
       const taken = new JsonChannel<ToHost, never>(connect(takenSocket(path)), () => undefined);
       return new HostLink(channel, taken, greeting, processes, listeners, unavailable);

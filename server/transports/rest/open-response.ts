@@ -25,8 +25,8 @@ export class OpenResponse implements AccessHolder {
   }
 
   /** Ends the response. Resolves when it is closed. Destroys the connection if the client does not read the rest in time. */
-  end(patienceMs = CLOSE_TIMEOUT_MS): Promise<void> {
-    this.#over ??= this.#overWithin(patienceMs);
+  end(timeoutMs = CLOSE_TIMEOUT_MS): Promise<void> {
+    this.#over ??= this.#overWithin(timeoutMs);
     this.#closed.abort();
     return this.#over;
   }
@@ -49,14 +49,14 @@ export class OpenResponse implements AccessHolder {
     throw accessError(this.#accessEnd);
   }
 
-  #overWithin(patienceMs: number): Promise<void> {
+  #overWithin(timeoutMs: number): Promise<void> {
     const response = this.#response;
     if (response.closed) return Promise.resolve();
     return new Promise((resolve) => {
       const timer = setTimeout(() => {
         response.destroy();
         resolve();
-      }, patienceMs);
+      }, timeoutMs);
       response.once("close", () => {
         clearTimeout(timer);
         resolve();

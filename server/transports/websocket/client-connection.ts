@@ -18,7 +18,7 @@ import type { WatchedConnection } from "./heartbeat.ts";
 /** Deferred replies and replays continue once the send buffer holds no more than this, in bytes. */
 const WATERMARK_BYTES = 1024 * 1024;
 /** Maximum time that a deferred reply waits for the client to read the data before it, in ms. */
-const REPLY_PATIENCE_MS = 10_000;
+const REPLY_TIMEOUT_MS = 10_000;
 /** Maximum duration of the closing handshake, in ms. */
 const CLOSE_TIMEOUT_MS = 2000;
 
@@ -226,7 +226,7 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
 
   /** Writes a reply once the client has read most of what was sent before. */
   protected async replyLater(frame: Buffer): Promise<void> {
-    const stop = startTimeout(REPLY_PATIENCE_MS, () => this.#closeSlow());
+    const stop = startTimeout(REPLY_TIMEOUT_MS, () => this.#closeSlow());
     await this.drained();
     stop();
     this.writeReply(frame);

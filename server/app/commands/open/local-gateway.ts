@@ -13,7 +13,7 @@ import { gatewayEnvironment } from "./gateway-environment.ts";
 const GATEWAY = fileURLToPath(new URL("../../../main.ts", import.meta.url));
 const DEFAULT_PORT = 8080;
 /** Time in which a gateway has to start, in ms. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const PAUSE_MS = 50;
 const SHOWN_LOG_LINES = 10;
 
@@ -83,7 +83,7 @@ function lockUnlessTaken(folder: string): (() => void) | null {
 
 /** Calls a function until it returns a value. @throws CommandFailure with the message if that takes too long */
 export async function waitFor<Value>(read: () => Promise<Value | null>, message: string): Promise<Value> {
-  for (const deadline = performance.now() + PATIENCE_MS; performance.now() < deadline; await delay(PAUSE_MS)) {
+  for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline; await delay(PAUSE_MS)) {
     const value = await read();
     if (value !== null) return value;
   }

@@ -6,7 +6,7 @@ import { openHost } from "../operator/host.ts";
 import { signalGateway } from "../operator/signal-gateway.ts";
 
 /** Time in which a gateway has to be back, in ms. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const PAUSE_MS = 50;
 
 /**
@@ -18,7 +18,7 @@ export async function restartGateway(dataDir: string): Promise<void> {
   const before = await readProcess(dataDir);
   await takeRejectedRestart(dataDir);
   signalGateway(dataDir, before ?? (await readFormerRecord(dataDir)), "SIGUSR2");
-  const deadline = performance.now() + PATIENCE_MS;
+  const deadline = performance.now() + TIMEOUT_MS;
   while ((await readProcess(dataDir)) === before) {
     const problems = await takeRejectedRestart(dataDir);
     if (problems !== null) throw new CommandFailure(`${problems}\nThe gateway keeps running with its previous configuration.`);

@@ -33,11 +33,11 @@ export class ServiceApi {
   /**
    * Sends a request, again after each rejection because of its rate. Other failures are not repeated: the service may have acted.
    *
-   * @param patienceMs longest time to wait for the rate
+   * @param timeoutMs longest time to wait for the rate
    * @throws RateError in place of waiting longer; Error if there is no response
    */
-  async post(url: string, headers: Readonly<Record<string, string>>, body: unknown, patienceMs = Infinity): Promise<ServiceResponse> {
-    const deadline = performance.now() + patienceMs;
+  async post(url: string, headers: Readonly<Record<string, string>>, body: unknown, timeoutMs = Infinity): Promise<ServiceResponse> {
+    const deadline = performance.now() + timeoutMs;
     for (;;) {
       try {
         return await this.#postNow(url, headers, body);

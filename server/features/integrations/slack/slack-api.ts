@@ -42,10 +42,10 @@ export class SlackApi {
   /**
    * Calls a method, as soon as its rate permits it.
    *
-   * @param patienceMs longest time to wait for the rate
+   * @param timeoutMs longest time to wait for the rate
    * @throws RejectedError, SlackError; RateError in place of waiting longer; Error if Slack does not answer
    */
-  async call(method: string, parameters: Fields = {}, patienceMs = Infinity): Promise<Fields> {
+  async call(method: string, parameters: Fields = {}, timeoutMs = Infinity): Promise<Fields> {
     const limit = method === "chat.postMessage" ? `${method} ${String(parameters["channel"])}` : method;
     const api = this.#byLimit.get(limit) ?? new ServiceApi(this.#options);
     this.#byLimit.set(limit, api);
@@ -53,7 +53,7 @@ export class SlackApi {
     const form = new URLSearchParams();
     for (const [name, value] of Object.entries(parameters)) form.set(name, typeof value === "string" ? value : JSON.stringify(value));
     const headers = { authorization: `Bearer ${this.#token}`, "content-type": "application/x-www-form-urlencoded;charset=utf-8" };
-    const { status, body } = await api.post(`${this.#url}/${method}`, headers, form.toString(), patienceMs);
+    const { status, body } = await api.post(`${this.#url}/${method}`, headers, form.toString(), timeoutMs);
     if (!isRecord(body) || status !== 200) throw new SlackError(method, `status ${status}`);
     if (body["ok"] === true) return body;
     const code = String(body["error"]).slice(0, 100);

@@ -32,7 +32,7 @@ const VERBATIM = { parse: "none" };
 const UNREAD = "(Earlier messages in this thread could not be read.)";
 const UNREAD_SINCE = "(This thread could not be read. Programs may have posted messages, such as alerts, that you have not seen.)";
 /** Longest time that a mention in a running session waits for the rate of Slack, in ms. */
-const HISTORY_PATIENCE_MS = 10_000;
+const HISTORY_TIMEOUT_MS = 10_000;
 /** Time for which the profile of a person is remembered, in ms. */
 const PROFILE_MS = 5 * 60_000;
 
@@ -108,9 +108,9 @@ export class SlackChannel implements Channel<SlackMessage> {
     const options = { botId: this.#bot.userId, isFirst, unreadAt, person: (user: string) => this.person(user) };
     // A message waits without a limit only if it cannot be understood without the others.
     const isNeeded = markup !== undefined || (isFirst && isReply);
-    const patienceMs = isNeeded ? Infinity : isReply ? HISTORY_PATIENCE_MS : 0;
+    const timeoutMs = isNeeded ? Infinity : isReply ? HISTORY_TIMEOUT_MS : 0;
     try {
-      const history = await historyOf(message, await this.#messages(thread, patienceMs), options);
+      const history = await historyOf(message, await this.#messages(thread, timeoutMs), options);
       if ((history.addressee ?? "agent") === "agent") this.#unreadAt.delete(thread);
       return history;
     } catch (error) {
@@ -124,14 +124,14 @@ export class SlackChannel implements Channel<SlackMessage> {
     }
   }
 
-  async #messages(thread: string, patienceMs: number): Promise<SlackText[]> {
+  async #messages(thread: string, timeoutMs: number): Promise<SlackText[]> {
     const { channel, ts } = partsOf(thread);
     // Each page begins with the first message of the thread.
     const found = new Map<string, SlackText>();
     let cursor = "";
     do {
       const page = { channel, ts, limit: THREAD_MESSAGES, include_all_metadata: true, ...(cursor === "" ? {} : { cursor }) };
-      const { messages, response_metadata: next } = await this.#api.call("conversations.replies", page, patienceMs);
+      const { messages, response_metadata: next } = await this.#api.call("conversations.replies", page, timeoutMs);
       for (const message of Array.isArray(messages) ? (messages as SlackText[]) : []) found.set(message.ts, message);
       cursor = isRecord(next) && typeof next["next_cursor"] === "string" ? next["next_cursor"] : "";
     } while (cursor !== "");

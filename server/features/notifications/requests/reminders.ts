@@ -14,7 +14,7 @@ export interface RemindersOptions {
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly delivery: Pick<DeliveryService, "tell">;
   /** Time for which an agent waits before anybody is notified, in ms. */
-  readonly patienceMs: number;
+  readonly delayMs: number;
 }
 
 /** A question or permission request. */
@@ -40,7 +40,7 @@ export class Reminders {
 
   /** Returns the statements for a request that an agent has made. @param askedAt Unix milliseconds */
   asked(waiting: Waiting, askedAt: number): Statement[] {
-    return addJob({ type: REMIND, input: waiting, dedupeKey: keyOf(waiting), runAt: askedAt + this.#options.patienceMs, priority: "high" });
+    return addJob({ type: REMIND, input: waiting, dedupeKey: keyOf(waiting), runAt: askedAt + this.#options.delayMs, priority: "high" });
   }
 
   /** Returns the statements for a request that was answered, or that the agent has given up. */

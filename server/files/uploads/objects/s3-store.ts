@@ -34,7 +34,7 @@ export interface S3StoreOptions {
   /** Receives the cause of a failure, which clients do not see. */
   readonly log: Logger;
   /** Longest time for which the store may be silent, in ms. */
-  readonly patienceMs?: number;
+  readonly timeoutMs?: number;
 }
 
 /** Objects in a bucket. Their keys are the paths that they have below `tenants/` on the disk, so that any tool can copy between both. */
@@ -43,13 +43,13 @@ export class S3Store implements ObjectStore {
   readonly #bucket: string;
   readonly #prefix: string;
   readonly #log: Logger;
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
 
-  constructor({ bucket: { name, prefix, endpoint, addressing, region, credentials }, log, patienceMs = 20_000 }: S3StoreOptions) {
+  constructor({ bucket: { name, prefix, endpoint, addressing, region, credentials }, log, timeoutMs = 20_000 }: S3StoreOptions) {
     this.#bucket = name;
     this.#prefix = prefix;
     this.#log = log;
-    this.#patienceMs = patienceMs;
+    this.#timeoutMs = timeoutMs;
     // Each download holds a connection for as long as its client reads, so a limit would let slow clients block all others.
     const agent = { keepAlive: true, maxSockets: Number.POSITIVE_INFINITY };
     this.#client = new S3Client({
@@ -62,7 +62,7 @@ export class S3Store implements ObjectStore {
       responseChecksumValidation: "WHEN_REQUIRED",
       requestHandler: {
         connectionTimeout: CONNECT_MS,
-        socketTimeout: patienceMs,
+        socketTimeout: timeoutMs,
         httpAgent: outgoingAgent("http", agent),
         httpsAgent: outgoingAgent("https", agent),
       },
@@ -158,7 +158,7 @@ export class S3Store implements ObjectStore {
 
   async *#read(tenantId: string, body: Readable, signal: AbortSignal | undefined): AsyncGenerator<Uint8Array> {
     try {
-      yield* withIdleTimeout<Uint8Array>(body, this.#patienceMs, () => new Error("The store has stopped sending."));
+      yield* withIdleTimeout<Uint8Array>(body, this.#timeoutMs, () => new Error("The store has stopped sending."));
     } catch (error) {
       signal?.throwIfAborted();
       throw this.#unavailable(tenantId, error);

@@ -28,7 +28,7 @@ export interface SignIn {
 /** Time after which the endpoints are looked for again if the issuer did not respond, in ms. */
 const PAUSE_MS = 30_000;
 /** Time for which a page waits for the endpoints of an issuer, in ms. Later pages have them. */
-const PATIENCE_MS = 1000;
+const TIMEOUT_MS = 1000;
 
 /** Returns a function that finds out how people sign in; it returns null in dev mode. */
 export function signInWith(
@@ -46,7 +46,7 @@ export function signInWith(
       return { hasAccounts: true, canSendEmail: builtinIdentity.smtpUrl !== null, isOpen: builtinIdentity.isOpen };
     }
     // An issuer that is down must not hold up the users of the others.
-    const issuers = await Promise.all(searches.map((search) => Promise.race([search(), delay(PATIENCE_MS, null, { ref: false })])));
+    const issuers = await Promise.all(searches.map((search) => Promise.race([search(), delay(TIMEOUT_MS, null, { ref: false })])));
     return { issuers: issuers.filter((issuer) => issuer !== null) };
   };
 }

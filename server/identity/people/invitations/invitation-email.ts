@@ -19,7 +19,7 @@ export interface EmailedInvitation {
 export type SendInvitation = (invitation: EmailedInvitation) => Promise<void>;
 
 /** Time for which the member who invites waits for the mail server, in ms. */
-const PATIENCE_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 const TIME = { dateStyle: "long", timeStyle: "short", timeZone: "UTC" } as const;
 
 /** Returns the function that emails invitations; null without a mail server. */
@@ -29,8 +29,8 @@ export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "pub
     // Otherwise the address in the link comes from the request, and could be that of another site.
     if (publicUrl === null) throw new Error("Emails contain links to the gateway. Set PUBLIC_URL to its address.");
     const { emailSender } = await import("../../provider/email.ts");
-    const late = () => new Error(`The mail server did not respond within ${PATIENCE_MS / 1000} s.`);
-    await withTimeout(emailSender(mail.smtpUrl, mail.from)(emailOf(invitation)), PATIENCE_MS, late);
+    const late = () => new Error(`The mail server did not respond within ${TIMEOUT_MS / 1000} s.`);
+    await withTimeout(emailSender(mail.smtpUrl, mail.from)(emailOf(invitation)), TIMEOUT_MS, late);
   };
 }
 

@@ -11,7 +11,7 @@ export interface RunAgentsOptions {
 }
 
 /** Longest wait for the gateway that owns a session, in ms. */
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 
 /** Runs the turns of one run, and ends their agents afterwards. It remembers their sessions, because the run can be deleted meanwhile. */
 export class RunAgents {
@@ -39,7 +39,7 @@ export class RunAgents {
     for (const { sessionId } of await steps.list(tenantId, runId)) if (sessionId !== null) this.#sessionIds.add(sessionId);
     const close = (sessionId: string) =>
       background
-        .closeUnusedAgent({ tenantId, sessionId }, AbortSignal.timeout(PATIENCE_MS))
+        .closeUnusedAgent({ tenantId, sessionId }, AbortSignal.timeout(TIMEOUT_MS))
         .catch(nullIfDeleted)
         .catch((error: unknown) => log.warn({ tenantId, sessionId, error }, "ending the agent of a run failed"));
     await Promise.all([...this.#sessionIds].map(close));
