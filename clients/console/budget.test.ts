@@ -2,7 +2,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 
-const ASSETS = new URL("../../generated/console/assets/", import.meta.url);
+const ASSETS = new URL("../../server/dist/console/assets/", import.meta.url);
 const MAX_BYTES = 80 * 1024;
 
 /** Returns the scripts that are loaded with one, by name. */

@@ -3,10 +3,7 @@ import { chunkName, commonDiagramsOnly, woff2Only } from "./trim-libraries.ts";
 
 const GATEWAY = process.env["DIMINUENDO_URL"] ?? "http://127.0.0.1:8080";
 
-/**
- * File names contain no hash: the gateway serves the files below a path that holds the hash of all of them. So a change of the console
- * changes files of the repository and does not rename them.
- */
+/** File names contain no hash: the gateway serves the files below a path that holds the hash of all of them. */
 export default defineConfig({
   root: import.meta.dirname,
   plugins: [commonDiagramsOnly, woff2Only],

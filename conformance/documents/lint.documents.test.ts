@@ -8,7 +8,7 @@ import { GENERATED, HERE, QUICK_AJV, runScript } from "./testing/commands.ts";
 const REDOCLY = "node_modules/@redocly/cli/bin/cli.js";
 const SPECTRAL = "node_modules/@stoplight/spectral-cli/dist/index.js";
 const documentsIn = (folder: string) => readdirSync(join(GENERATED, folder)).map((file) => join(GENERATED, folder, file));
-const OPENAPI = documentsIn("openapi");
+const OPENAPI = [...documentsIn("openapi"), ...documentsIn("../server/dist/docs/openapi")];
 // Each API has three dialects of one document, and Spectral takes ten times as long as Redocly.
 const FOR_SPECTRAL = [...useSample().oneIn(3, OPENAPI), ...documentsIn("asyncapi")];
 /** A document without a summary and an answer. It shows that the linter is not blind. */

@@ -17,7 +17,7 @@ const HASHED = "[name]-[hash].js";
 
 /** Writes a bundle, unless it is up to date. Keeps the files of the previous one, which a running process may still load. */
 export async function updateBundle(bundle: Bundle): Promise<void> {
-  if (isCurrent(bundle.folder)) return updateTimes(bundle);
+  if (isCurrent(bundle.folder)) return updateTimes(bundle.folder);
   const folder = fileURLToPath(bundle.folder);
   const previous = await filesOf(bundle);
   await rm(join(folder, "sources.json"), { force: true });
@@ -31,12 +31,17 @@ export async function updateBundle(bundle: Bundle): Promise<void> {
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     if (entry.isFile() && !kept.has(entry.name)) await rm(join(folder, entry.name));
   }
+  await recordSources(bundle.folder, read, files);
+}
+
+/** Marks a folder as built, for `isCurrent`. */
+export async function recordSources(folder: URL, read: Iterable<string>, files: readonly string[]): Promise<void> {
   const sources = [...read].sort();
-  await writeFile(join(folder, "sources.json"), JSON.stringify({ sources, times: timesOf(sources), digest: digestOf(sources), files }));
+  await writeFile(new URL("sources.json", folder), JSON.stringify({ sources, times: timesOf(sources), digest: digestOf(sources), files }));
 }
 
 /** Records the times of sources that were copied or rewritten without a change. Each start would otherwise read all sources. */
-async function updateTimes({ folder }: Bundle): Promise<void> {
+export async function updateTimes(folder: URL): Promise<void> {
   const file = new URL("sources.json", folder);
   const record = JSON.parse(await readFile(file, "utf8"));
   const times = timesOf(record.sources);
@@ -44,7 +49,7 @@ async function updateTimes({ folder }: Bundle): Promise<void> {
 }
 
 /** Returns the files of a bundle, relative to its folder; none if it is not built. */
-export async function filesOf({ folder }: Bundle): Promise<string[]> {
+export async function filesOf({ folder }: Pick<Bundle, "folder">): Promise<string[]> {
   try {
     return JSON.parse(await readFile(new URL("sources.json", folder), "utf8")).files ?? [];
   } catch {

@@ -5,6 +5,7 @@ import { PACKAGE_PAGES } from "../../packages/docs-page/manual-files.ts";
 import { filesOf, updateBundle } from "./bundle.ts";
 import { PRODUCTS, ROOT } from "./bundles.ts";
 import { compile, copyInto, nameCompiledFiles } from "./compile.ts";
+import { updateWebFolder, WEB_FOLDERS } from "./web/update.ts";
 
 /*
  * Compiles the gateway, Concordance, their commands and the conformance suite to `dist`. Packages contain JavaScript because
@@ -14,7 +15,7 @@ import { compile, copyInto, nameCompiledFiles } from "./compile.ts";
 const DIST = join(ROOT, "dist");
 
 await rm(DIST, { recursive: true, force: true });
-await Promise.all(PRODUCTS.map(updateBundle));
+await Promise.all([...PRODUCTS.map(updateBundle), ...WEB_FOLDERS.map(updateWebFolder)]);
 await Promise.all([
   compile("scripts/build/tsconfig.build.json"),
   copyInto(DIST, "generated"),
@@ -28,7 +29,7 @@ await Promise.all([
 for (const path of ["docs", "generated/reference", ...Object.values(PACKAGE_PAGES)]) {
   await cp(join(ROOT, path), join(DIST, path), { recursive: true });
 }
-for (const bundle of PRODUCTS) {
+for (const bundle of [...PRODUCTS, ...WEB_FOLDERS]) {
   const folder = relative(ROOT, fileURLToPath(bundle.folder));
   for (const file of await filesOf(bundle)) await cp(join(ROOT, folder, file), join(DIST, folder, file));
   // A package has no sources that could change.

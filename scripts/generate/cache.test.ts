@@ -2,7 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
-import { cached, type Step } from "./cache.ts";
+import { cached } from "./cache.ts";
 
 /** Returns a repository with a step whose result is the number of its runs. */
 async function repository() {
@@ -13,16 +13,14 @@ async function repository() {
   };
   for (const path of ["node_modules/.package-lock.json", "code/step.ts", "spec/read.tsp", "spec/other.tsp"]) write(path, "before");
   let runs = 0;
-  const run = (changes: Partial<Step<number>> = {}) =>
+  const run = () =>
     cached(root)({
       name: "step",
       code: ["code"],
-      inputs: { limit: 1 },
       run(dependOn) {
         dependOn("spec/read.tsp");
         return ++runs;
       },
-      ...changes,
     });
   await run();
   return { root, write, run };
@@ -48,13 +46,10 @@ test.each([
   expect([await run(), await run()]).toEqual([2, 2]);
 });
 
-test("a step runs again with other inputs, with a newer file in memory, and after its file was deleted", async () => {
+test("a step runs again after its file was deleted", async () => {
   const { root, run } = await repository();
-  expect(await run({ overlay: new Map([["spec/read.tsp", "after"]]) })).toBe(2);
-  expect(await run()).toBe(3);
   rmSync(join(root, "spec/read.tsp"));
-  expect(await run()).toBe(4);
-  expect(await run({ inputs: { limit: 2 } })).toBe(5);
+  expect(await run()).toBe(2);
 });
 
 test("a cache that cannot be written only costs time", async () => {

@@ -19,8 +19,7 @@ interface Tag {
 /** Output of the TypeSpec compiler and its emitters. Paths are relative to the folder of the emitter. */
 export interface CompiledSpec {
   document: ProtocolDocument;
-  /** The same API in OpenAPI 3.1, and in OpenAPI 3.0 for generators that support no other version. */
-  openapi: { main: OpenApi; previous: OpenApi };
+  openapi: OpenApi;
   jsonSchemas: Map<string, string>;
   /** Types of journal entries with `@withoutContent`. */
   withoutContent: string[];
@@ -40,7 +39,7 @@ export async function compileSpec(main: string, runStep: StepRunner): Promise<Co
   });
   return {
     document: JSON.parse(read(files, "@diminuendo/typespec-protocol/protocol.json")) as ProtocolDocument,
-    openapi: { main: openapi(files, "3.1.0"), previous: openapi(files, "3.0.0") },
+    openapi: openapi(files),
     jsonSchemas: below(files, "@typespec/json-schema/"),
     withoutContent: JSON.parse(read(files, WITHOUT_CONTENT)) as string[],
   };
@@ -54,7 +53,7 @@ async function emittedFiles(main: string, dependOn: (path: string) => void): Pro
     outputDir: OUTPUT,
     warningAsError: true,
     options: {
-      "@typespec/openapi3": { "openapi-versions": ["3.1.0", "3.0.0"], "file-type": "json", "omit-unreachable-types": true },
+      "@typespec/openapi3": { "openapi-versions": ["3.1.0"], "file-type": "json", "omit-unreachable-types": true },
       "@typespec/json-schema": { "file-type": "json" },
     },
   });
@@ -86,8 +85,8 @@ async function capturingHost(files: Map<string, string>, dependOn: (path: string
   };
 }
 
-function openapi(files: Map<string, string>, version: string): OpenApi {
-  const document = JSON.parse(read(files, `@typespec/openapi3/${version}/openapi.json`)) as OpenApi & { tags: Tag[] };
+function openapi(files: Map<string, string>): OpenApi {
+  const document = JSON.parse(read(files, "@typespec/openapi3/openapi.json")) as OpenApi & { tags: Tag[] };
   const positionOf = (tag: Tag): number => tag["x-position"] ?? Number.MAX_SAFE_INTEGER;
   document.tags = document.tags.toSorted((a, b) => positionOf(a) - positionOf(b)).map(({ "x-position": _, ...tag }) => tag);
   return document;

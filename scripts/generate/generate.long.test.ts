@@ -105,10 +105,7 @@ test("a new endpoint only adds a few lines, and the result is the same without t
   const after = await contents();
   const changed = Object.keys(before).filter((path) => before[path] !== after[path] && /\.(js|ts|py)$/.test(path));
   const linesOf = (text = "") => text.split("\n");
-  // The console has the SDK's endpoints in one line.
-  expect(changed.filter((path) => !isWithin(linesOf(before[path]), linesOf(after[path])))).toEqual([
-    "generated/console/assets/rest-client.js",
-  ]);
+  expect(changed.filter((path) => !isWithin(linesOf(before[path]), linesOf(after[path])))).toEqual([]);
   const added = changed.reduce((sum, path) => sum + linesOf(after[path]).length - linesOf(before[path]).length, 0);
   expect(added).toBeLessThan(400);
   expect(await copy.generate("--check")).toMatchObject({ code: 0 });

@@ -8,18 +8,15 @@ import type { StepRunner } from "./cache.ts";
 import { compileSpec } from "./compile-spec.ts";
 import { emitConcordance } from "./concordance.ts";
 import { emitConcordanceClient } from "./concordance-client.ts";
-import { emitConsole } from "./console.ts";
+import { consolePaths } from "./console-paths.ts";
 import { readExamples } from "./examples.ts";
 import { ROOT } from "./files.ts";
 import { emitGateway } from "./gateway.ts";
 import { manifestOf } from "./manifest.ts";
-import { type OpenApi, withErrorResponses, withIntroduction } from "./openapi.ts";
-import { basicOpenApi } from "./openapi-basic.ts";
+import { withErrorResponses, withIntroduction, withSharedErrors } from "./openapi.ts";
 import { type ExampleSource, withDetails } from "./openapi-details.ts";
-import { correctOpenApi30 } from "./openapi-previous.ts";
 import { withDiscriminators } from "./openapi-unions.ts";
-import { withoutWebhooks, withWebhooks } from "./openapi-webhooks.ts";
-import type { Content } from "./output.ts";
+import { withWebhooks } from "./openapi-webhooks.ts";
 import { emitPython } from "./python.ts";
 import { emitReference } from "./reference/emit.ts";
 import { emitSdk } from "./sdk.ts";
@@ -38,7 +35,7 @@ const PROGRAMS = [
 const DOCUMENTS = /^generated\/(openapi|asyncapi|openrpc)\//;
 
 /** Generates all files. Returns their contents by path relative to the repository. */
-export async function generate(runStep: StepRunner): Promise<Map<string, Content>> {
+export async function generate(runStep: StepRunner): Promise<Map<string, string>> {
   const document: ProtocolDocument = { protocols: [] };
   const generated = new Map<string, string>();
   const withoutContent: string[] = [];
@@ -55,15 +52,11 @@ export async function generate(runStep: StepRunner): Promise<Map<string, Content
       const full = readExamples(folderOfExamples, "valid-full");
       const minimal = readExamples(folderOfExamples, "valid-minimal");
       examplesOf.set(name, { full, minimal });
-      const complete = (found: OpenApi) =>
-        withDiscriminators(withDetails(withErrorResponses(found, protocol), protocol, { full, minimal }), protocol);
-      const openapi = complete(spec.openapi.main);
+      const detailed = withDetails(withErrorResponses(spec.openapi, protocol), protocol, { full, minimal });
+      const openapi = withSharedErrors(withDiscriminators(detailed, protocol));
       const introduction = introductions.get(name);
       const published = name === "gateway" ? withSdkSamples(openapi, protocol, { full, minimal }) : openapi;
       generated.set(`generated/openapi/${name}.json`, json(withIntroduction(withWebhooks(published, protocol, full), introduction)));
-      const previous = withIntroduction(correctOpenApi30(complete(withoutWebhooks(spec.openapi.previous))), introduction);
-      generated.set(`generated/openapi/${name}-3.0.json`, json(previous));
-      generated.set(`generated/openapi/${name}-basic.json`, json(basicOpenApi(previous)));
       for (const [file, content] of spec.jsonSchemas) {
         if (file.replace(/\.json$/, "") in $defs) generated.set(`generated/json-schema/${folder}${file}`, json(JSON.parse(content)));
       }
@@ -90,15 +83,15 @@ export async function generate(runStep: StepRunner): Promise<Map<string, Content
   }
   generated.set("generated/protocol.json", json(document));
   const documents = [...generated.keys()].filter((path) => DOCUMENTS.test(path));
-  for (const [path, content] of await emitReference(document, examplesOf, introductions, documents, runStep)) generated.set(path, content);
+  for (const [path, content] of emitReference(document, examplesOf, introductions, documents)) generated.set(path, content);
   for (const [path, content] of await emitGateway(document, withoutContent, runStep)) generated.set(path, content);
   for (const [path, content] of await emitAcp(document)) generated.set(path, content);
   for (const [path, content] of await emitConcordance(document, runStep)) generated.set(path, content);
   for (const [path, content] of emitSdk(document)) generated.set(path, content);
   for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);
   for (const [path, content] of emitPython(document)) generated.set(path, content);
-  const all = new Map<string, Content>([...generated, ...(await emitConsole(generated, runStep))]);
-  return all.set("generated/manifest.json", json(manifestOf(ROOT, all)));
+  generated.set("generated/gateway/console-paths.ts", consolePaths());
+  return generated.set("generated/manifest.json", json(manifestOf(ROOT, generated)));
 }
 
 function socketOf(protocol: ProtocolModel, name: string): SocketModel {

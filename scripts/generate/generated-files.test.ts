@@ -12,9 +12,8 @@ import { generatedFiles, ROOT } from "./test/repository-copy.ts";
 const FILES = await generatedFiles(ROOT);
 const SOURCES = FILES.filter((path) => /\.([jt]s|py)$/.test(path));
 const read = (path: string) => readFileSync(join(ROOT, path), "utf8");
-const TEXTS = FILES.filter((path) => !path.endsWith(".woff2"));
-const READABLE = FILES.filter((path) => /\.(md|html|css|svg|txt)$/.test(path));
-const BANNER = /^(?:<!doctype html>\n)?(?:\/\/|#|<!--|\/\*) Generated from (\S+) by `npm run generate`\. Do not edit\.(?: -->| \*\/)?\n/;
+const READABLE = FILES.filter((path) => path.endsWith(".md"));
+const BANNER = /^(?:\/\/|#|<!--|\/\*) Generated from (\S+) by `npm run generate`\. Do not edit\.(?: -->| \*\/)?\n/;
 /**
  * Texts of the spec's examples, which look like paths or times but do not come from this machine. Documents contain them, also as
  * nested JSON.
@@ -37,8 +36,8 @@ function withoutExamples(text: string): string {
     .replaceAll(/(?:"|&quot;)((?:\/|\d)[^"&\n]*)(?:"|&quot;)/g, (quoted, inner: string) => (SHOWN.has(inner) ? "" : quoted));
 }
 
-test("generated files are source code, JSON, pages, fonts, and nothing else", () => {
-  expect(FILES.filter((path) => !/\.(ts|js|json|py|md|html|css|svg|txt|woff2)$/.test(path))).toEqual([]);
+test("generated files are source code, JSON, Markdown, and nothing else", () => {
+  expect(FILES.filter((path) => !/\.(ts|js|json|py|md)$/.test(path))).toEqual([]);
   expect(SOURCES.length).toBeGreaterThan(20);
   expect(READABLE.length).toBeGreaterThan(40);
 });
@@ -49,14 +48,14 @@ testAll("each file says in its first line what it came from, and not to edit it"
   expect(globSync(source, { cwd: ROOT })).not.toEqual([]);
 });
 
-testAll("no file holds anything of the machine that it was made on, or a time", TEXTS, (path) => {
+testAll("no file holds anything of the machine that it was made on, or a time", FILES, (path) => {
   const text = withoutExamples(read(path));
   expect(TRACES.filter((trace) => text.includes(trace))).toEqual([]);
   expect(text).not.toMatch(/(?<![\w.:/-])\/(home|Users|root|tmp|var|opt|mnt)\/\w/);
   expect(text).not.toMatch(/\b20\d\d-\d\d-\d\dT\d\d:/);
 });
 
-testAll("each file ends with one line break and has no other kind of line end", TEXTS, (path) => {
+testAll("each file ends with one line break and has no other kind of line end", FILES, (path) => {
   const text = read(path);
   expect(text.slice(-2)).toMatch(/[^\n]\n/);
   expect(text.indexOf("\r")).toBe(-1);

@@ -1,13 +1,12 @@
 import { hash } from "node:crypto";
 import { filesBelow, hashOfSources } from "./files.ts";
-import type { Content } from "./output.ts";
 
 /** Examples that appear in generated documents. */
 export const SHOWN_EXAMPLES = /^spec\/examples\/(concordance\/|JournalData\/)?\w+\/valid-(full|minimal)\.json$/;
 
 /** Returns the hashes of the generator's inputs and of its output, which show the cause of a difference. */
-export function manifestOf(root: string, generated: ReadonlyMap<string, Content>): Record<string, unknown> {
-  const paths = ["spec", "scripts/generate", "packages/docs-page", "clients/console"].flatMap((folder) => filesBelow(root, folder));
+export function manifestOf(root: string, generated: ReadonlyMap<string, string>): Record<string, unknown> {
+  const paths = ["spec", "scripts/generate", "packages/docs-page"].flatMap((folder) => filesBelow(root, folder));
   const hashOf = (...patterns: RegExp[]) =>
     hashOfSources(
       root,
@@ -16,8 +15,7 @@ export function manifestOf(root: string, generated: ReadonlyMap<string, Content>
   return {
     generatedBy: "npm run generate",
     spec: hashOf(/\.tsp$|introduction\.md$|^spec\/gateway\/.+\.js$/, SHOWN_EXAMPLES),
-    generator: hashOf(/^(scripts\/generate|spec\/protocol|packages\/docs-page)\/.+\.(js|ts|css)$/),
-    console: hashOf(/^clients\/console\//),
+    generator: hashOf(/^(scripts\/generate|spec\/protocol|packages\/docs-page)\/.+\.(js|ts)$/),
     files: Object.fromEntries([...generated].map(([path, content]): [string, string] => [path, hash("sha256", content)]).sort()),
   };
 }

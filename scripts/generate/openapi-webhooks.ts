@@ -24,8 +24,3 @@ export function withWebhooks({ "x-webhooks": webhooks, ...openapi }: OpenApi, pr
   }
   return { ...openapi, webhooks };
 }
-
-/** Omits the webhooks, which OpenAPI 3.0 cannot describe. */
-export function withoutWebhooks({ "x-webhooks": _, ...openapi }: OpenApi): OpenApi {
-  return openapi;
-}

@@ -3,7 +3,7 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { expect, test } from "vitest";
 import { CONCORDANCE } from "../../spec/test/concordance-model.ts";
 import { GATEWAY } from "../../spec/test/gateway-model.ts";
-import { type OpenApi, withErrorResponses } from "./openapi.ts";
+import { type OpenApi, resolveResponse, withErrorResponses } from "./openapi.ts";
 
 type Response = { description: string; content: Record<string, { schema: { $ref: string } }> };
 
@@ -30,11 +30,22 @@ test("every operation tells the errors that it may end with, by status, and what
     const told = Object.keys(responses).filter((status) => !/^(2..|304|default)$/.test(status));
     if (error !== null) expect([path, method, told.sort()]).toEqual([path, method, [...statuses].sort()]);
     for (const code of errors) {
-      const { description, content } = responses[STATUS.get(code) ?? ""] as Response;
+      const { description, content } = resolveResponse(DOCUMENT, responses[STATUS.get(code) ?? ""] ?? {}) as Response;
       expect(description).toContain(`\`${code}\`: `);
       expect(content["application/json"]?.schema.$ref).toBe("#/components/schemas/ErrorBody");
     }
   }
+});
+
+test("operations refer to shared error responses, which are named after their codes", () => {
+  const responses = Object.values(DOCUMENT.paths).flatMap((item) => Object.values(item).flatMap((one) => Object.entries(one.responses)));
+  // The answer of a node that is not ready has no error code.
+  expect(responses.filter(([status, { $ref }]) => !/^(2..|304)$/.test(status) && $ref === undefined).map(([status]) => status)).toEqual([
+    "503",
+  ]);
+  expect(Object.keys(DOCUMENT.components.responses ?? {})).toEqual(
+    expect.arrayContaining(["InvalidJsonOrInvalidRequestError", "NotLeaderError", "UnexpectedError"]),
+  );
 });
 
 test("what needs no key ends with no error", () => {
@@ -87,8 +98,9 @@ test("the errors of an operation stand before the one answer for all others", ()
   expect(responses["409"]?.content).toEqual({ "text/x": { schema: {} } });
 });
 
+const folderOf = (name: string) => (name.endsWith("-3.0") ? "server/dist/docs" : "generated");
 const read = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../../generated/openapi/${name}.json`, import.meta.url), "utf8")) as Described;
+  JSON.parse(readFileSync(new URL(`../../${folderOf(name)}/openapi/${name}.json`, import.meta.url), "utf8")) as Described;
 
 interface Described {
   openapi: string;

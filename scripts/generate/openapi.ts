@@ -1,3 +1,5 @@
+import { STATUS_CODES } from "node:http";
+import { isDeepStrictEqual } from "node:util";
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { SecurityScheme } from "../../spec/protocol/src/emit/asyncapi.ts";
 import type { DocumentHead } from "../../spec/protocol/src/emit/document.ts";
@@ -5,7 +7,11 @@ import { operationError } from "./spec-error.ts";
 
 /** The parts of an OpenAPI document used here. */
 export interface OpenApi extends DocumentHead {
-  components: { securitySchemes: Record<string, SecurityScheme>; examples?: Record<string, { value: unknown }> };
+  components: {
+    securitySchemes: Record<string, SecurityScheme>;
+    examples?: Record<string, { value: unknown }>;
+    responses?: Record<string, OpenApiResponse>;
+  };
   paths: Record<string, Record<string, OpenApiOperation>>;
   webhooks?: OpenApi["paths"];
   "x-webhooks"?: OpenApi["paths"];
@@ -22,6 +28,8 @@ export interface OpenApiOperation {
 }
 
 export interface OpenApiResponse {
+  /** Refers to a shared response, in place of all other fields. */
+  $ref?: string;
   description?: string;
   headers?: Record<string, object>;
   content?: Record<string, OpenApiContent>;
@@ -33,6 +41,7 @@ export interface OpenApiContent {
   examples?: Record<string, { $ref: string }>;
 }
 
+const RESPONSES = "#/components/responses/";
 /** Headers of a redirect. */
 const LOCATION = { location: { description: "Address to repeat the request at.", required: true, schema: { type: "string" } } };
 
@@ -49,6 +58,29 @@ export function withErrorResponses(openapi: OpenApi, protocol: ProtocolModel): O
     found.responses = { ...expected, ...errorResponses(operation, protocol, others.content), default: others };
   }
   return openapi;
+}
+
+/** Moves the error responses to `components`, and refers to them. */
+export function withSharedErrors(openapi: OpenApi): OpenApi {
+  const shared = new Map<string, OpenApiResponse>();
+  for (const { responses } of Object.values(openapi.paths).flatMap((item) => Object.values(item))) {
+    for (const [status, response] of Object.entries(responses)) {
+      const name = errorName(status, response);
+      if (name === null || !isDeepStrictEqual(shared.get(name) ?? response, response)) continue;
+      shared.set(name, response);
+      responses[status] = { $ref: RESPONSES + name };
+    }
+  }
+  openapi.components.responses = Object.fromEntries([...shared].sort(([one], [other]) => (one < other ? -1 : 1)));
+  return openapi;
+}
+
+/** Returns the shared response that a response refers to, or else the response itself. */
+export function resolveResponse<Response extends { $ref?: string }>(
+  { components }: { components?: { responses?: Record<string, Response> } },
+  response: Response,
+): Response {
+  return components?.responses?.[response.$ref?.slice(RESPONSES.length) ?? ""] ?? response;
 }
 
 /** Adds Markdown to the description of the API. */
@@ -79,6 +111,18 @@ function errorResponses(
       },
     ]),
   );
+}
+
+/**
+ * Names an error response after its codes, such as `ForbiddenOrStepUpRequiredError`, so that other endpoints never affect the name.
+ * Returns null for other responses.
+ */
+function errorName(status: string, { content }: OpenApiResponse): string | null {
+  if (status === "default") return "UnexpectedError";
+  if (content === undefined) return Number(status) >= 400 ? `${STATUS_CODES[status]?.replaceAll(" ", "")}Error` : null;
+  const codes = Object.values(content).flatMap(({ examples = {} }) => Object.keys(examples));
+  const words = codes.sort().join("_OR_").split("_");
+  return codes.length === 0 ? null : `${words.map((word) => word.charAt(0) + word.slice(1).toLowerCase()).join("")}Error`;
 }
 
 function isRedirect(status: number): boolean {

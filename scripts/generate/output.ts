@@ -10,11 +10,8 @@ const OWNED = [
   "clients/python/src/diminuendo/_generated",
 ];
 
-/** Content of a generated file. Only fonts are binary. */
-export type Content = string | Uint8Array;
-
 /** Writes changed files. Returns their number. */
-export function writeFiles(root: string, files: ReadonlyMap<string, Content>): number {
+export function writeFiles(root: string, files: ReadonlyMap<string, string>): number {
   let changed = 0;
   for (const [path, content] of files) {
     if (readOrNull(join(root, path))?.equals(Buffer.from(content))) continue;
@@ -26,7 +23,7 @@ export function writeFiles(root: string, files: ReadonlyMap<string, Content>): n
 }
 
 /** Lists the changes that `writeFiles` would make, one line each. */
-export function differences(root: string, files: ReadonlyMap<string, Content>): string[] {
+export function differences(root: string, files: ReadonlyMap<string, string>): string[] {
   return [...files].flatMap(([path, content]) => {
     const present = readOrNull(join(root, path));
     if (present === null) return [`missing: ${path}`];
@@ -35,17 +32,17 @@ export function differences(root: string, files: ReadonlyMap<string, Content>): 
 }
 
 /** Removes the files that are no longer generated. Returns their number. */
-export function removeStrays(root: string, files: ReadonlyMap<string, Content>): number {
+export function removeStrays(root: string, files: ReadonlyMap<string, string>): number {
   const paths = strays(root, files);
   for (const path of paths) rmSync(join(root, path));
   return paths.length;
 }
 
 /** Lists the changes that `removeStrays` would make, one line each. */
-export function strayDifferences(root: string, files: ReadonlyMap<string, Content>): string[] {
+export function strayDifferences(root: string, files: ReadonlyMap<string, string>): string[] {
   return strays(root, files).map((path) => `no longer generated: ${path}`);
 }
 
-function strays(root: string, files: ReadonlyMap<string, Content>): string[] {
+function strays(root: string, files: ReadonlyMap<string, string>): string[] {
   return OWNED.flatMap((folder) => filesBelow(root, folder)).filter((path) => !files.has(path));
 }

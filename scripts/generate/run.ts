@@ -3,9 +3,9 @@ import { cached, uncached } from "./cache.ts";
 import { describeFailure } from "./failure.ts";
 import { ROOT } from "./files.ts";
 import { generate } from "./generate.ts";
-import { type Content, differences, removeStrays, strayDifferences, writeFiles } from "./output.ts";
+import { differences, removeStrays, strayDifferences, writeFiles } from "./output.ts";
 
-type Files = ReadonlyMap<string, Content>;
+type Files = ReadonlyMap<string, string>;
 
 /** Runs `npm run generate`. Returns the exit code. */
 export async function run(args: readonly string[]): Promise<number> {
@@ -39,5 +39,5 @@ async function check(files: Files): Promise<number> {
 /** Returns the generated pages of the manual. They come from code that may import generated files, so those have to be current first. */
 async function manualOf(generated: Files): Promise<Files> {
   const { emitManual } = await import("./manual.ts");
-  return emitManual(JSON.parse(String(generated.get("generated/protocol.json"))) as ProtocolDocument);
+  return emitManual(JSON.parse(generated.get("generated/protocol.json") ?? "") as ProtocolDocument);
 }

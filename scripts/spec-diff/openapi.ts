@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { JsonSchema } from "@diminuendo/typespec-protocol/model";
+import { resolveResponse } from "../generate/openapi.ts";
 import type { Changes } from "./change.ts";
 import { differences, paired } from "./pairs.ts";
 
@@ -7,13 +8,22 @@ import { differences, paired } from "./pairs.ts";
 export interface OpenApi {
   paths?: Record<string, Record<string, OpenApiOperation>>;
   security?: unknown[];
-  components?: { securitySchemes?: Record<string, unknown>; schemas?: Record<string, JsonSchema> };
+  components?: {
+    securitySchemes?: Record<string, unknown>;
+    schemas?: Record<string, JsonSchema>;
+    responses?: Record<string, OpenApiResponse>;
+  };
 }
 
 interface OpenApiOperation {
   requestBody?: { required?: boolean; content?: Record<string, unknown> };
   security?: unknown[];
-  responses?: Record<string, { headers?: Record<string, OpenApiHeader> }>;
+  responses?: Record<string, OpenApiResponse>;
+}
+
+interface OpenApiResponse {
+  $ref?: string;
+  headers?: Record<string, OpenApiHeader>;
 }
 
 interface OpenApiHeader {
@@ -46,7 +56,7 @@ export function compareOpenApi(changes: Changes, before: OpenApi, after: OpenApi
   }
   for (const [[path, old], [, now]] of paired(operationsOf(before), operationsOf(after), ([, , key]) => key).both) {
     compareBodies(changes, path, old, now);
-    compareHeaders(changes, path, old, now, compareHeader);
+    compareHeaders(changes, headersOf(before, path, old), headersOf(after, path, now), compareHeader);
     compareSecurity(changes, path, waysOf(old.security ?? before.security), waysOf(now.security ?? after.security));
   }
 }
@@ -97,22 +107,23 @@ function compareBodies(
 }
 
 /** Compares headers that both versions send. The protocol model covers added and removed ones. */
-function compareHeaders(
-  changes: Changes,
-  operation: string,
-  { responses: before = {} }: OpenApiOperation,
-  { responses: after = {} }: OpenApiOperation,
-  compareHeader: CompareHeader,
-): void {
-  const headersOf = (responses: typeof before) =>
-    Object.entries(responses).flatMap(([status, { headers = {} }]) =>
-      Object.entries(headers).map(([name, header]): [string, OpenApiHeader] => [`${operation} ${status} ${name.toLowerCase()}`, header]),
-    );
-  for (const [[path, old], [, now]] of paired(headersOf(before), headersOf(after), ([path]) => path).both) {
+function compareHeaders(changes: Changes, before: [string, OpenApiHeader][], after: typeof before, compareHeader: CompareHeader): void {
+  for (const [[path, old], [, now]] of paired(before, after, ([path]) => path).both) {
     if (old.required && !now.required) changes.breaks("response-header-optional", path, "required", "optional", "clients rely on it");
     if (!old.required && now.required) changes.keeps("response-header-required", path, "optional", "required", "clients can rely on it");
     compareHeader(path, old.schema ?? {}, now.schema ?? {});
   }
+}
+
+/** Lists the headers of all responses of an operation, each with its place in the report. */
+function headersOf(document: OpenApi, operation: string, { responses = {} }: OpenApiOperation): [string, OpenApiHeader][] {
+  return Object.entries(responses).flatMap(([status, response]) => {
+    const { headers = {} } = resolveResponse(document, response);
+    return Object.entries(headers).map(([name, header]): [string, OpenApiHeader] => [
+      `${operation} ${status} ${name.toLowerCase()}`,
+      header,
+    ]);
+  });
 }
 
 /** Lists all operations with their name and the key that identifies them across versions. */

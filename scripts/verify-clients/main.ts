@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { copyFile, mkdir } from "node:fs/promises";
+import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { startGateway } from "../bench/gateway-process.ts";
@@ -14,7 +14,6 @@ import { LANGUAGES, type Language } from "./languages.ts";
 
 const TIME_LIMIT_MS = 30 * 60_000;
 const PROGRAMS = fileURLToPath(new URL("programs/", import.meta.url));
-const DOCUMENTS = fileURLToPath(new URL("../../generated/openapi/", import.meta.url));
 const PROMPT = "Hello";
 
 /** Runs a command, and returns its output. @throws Error with the output if it fails */
@@ -28,7 +27,7 @@ function output(folder: string, [command = "", ...args]: readonly string[]): str
 /** Generates, compiles and runs a client. Returns what it prints. */
 async function answerTo({ program: [name, place], document, build, run }: Language, folder: string, url: string): Promise<string> {
   await mkdir(dirname(join(folder, place)), { recursive: true });
-  await copyFile(join(DOCUMENTS, document), join(folder, "openapi.json"));
+  await writeFile(join(folder, "openapi.json"), await (await fetch(`${url}/docs/openapi/${document}`)).text());
   await copyFile(join(PROGRAMS, name), join(folder, place));
   for (const command of build) output(folder, command);
   return output(folder, [...run, url]);

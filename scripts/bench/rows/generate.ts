@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { appendFile, readFile, writeFile } from "node:fs/promises";
+import { appendFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { ENDPOINT_FILE, newEndpoint } from "../../generate/test/new-endpoint.ts";
 import { RepositoryCopy } from "../../generate/test/repository-copy.ts";
@@ -33,23 +33,12 @@ async function addEndpoint(round: number): Promise<number> {
   return generate();
 }
 
-/** The console contains the limits of scalars, so that it is built again. */
-async function changeScalar(): Promise<number> {
-  const path = copy.path("spec/common/scalars.tsp");
-  await writeFile(
-    path,
-    (await readFile(path, "utf8")).replace(/(?<=@maxLength\()\d+/, (limit) => String(Number(limit) + 1)),
-  );
-  return generate();
-}
-
 try {
   await generate();
   report({
     row: "generate",
     figures: [
       { ...(await measure("CPU time after a new endpoint", addEndpoint)), target: TARGET },
-      { ...(await measure("CPU time after a change that the console contains", changeScalar)), target: TARGET },
       await measure("CPU time without a change", () => generate()),
       await measure("CPU time of --check, which uses no cache", () => generate("--check")),
     ],

@@ -17,6 +17,8 @@ const PAGES = [
   "/llms.txt",
   "/docs/rest/",
   "/docs/protocol.json",
+  "/docs/openapi/gateway-basic.json",
+  "/service-worker.js",
   "/api/v1/openapi.json",
 ];
 const INITIALIZE = '{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":1}}\n';

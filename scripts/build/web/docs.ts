@@ -1,9 +1,21 @@
+import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path/posix";
 import { contentsHtml, DOCS, markdownHtml, pageHtml } from "../../../packages/docs-page/docs-page.ts";
-import type { StepRunner } from "../cache.ts";
-import { type PageGroup, titleOf } from "./index-page.ts";
-import type { Page } from "./places.ts";
-import { WAY_COUNT } from "./ways-in.ts";
+import type { OpenApi } from "../../generate/openapi.ts";
+import type { Page } from "../../generate/reference/places.ts";
+import { WAY_COUNT } from "../../generate/reference/ways-in.ts";
+import { ROOT } from "../bundles.ts";
+import { basicOpenApi } from "./openapi-basic.ts";
+import { previousOpenApi } from "./openapi-previous.ts";
+import { type Chapter, searchIndex } from "./search-index.ts";
+
+const PROTOCOLS = ["gateway", "concordance"];
+/** The manifest has the hashes of all generated files. */
+const SOURCES = [
+  "generated/manifest.json",
+  "packages/docs-page/*",
+  "scripts/build/web/{docs.ts,openapi-basic.ts,openapi-previous.ts,search-index.ts,search.js,style.css}",
+];
 
 const MANUAL = `<p>The <a href="${DOCS}/manual">manual</a> has guides and the documentation of the SDKs. Language models read <a href="${DOCS}/llms.txt">llms.txt</a>.</p>\n`;
 
@@ -17,44 +29,74 @@ const SEARCH = `<search>
 <script type="module" src="${DOCS}/reference/search.js"></script>
 `;
 
-/** Renders a page as HTML. @param folder folder of the Markdown pages */
-export async function toHtml(page: Page, groups: readonly PageGroup[], folder: string, runStep: StepRunner): Promise<string> {
-  const content = await runStep({
-    name: `reference/${page.path}`,
-    code: ["scripts/generate/reference/html.ts", "packages/docs-page"],
-    inputs: [page.markdown, folder],
-    run: () => markdownHtml(page.markdown, (href) => resolved(href, page, folder)),
-  });
+/** Builds the HTML of the reference from its Markdown, and the variants of the OpenAPI documents. Paths are those below `/docs`. */
+export function buildDocs(): { files: Map<string, string>; sources: string[] } {
+  const index = readPage("Reference", "index");
+  const chapters = PROTOCOLS.map((protocol) => chapterOf(protocol, index));
+  const files = new Map([["reference/search.json", searchIndex(chapters)]]);
+  for (const page of [index, ...chapters.flatMap(({ pages }) => pages)]) {
+    files.set(`reference/${page.path}.html`, `<!doctype html>\n${toHtml(page, chapters)}\n`);
+  }
+  for (const name of ["style.css", "search.js"]) files.set(`reference/${name}`, read(`scripts/build/web/${name}`));
+  for (const protocol of PROTOCOLS) {
+    const previous = previousOpenApi(JSON.parse(read(`generated/openapi/${protocol}.json`)) as OpenApi);
+    files.set(`openapi/${protocol}-3.0.json`, `${JSON.stringify(previous, null, 2)}\n`);
+    files.set(`openapi/${protocol}-basic.json`, `${JSON.stringify(basicOpenApi(previous), null, 2)}\n`);
+  }
+  return { files, sources: globSync(SOURCES, { cwd: ROOT }) };
+}
+
+/** Reads the pages that the start page lists under the heading of a protocol. */
+function chapterOf(protocol: string, index: Page): Chapter {
+  const section = index.markdown.split(/^## /m).find((text) => text.toLowerCase().startsWith(`${protocol}\n`));
+  if (section === undefined) throw new Error(`The start page of the reference has no heading for "${protocol}".`);
+  const pages = Array.from(section.matchAll(/^- \[(.+)\]\((.+)\.md\)$/gm), ([, title = "", path = ""]) => readPage(title, path));
+  return { title: section.slice(0, protocol.length), pages };
+}
+
+/** Reads a page, without the line that marks it as generated. */
+function readPage(title: string, path: string): Page {
+  return {
+    title,
+    path,
+    markdown: read(`generated/reference/${path}.md`)
+      .replace(/^<!--.*/, "")
+      .trim(),
+  };
+}
+
+function read(path: string): string {
+  return readFileSync(ROOT + path, "utf8");
+}
+
+function toHtml(page: Page, chapters: readonly Chapter[]): string {
+  const content = markdownHtml(page.markdown, (href) => resolved(href, page));
+  const chapter = chapters.find(({ pages }) => pages.includes(page));
   return pageHtml({
-    title: titleIn(page, groups),
+    title: [page.title, chapter?.title, "Diminuendo"].filter((part) => part !== undefined).join(" · "),
     address: addressOf(page.path),
     main: page.path === "index" ? startPage(content) : contentsHtml(page.markdown) + content,
-    navigation: groups.map(({ protocol, pages }) => ({
-      title: titleOf(protocol),
+    navigation: chapters.map(({ title, pages }) => ({
+      title,
       links: pages.map(({ title, path }) => ({ title, address: addressOf(path) })),
     })),
   });
 }
 
-/** Adds the search to the start page, and makes a section of each interface. */
+/** Adds the search to the start page, makes a section of each interface, and links the documents that only a gateway has. */
 function startPage(content: string): string {
-  const [intro = "", ...sections] = content.split(/^(?=<h2 )/m);
+  const linked = content.replaceAll(/<code>(\/docs\/openapi\/([^<]+))<\/code>/g, '<a href="$1">$2</a>');
+  const [intro = "", ...sections] = linked.split(/^(?=<h2 )/m);
   const ways = sections.slice(0, WAY_COUNT).map((section) => `<section class="way">\n${section}</section>\n`);
   return [intro, MANUAL, SEARCH, ...ways, ...sections.slice(WAY_COUNT)].join("");
 }
 
-function titleIn(page: Page, groups: readonly PageGroup[]): string {
-  const group = groups.find(({ pages }) => pages.includes(page));
-  return [page.title, group === undefined ? "" : titleOf(group.protocol), "Diminuendo"].filter((part) => part !== "").join(" · ");
-}
-
 /** Returns the path on the gateway for a link of the Markdown page. */
-function resolved(href: string, page: Page, folder: string): string {
+function resolved(href: string, page: Page): string {
   const [target = "", fragment] = href.split("#");
   const suffix = fragment === undefined ? "" : `#${fragment}`;
-  const path = join(dirname(`${folder}/${page.path}`), target);
-  if (!path.startsWith(`${folder}/`)) return `${DOCS}/${path.slice("generated/".length)}${suffix}`;
-  return `${addressOf(path.slice(folder.length + 1).replace(/\.md$/, ""))}${suffix}`;
+  const path = join(dirname(page.path), target);
+  return (path.startsWith("../") ? join(DOCS, "reference", path) : addressOf(path.replace(/\.md$/, ""))) + suffix;
 }
 
 function addressOf(path: string): string {

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { OpenApi } from "./openapi.ts";
+import type { OpenApi } from "../../generate/openapi.ts";
 
-const textOf = (name: string) => readFileSync(new URL(`../../generated/openapi/${name}.json`, import.meta.url), "utf8");
+const folderOf = (name: string) => (name.endsWith("-basic") ? "server/dist/docs" : "generated");
+const textOf = (name: string) => readFileSync(new URL(`../../../${folderOf(name)}/openapi/${name}.json`, import.meta.url), "utf8");
 const operationsOf = (name: string) =>
   Object.entries((JSON.parse(textOf(name)) as OpenApi).paths).flatMap(([path, item]) =>
     Object.entries(item).map(([method, operation]) => ({ name: `${method} ${path}`, ...operation })),

@@ -1,4 +1,5 @@
-import type { OpenApi, OpenApiContent, OpenApiOperation, OpenApiResponse } from "./openapi.ts";
+import { type OpenApi, type OpenApiContent, type OpenApiOperation, type OpenApiResponse, resolveResponse } from "../../generate/openapi.ts";
+import { withoutUnusedComponents } from "./openapi-previous.ts";
 
 const JSON_TYPE = "application/json";
 const REQUEST_TYPES = new Set([JSON_TYPE, "application/octet-stream"]);
@@ -13,7 +14,7 @@ export function basicOpenApi(document: OpenApi): OpenApi {
   const paths = Object.entries(document.paths).flatMap(([path, item]) => {
     const operations = Object.entries(item).filter(([, operation]) => hasBasicRequest(operation));
     if (operations.length === 0) return [];
-    return [[path, Object.fromEntries(operations.map(([method, operation]) => [method, basicOperation(operation)]))] as const];
+    return [[path, Object.fromEntries(operations.map(([method, operation]) => [method, basicOperation(operation, document)]))] as const];
   });
   return withoutUnusedComponents({ ...document, paths: Object.fromEntries(paths) });
 }
@@ -22,8 +23,10 @@ function hasBasicRequest({ requestBody }: OpenApiOperation): boolean {
   return Object.keys(requestBody?.content ?? {}).every((type) => REQUEST_TYPES.has(type));
 }
 
-function basicOperation(operation: OpenApiOperation): OpenApiOperation {
-  const responses = Object.entries(operation.responses).map(([status, response]) => [status, basicResponse(response)] as const);
+function basicOperation(operation: OpenApiOperation, document: OpenApi): OpenApiOperation {
+  const responses = Object.entries(operation.responses).map(
+    ([status, response]) => [status, basicResponse(resolveResponse(document, response))] as const,
+  );
   const results = responses.filter(([status]) => status.startsWith("2"));
   // Generators count the default response as a result, too.
   const errors = responses.filter(([status]) => /^[45]/.test(status));
@@ -41,23 +44,4 @@ function basicResponse(response: OpenApiResponse): OpenApiResponse {
 function likeFirst<Entry extends readonly [string, OpenApiResponse]>(responses: readonly Entry[]): Entry[] {
   const typeOf = (entry: Entry | undefined) => JSON.stringify(Object.values(entry?.[1].content ?? {}).map(({ schema }) => schema));
   return responses.filter((entry) => typeOf(entry) === typeOf(responses[0]));
-}
-
-function withoutUnusedComponents(document: OpenApi): OpenApi {
-  const { securitySchemes, ...referable } = document.components;
-  const groups = referable as Record<string, Record<string, unknown>>;
-  const used = new Set<string>();
-  const follow = (value: unknown): void => {
-    for (const [reference, group = "", name = ""] of JSON.stringify(value).matchAll(/#\/components\/(\w+)\/([^"/]+)/g)) {
-      if (used.has(reference)) continue;
-      used.add(reference);
-      follow(groups[group]?.[name] ?? null);
-    }
-  };
-  follow(document.paths);
-  const kept = Object.entries(groups).map(([group, members]) => [
-    group,
-    Object.fromEntries(Object.entries(members).filter(([name]) => used.has(`#/components/${group}/${name}`))),
-  ]);
-  return { ...document, components: { ...Object.fromEntries(kept), securitySchemes } };
 }

@@ -1,8 +1,9 @@
-import type { OpenApi } from "./openapi.ts";
-import { visit } from "./openapi-unions.ts";
+import type { OpenApi } from "../../generate/openapi.ts";
+import { visit } from "../../generate/openapi-unions.ts";
 
 const COMPONENTS = "#/components/schemas/";
 const SPDX_LICENSES = "https://spdx.org/licenses/";
+const BINARY = { type: "string", format: "binary" };
 
 /** The parts of a schema that OpenAPI 3.0 treats differently. */
 interface Schema {
@@ -13,23 +14,84 @@ interface Schema {
   nullable?: boolean;
   enum?: unknown[];
   default?: unknown;
+  format?: string;
+  contentMediaType?: string;
+  items?: Schema;
+  properties?: Record<string, Schema>;
+  additionalProperties?: unknown;
+  unevaluatedProperties?: unknown;
 }
 
-/** Corrects what the official emitter writes for OpenAPI 3.0, but validators of this version reject or ignore. */
-export function correctOpenApi30(openapi: OpenApi): OpenApi {
+/** Converts a document to OpenAPI 3.0, for generators that support no other version. Omits webhooks and code samples. */
+export function previousOpenApi(current: OpenApi): OpenApi {
+  const { webhooks: _, ...openapi } = structuredClone(current);
+  for (const operation of Object.values(openapi.paths).flatMap((item) => Object.values(item))) {
+    delete operation["x-codeSamples"];
+    markFiles(operation.requestBody?.content["multipart/form-data"]?.schema ?? {});
+  }
+  // A separate pass, because the next one copies referenced schemas.
+  visit(openapi, (schema: Schema) => {
+    replaceKeywords(schema);
+    replaceNullOption(schema);
+  });
   const { schemas = {} } = openapi.components as { schemas?: Record<string, Schema> };
   visit(openapi, (schema: Schema) => {
     besideReference(schema);
     withNullOrDefault(schema, schemas);
     withNullInOption(schema);
   });
-  // Some types have been copied to every place that they were used in.
-  const used = new Set(JSON.stringify(openapi).match(/(?<=")#\/components\/schemas\/[^"]+/g));
-  for (const name of Object.keys(schemas)) if (!used.has(COMPONENTS + name)) delete schemas[name];
-  const { license } = openapi.info as { license?: { url?: string; "x-oai-license-identifier"?: string } };
-  const identifier = license?.["x-oai-license-identifier"];
-  if (license !== undefined && identifier !== undefined) license.url = `${SPDX_LICENSES}${identifier}.html`;
-  return openapi;
+  const { license } = openapi.info as { license?: { identifier?: string } };
+  if (license?.identifier !== undefined) {
+    Object.assign(license, { "x-oai-license-identifier": license.identifier, url: `${SPDX_LICENSES}${license.identifier}.html` });
+    delete license.identifier;
+  }
+  return withoutUnusedComponents(Object.assign(openapi, { openapi: "3.0.0" }));
+}
+
+/** Omits the components that no operation refers to. */
+export function withoutUnusedComponents(document: OpenApi): OpenApi {
+  const { securitySchemes, ...referable } = document.components;
+  const groups = referable as Record<string, Record<string, unknown>>;
+  const used = new Set<string>();
+  const follow = (value: unknown): void => {
+    for (const [reference, group = "", name = ""] of JSON.stringify(value).matchAll(/#\/components\/(\w+)\/([^"/]+)/g)) {
+      if (used.has(reference)) continue;
+      used.add(reference);
+      follow(groups[group]?.[name] ?? null);
+    }
+  };
+  follow(document.paths);
+  const kept = Object.entries(groups).map(([group, members]) => [
+    group,
+    Object.fromEntries(Object.entries(members).filter(([name]) => used.has(`#/components/${group}/${name}`))),
+  ]);
+  return { ...document, components: { ...Object.fromEntries(kept), securitySchemes } };
+}
+
+/** Gives a type to the files of a form, whose schemas are empty in OpenAPI 3.1. */
+function markFiles({ properties = {} }: Schema): void {
+  for (const field of Object.values(properties)) {
+    const part = field.items ?? field;
+    if (Object.keys(part).every((keyword) => keyword === "description")) Object.assign(part, BINARY);
+  }
+}
+
+function replaceKeywords(schema: Schema): void {
+  if ("unevaluatedProperties" in schema) schema.additionalProperties = schema.unevaluatedProperties;
+  if (typeof schema.contentMediaType === "string") {
+    Object.assign(schema, BINARY);
+    delete schema.contentMediaType;
+  }
+  delete schema.unevaluatedProperties;
+}
+
+/** Replaces the type `null`, which this version lacks, by `nullable`. */
+function replaceNullOption(schema: Schema): void {
+  const options = schema.anyOf?.filter(({ type }) => type !== "null");
+  if (options === undefined || options.length === schema.anyOf?.length) return;
+  delete schema.anyOf;
+  Object.assign(schema, options.length === 1 ? options[0] : { anyOf: options }, { ...schema, nullable: true });
+  replaceKeywords(schema);
 }
 
 /** Keeps the constraints next to a reference, which are ignored in this version. */

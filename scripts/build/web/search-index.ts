@@ -1,5 +1,11 @@
-import { type PageGroup, titleOf } from "./index-page.ts";
-import { anchor } from "./markdown.ts";
+import { anchor } from "../../../packages/docs-page/anchor.ts";
+import type { Page } from "../../generate/reference/places.ts";
+
+/** The pages of a protocol. */
+export interface Chapter {
+  title: string;
+  pages: readonly Page[];
+}
 
 /** Section of the reference in the search index. */
 interface SearchEntry {
@@ -16,10 +22,10 @@ interface SearchEntry {
 const MAX_SUMMARY_LENGTH = 160;
 
 /** Returns the search index of all pages as JSON, one entry per line. */
-export function searchIndex(groups: readonly PageGroup[]): string {
-  const entries = groups.flatMap(({ protocol, pages }) =>
-    pages.flatMap(({ title, path, markdown }) => {
-      const page = `${title} · ${titleOf(protocol)}`;
+export function searchIndex(chapters: readonly Chapter[]): string {
+  const entries = chapters.flatMap((chapter) =>
+    chapter.pages.flatMap(({ title, path, markdown }) => {
+      const page = `${title} · ${chapter.title}`;
       const [intro = "", ...sections] = markdown.replaceAll(/^```[\s\S]*?^```$/gm, "").split(/^(?=##{1,2} )/m);
       return [entryOf(intro, page, path, false), ...sections.map((section) => entryOf(section, page, path, true))];
     }),

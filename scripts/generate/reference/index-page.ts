@@ -10,13 +10,17 @@ export interface PageGroup {
   pages: readonly Page[];
 }
 
-/** Name and subject of the machine-readable documents, by their folder and the variant at the end of their names. */
+/** Name and subject of the machine-readable documents, by their folder. */
 const DOCUMENTS: Readonly<Record<string, { name: string; about: string }>> = {
   openapi: { name: "OpenAPI 3.1", about: "REST" },
-  "openapi-3.0": { name: "OpenAPI 3.0", about: "the same, for generators that do not support 3.1" },
-  "openapi-basic": { name: "OpenAPI 3.0", about: "one type of result for each endpoint, for generators such as progenitor" },
   asyncapi: { name: "AsyncAPI 3", about: "WebSocket messages and events" },
   openrpc: { name: "OpenRPC", about: "JSON-RPC methods" },
+};
+
+/** Subject of the variants in OpenAPI 3.0, by the end of their names. They are built for a gateway, and are not in the repository. */
+const OPENAPI_VARIANTS = {
+  "3.0": "the same, for generators that do not support 3.1",
+  basic: "one type of result for each endpoint, for generators such as progenitor",
 };
 
 /** Start page of the reference. @param documents paths of the machine-readable documents @param folder folder of the reference */
@@ -40,7 +44,7 @@ export function indexPage(groups: readonly PageGroup[], documents: readonly stri
         ),
       ),
       heading(2, "Machine-readable documents"),
-      list(documents.map((path) => documentLink(path, folder))),
+      list(documents.flatMap((path) => documentLines(path, folder))),
       `${link("The complete spec as one JSON document", relative(folder, "generated/protocol.json"))}. The types link to their JSON Schemas (2020-12): ${groups
         .map(({ protocol }) => link(titleOf(protocol), `${protocol.name}/types.md`))
         .join(", ")}.`,
@@ -49,13 +53,15 @@ export function indexPage(groups: readonly PageGroup[], documents: readonly stri
 }
 
 /** Returns the display name of a protocol. */
-export function titleOf({ name }: ProtocolModel): string {
+function titleOf({ name }: ProtocolModel): string {
   return `${name.charAt(0).toUpperCase()}${name.slice(1)}`;
 }
 
-function documentLink(path: string, folder: string): string {
+function documentLines(path: string, folder: string): string[] {
   const [, kind = ""] = path.split("/");
-  const [variant = ""] = /-(\d+\.\d+|basic)(?=\.json$)/.exec(path) ?? [];
-  const { name, about } = DOCUMENTS[kind + variant] ?? { name: kind, about: "" };
-  return `${name}: ${link(basename(path), relative(folder, path))} (${about})`;
+  const { name, about } = DOCUMENTS[kind] ?? { name: kind, about: "" };
+  const variants = Object.entries(kind === "openapi" ? OPENAPI_VARIANTS : {}).map(
+    ([variant, about]) => `OpenAPI 3.0: ${code(`/docs/openapi/${basename(path, ".json")}-${variant}.json`)} (${about})`,
+  );
+  return [`${name}: ${link(basename(path), relative(folder, path))} (${about})`, ...variants];
 }

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
+import { BUILT_CONSOLE } from "./built-files.ts";
 
 /** A file that the page loads. */
 export interface ConsoleAsset {
@@ -16,8 +17,7 @@ export type PageName = "index" | "account";
 
 type Encoding = keyof typeof COMPRESS;
 
-const FOLDER = new URL("../../../generated/console/", import.meta.url);
-const ASSETS = new URL("assets/", FOLDER);
+const ASSETS = new URL("assets/", BUILT_CONSOLE);
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   css: "text/css; charset=utf-8",
   js: "text/javascript; charset=utf-8",
@@ -56,7 +56,7 @@ export class ConsoleFiles {
   }
 
   static async load(): Promise<ConsoleFiles> {
-    const contentOf = (name: string) => readFile(new URL(name, FOLDER), "utf8");
+    const contentOf = (name: string) => readFile(new URL(name, BUILT_CONSOLE), "utf8");
     const names = (await readdir(ASSETS)).sort();
     const assets = await Promise.all(
       names.map(async (name): Promise<[string, ConsoleAsset]> => {

@@ -1,12 +1,15 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { CONSOLE_PATHS } from "../../../generated/gateway/console-paths.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { SignIn } from "../../identity/people/auth/sign-in.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere } from "../http/send-problem.ts";
+import { BUILT_CONSOLE, warnIfOutdated } from "./built-files.ts";
 import { ConsoleFiles, encoded, type PageName } from "./console-files.ts";
 import { sendWelcome } from "./welcome.ts";
 
 export interface ConsoleOptions {
+  readonly log: Logger;
   readonly proxies: ReverseProxies;
   /** Returns how people get a token; null if the gateway requires none. */
   readonly signIn: () => Promise<SignIn | null>;
@@ -22,9 +25,10 @@ const ACCOUNT_PAGES = [JOIN, "/sign-in", "/account", "/device", "/reset-password
 const YEAR_S = 31_536_000;
 
 /** Serves the web console, and its assets. `/` is the console for browsers, and describes the gateway to programs. */
-export function addConsole(app: FastifyInstance, { proxies, signIn, identity, previews }: ConsoleOptions): void {
+export function addConsole(app: FastifyInstance, { log, proxies, signIn, identity, previews }: ConsoleOptions): void {
   let loading: Promise<ConsoleFiles> | undefined;
   const files = () => {
+    if (loading === undefined) warnIfOutdated(BUILT_CONSOLE, log);
     loading ??= ConsoleFiles.load();
     return loading;
   };

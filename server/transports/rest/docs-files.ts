@@ -15,15 +15,16 @@ const JSON_TYPE = "application/json; charset=utf-8";
 
 /** Maps paths below `/docs` to files that are sent as they are. */
 const PLACES = [
-  { path: /^$/, file: "generated/reference/html/index.html", contentType: HTML },
-  { path: /^reference\/style\.css$/, file: "generated/reference/html/style.css", contentType: "text/css; charset=utf-8" },
-  { path: /^reference\/search\.js$/, file: "generated/reference/html/search.js", contentType: "text/javascript; charset=utf-8" },
-  { path: /^reference\/search\.json$/, file: "generated/reference/html/search.json", contentType: JSON_TYPE },
-  { path: /^reference\/([a-z]+\/[a-z-]+)\/?$/, file: "generated/reference/html/$1.html", contentType: HTML },
+  { path: /^$/, file: "server/dist/docs/reference/index.html", contentType: HTML },
+  { path: /^reference\/style\.css$/, file: "server/dist/docs/reference/style.css", contentType: "text/css; charset=utf-8" },
+  { path: /^reference\/search\.js$/, file: "server/dist/docs/reference/search.js", contentType: "text/javascript; charset=utf-8" },
+  { path: /^reference\/search\.json$/, file: "server/dist/docs/reference/search.json", contentType: JSON_TYPE },
+  { path: /^reference\/([a-z]+\/[a-z-]+)\/?$/, file: "server/dist/docs/reference/$1.html", contentType: HTML },
   { path: /^reference\/(?:[a-z]+\/[a-z-]+|index)\.md$/, file: "generated/$&", contentType: MARKDOWN },
+  { path: /^openapi\/[a-z]+-(?:3\.0|basic)\.json$/, file: "server/dist/docs/$&", contentType: JSON_TYPE },
   { path: /^images\/[a-z-]+\.png$/, file: "docs/$&", contentType: "image/png" },
   {
-    path: /^(?:(?:openapi|asyncapi|openrpc|json-schema|json-schema\/[a-z]+)\/[A-Za-z0-9-]+(?:\.\d+)?|protocol)\.json$/,
+    path: /^(?:(?:openapi|asyncapi|openrpc|json-schema|json-schema\/[a-z]+)\/[A-Za-z0-9-]+|protocol)\.json$/,
     file: "generated/$&",
     contentType: JSON_TYPE,
   },

@@ -1,17 +1,18 @@
 import { readdirSync } from "node:fs";
+import { basename } from "node:path";
 import { expect, test } from "vitest";
 import { PACKAGE_PAGES } from "../../../packages/docs-page/manual-files.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 
 const GENERATED = new URL("../../../generated/", import.meta.url);
-const PAGES = filesIn("reference/html/").flatMap((file) => (file.endsWith(".html") ? [addressOf(file)] : []));
+const PAGES = filesIn("../server/dist/docs/reference/").flatMap((file) => (file.endsWith(".html") ? [addressOf(file)] : []));
 const MANUAL = [
   "/docs/manual",
   ...filesIn("../docs/").flatMap((file) => (/\/.+\.md$/.test(file) ? [`/docs/${file.replace(/\.md$/, "")}`] : [])),
   ...Object.keys(PACKAGE_PAGES).map((name) => `/docs/packages/${name}`),
 ];
-const DOCUMENTS = ["openapi/", "asyncapi/", "openrpc/", "json-schema/"].flatMap((folder) =>
-  filesIn(folder).map((file) => `/docs/${folder}${file}`),
+const DOCUMENTS = ["openapi/", "../server/dist/docs/openapi/", "asyncapi/", "openrpc/", "json-schema/"].flatMap((folder) =>
+  filesIn(folder).map((file) => `/docs/${basename(folder)}/${file}`),
 );
 
 /** Files below a folder of what is generated, by their paths in it. */

@@ -1,9 +1,11 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { ICON } from "../../../packages/docs-page/icon.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
 import { requestIdOf } from "../http/request-id.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { nothingHere } from "../http/send-problem.ts";
+import { BUILT_DOCS, warnIfOutdated } from "./built-files.ts";
 import { readDocsFile } from "./docs-files.ts";
 
 const PREFIX = "/docs";
@@ -46,6 +48,7 @@ const REST_HEADER = `<style>
 type Reject = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
 
 export interface DocsOptions {
+  readonly log: Logger;
   readonly reject: Reject;
   readonly proxies: ReverseProxies;
 }
@@ -54,7 +57,7 @@ export interface DocsOptions {
  * Serves the manual, the reference, the machine-readable documents, and the interactive REST reference. The latter is several megabytes large,
  * so it is loaded on the first request.
  */
-export function addDocs(app: FastifyInstance, { reject, proxies }: DocsOptions): void {
+export function addDocs(app: FastifyInstance, { log, reject, proxies }: DocsOptions): void {
   let rest: Promise<FastifyInstance> | undefined;
   const tryRest = async (request: { raw: Parameters<FastifyInstance["routing"]>[0] }, reply: RestReply) => {
     rest ??= createRestPage(reject).catch((error: unknown) => {
@@ -71,9 +74,15 @@ export function addDocs(app: FastifyInstance, { reject, proxies }: DocsOptions):
   // Relative, so that it also works under a path prefix.
   app.get(REST_PREFIX, (_request, reply) => reply.redirect("rest/", 301));
   app.get(`${REST_PREFIX}/*`, tryRest);
-  app.get("/llms.txt", (request, reply) => sendFile("llms.txt", request, reply, proxies));
-  app.get(PREFIX, (request, reply) => sendFile("", request, reply, proxies));
-  app.get(`${PREFIX}/*`, (request, reply) => sendFile((request.params as { "*": string })["*"], request, reply, proxies));
+  let isChecked = false;
+  const send = (address: string, request: FastifyRequest, reply: FastifyReply) => {
+    if (!isChecked) warnIfOutdated(BUILT_DOCS, log);
+    isChecked = true;
+    return sendFile(address, request, reply, proxies);
+  };
+  app.get("/llms.txt", (request, reply) => send("llms.txt", request, reply));
+  app.get(PREFIX, (request, reply) => send("", request, reply));
+  app.get(`${PREFIX}/*`, (request, reply) => send((request.params as { "*": string })["*"], request, reply));
 }
 
 interface RestReply {

@@ -160,7 +160,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.log);
   addConsole(app, options);
   addFavicon(app);
-  addDocs(app, { reject, proxies });
+  addDocs(app, { log: options.log, reject, proxies });
   app.register(async (withoutToken) => {
     // Another gateway may just have created or suspended the tenant, or changed a member's rights.
     withoutToken.addHook("preHandler", () => options.gateways.sync());

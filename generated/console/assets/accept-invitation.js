@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{_n as e}from"./index.js";import{t}from"./rest-client.js";import{g as n}from"./styles.js";import{t as r}from"./access.js";async function i(i){let a=new URLSearchParams(location.search).get(`invitation`)??``,o=location.hash.slice(1);if(a===``||o===``)throw Error(r.incompleteLink);try{await new t({url:n.href,token:i}).invitations.accept({invitationId:a,body:{token:o}})}catch(t){throw t instanceof e&&t.details.length>0?Error(r.incompleteLink,{cause:t}):t}}export{i as acceptInvitation};

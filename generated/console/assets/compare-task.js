@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{$ as e,Q as t,st as n}from"./index.js";import{chosen as r}from"./source-choice.js";import{n as i,t as a}from"./start-dialog.js";import{v as o}from"./styles.js";function s({optionsOf:s,...c}){let[l,u]=[r.value?.id,e.value?.id],d=async e=>{let{settings:n,...r}=await s(e.text);await t(r,t=>i(t,e))},f={...l&&{repositoryId:l},...u&&{projectId:u}};return o(a,{...c,origin:f,repositoryId:l,findFiles:n,onStart:d})}export{s as CompareTask};

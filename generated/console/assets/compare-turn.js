@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{B as e,v as t}from"./styles.js";import{ct as n}from"./index.js";import{t as r}from"./session-page.js";import{n as i,t as a}from"./start-dialog.js";function o(){r.value=null}function s({session:{id:r,agentType:s,source:c},seq:l}){return e(()=>o,[]),t(a,{draft:r,agentType:s,origin:{sessionId:r},repositoryId:c?.repositoryId,findFiles:n(r),onStart:e=>i(r,{...e,seq:l}),onClose:o})}export{s as CompareTurn};

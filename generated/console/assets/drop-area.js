@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{v as e,z as t}from"./styles.js";function n({isEnabled:n,onDrop:r,children:i}){let[a,o]=t(!1);return e(`div`,{class:`drop-area ${a?`over`:``}`,onDragOver:e=>{n&&e.dataTransfer?.types.includes(`Files`)&&(e.preventDefault(),o(!0))},onDragLeave:()=>o(!1),onDrop:e=>{o(!1),n&&e.dataTransfer!==null&&(e.preventDefault(),r(e.dataTransfer))},children:i})}export{n as t};

@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-var e=class{x0=1/0;y0=1/0;x1=-1/0;y1=-1/0;add(e){this.x0=Math.min(this.x0,e.x),this.y0=Math.min(this.y0,e.y),this.x1=Math.max(this.x1,e.x+e.width),this.y1=Math.max(this.y1,e.y+e.height)}rect(){return{x:this.x0,y:this.y0,width:this.x1-this.x0,height:this.y1-this.y0}}};function t(t){if(t.length===0)return{x:0,y:0,width:0,height:0};let n=new e;for(let e of t)n.add(e);return n.rect()}export{t as n,e as t};

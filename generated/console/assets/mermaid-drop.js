@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{S as e}from"./mermaid-document.js";function t(e,t,n){let r=t;for(;r<e.length&&(e[r]?.start??n)<n;)r++;let i=e[r];return i&&i.start===n&&i.kind===`drop`?i.end:n}function n(t){let{text:n,mask:r,runs:i}=t;if(!r)return n;let a=i?new e(i):void 0,o=``,s=0;for(let e=n.indexOf(`"`);e!==-1;e=n.indexOf(`"`,e+1))(r[a?a.source(e):e]??0)&1&&(o+=n.slice(s,e)+`'`,s=e+1);return o+n.slice(s)}export{n,t};

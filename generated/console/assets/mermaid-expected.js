@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-var e=class{byKind=new Map;groups;constructor(e){this.groups=e.map(([e])=>e),e.forEach(([,e],t)=>{for(let n of e)this.byKind.has(n)||this.byKind.set(n,t)})}names(e){let t=new Set;for(let n of e){let e=this.byKind.get(n);e!==void 0&&t.add(e)}return[...t].sort((e,t)=>e-t).slice(0,5).map(e=>this.groups[e]??``)}name(e){let t=this.byKind.get(e);return t===void 0?`unexpected text`:this.groups[t]??``}};export{e as t};

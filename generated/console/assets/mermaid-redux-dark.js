@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{n as e,o as t,t as n}from"./mermaid-scales.js";import{a as r,i,n as a,o,r as s,t as c}from"./mermaid-redux-dark-values.js";import{K as l,X as u}from"./draw-diagram.js";var d={name:`redux-dark`,dark:!0,family:`redux`,base:c,tokens:r,rules:{...t(`invert(lightenHsl(#1f2020, 16%))`,`#cccccc`)},values:o,palettes:{plotColorArray:u,...l(e,25),cScaleLabel:n,seriesColorArray:i,...a},darkModePalettes:{...l(e,75),...s}};export{d as default};

@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{r as e}from"./mermaid-entities.js";function t(t){return!t.includes(`ﬂ`)&&!t.includes(`¶ß`)?t:t.replace(/ﬂ°(?!°)(\w+)¶ß/g,(t,n)=>e(`&${n};`,0)?t:`#${n};`).replace(/ﬂ°°/g,`&#`).replace(/ﬂ°/g,`&`).replace(/¶ß/g,`;`)}var n=t=>t.includes(`#`)?t.replace(/#(\w+);/g,(t,n)=>{let r=/^\d+$/.test(n)?`&#${n};`:`&${n};`;return r[1]===`#`||e(r,0)?r:t}):t;export{t as n,n as t};

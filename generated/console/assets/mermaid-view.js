@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{H as e,M as t}from"./mermaid-document.js";function n(n,r=t){let i=0;for(let t=0;t<n.length;t++)r[n.kind[t]??e.EOF]===1&&i++;if(i===0)return n;let a=n.length-i,o=new Uint16Array(a),s=new Uint32Array(a),c=new Uint32Array(a),l=0;for(let t=0;t<n.length;t++){let i=n.kind[t]??e.EOF;r[i]!==1&&(o[l]=i,s[l]=n.start[t]??0,c[l]=n.end[t]??0,l++)}return{kind:o,start:s,end:c,length:a}}function r(t,n,r){let i=n;for(;i<t.length&&r[t.kind[i]??e.EOF]!==1;)i++;return i}export{r as n,n as t};

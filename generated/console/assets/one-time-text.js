@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{r as e}from"./code-block.js";import{t}from"./access.js";import{v as n}from"./styles.js";function r({label:r,content:i,copy:a}){return n(`div`,{class:`one-time`,children:[n(`input`,{class:`input mono`,"aria-label":r,readOnly:!0,value:i,onFocus:({currentTarget:e})=>e.select()}),n(e,{content:i,label:a,class:`button primary`}),n(`p`,{class:`soft`,children:t.copyNow})]})}export{r as t};

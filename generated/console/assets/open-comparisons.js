@@ -1,3 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./styles.css","./comparisons.css"])))=>i.map(i=>d[i]);
-import{Cn as e,Tn as t,_ as n,v as r,y as i}from"./index.js";import{t as a}from"./comparisons.js";import{v as o}from"./styles.js";var s=5,c=t(async()=>(await e(async()=>{let{ComparisonCard:e}=await import(`./comparison-card.js`);return{ComparisonCard:e}},__vite__mapDeps([0,1]),import.meta.url)).ComparisonCard,!0);function l(){let e=r.value.slice(0,s);return e.length===0?null:o(`section`,{class:`open-comparisons`,children:[o(`h2`,{children:e.some(n)?a.comparisons:a.states.ready}),e.map(e=>o(c,{comparison:e,isBrief:!0,onChange:i},e.id))]})}export{l as OpenComparisons};

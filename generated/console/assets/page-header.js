@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{i as e,v as t,x as n}from"./styles.js";import{k as r}from"./index.js";function i({title:i,children:a}){return t(`header`,{class:`page-header`,children:[t(r,{to:{page:`home`},class:`icon-button back`,"aria-label":n.back,children:t(e,{name:`back`,size:20})}),t(`div`,{class:`title`,children:[t(`h1`,{children:i}),a]})]})}export{i as t};

@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{M as e}from"./index.js";import{v as t}from"./styles.js";function n({processes:n}){let r=new Map(n.flatMap(({notices:e=[]})=>e).map(e=>[e.title,e.description]));return r.size===0?null:t(`div`,{class:`process-notices`,role:`alert`,tabIndex:0,children:[...r].map(([n,r=``])=>t(`p`,{children:[t(`strong`,{children:e(n)}),` `,e(r)]},n))})}export{n as t};

@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{_n as e}from"./index.js";import{n as t}from"./step-up.js";async function n(e,n){try{return await t(e)}catch(e){throw Error(r(e,n),{cause:e})}}function r(t,n={}){let[r]=t instanceof e?t.details:[];if(r===void 0)return t.message;let i=r.path.split(`/`).findLast(e=>!/^\d*$/.test(e))??``;return Object.hasOwn(n,i)?`${n[i]} ${r.message}.`:`${i} ${r.message}`}export{n,r as t};

@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{v as e}from"./styles.js";function t({label:t,name:n,value:r,choices:i,onChange:a}){let o=r!==``&&!i.some(([e])=>e===r);return e(`label`,{class:`field`,children:[t,e(`select`,{class:`input`,name:n,onChange:({currentTarget:e})=>a?.(e.value),children:[...o?[[r,r]]:[],...i].map(([t,n])=>e(`option`,{value:t,selected:t===r,children:n},t))})]})}export{t};

@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{M as e}from"./styles.js";import{_n as t}from"./index.js";var n=e(null),r=class extends Error{name=`NotSignedInError`},i=null;async function a(e){for(;;)try{return await e()}catch(e){if(!(e instanceof t)||e.code!==`STEP_UP_REQUIRED`)throw e;if(!await(i??=o()))throw new r(e.message)}}async function o(){let{promise:e,resolve:t}=Promise.withResolvers();n.value={onEnd:t};let r=await e;return n.value=null,i=null,r}export{a as n,n as t};

@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{n as e,t}from"./setting-fields.js";import{X as n,Y as r,l as i,q as a}from"./index.js";import{t as o}from"./dialog.js";import{n as s}from"./form.js";import{v as c}from"./styles.js";function l({agent:{agentType:l,title:u},onClose:d}){return c(o,{title:i.title(u),isForm:!0,onClose:d,children:c(s,{action:i.use,onSubmit:async t=>{n.set(l,e(t)??void 0),d()},children:c(t,{agentType:l,values:n.all.value.get(l),defaults:r(l),onLoad:e=>a(l,e)})})})}export{l as TaskSettingsDialog};

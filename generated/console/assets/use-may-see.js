@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{B as e,M as t}from"./styles.js";import{Nt as n,Pt as r}from"./index.js";import{t as i}from"./rest.js";var a=t(null);function o(){let e=s();return({permission:t})=>t===`operator`?e:t===void 0||r(t)}function s(){let t=r(`session:read`)?n.value?.userId:void 0;return e(()=>{t!==void 0&&a.value?.userId!==t&&i.tenants.readOperatorStatus().then(({body:e})=>{a.value={userId:t,...e}},()=>void 0)},[t]),a.value!==null&&a.value.userId===t&&a.value.isOperator}export{o as n,s as t};

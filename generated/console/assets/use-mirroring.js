@@ -1,2 +1,0 @@
-// Generated from clients/console/index.html by `npm run generate`. Do not edit.
-import{B as e,V as t,v as n}from"./styles.js";import{t as r}from"./repositories.js";function i({repository:{state:e,progress:i=0,message:a}}){return e===`ready`?null:e===`mirroring`?n(`p`,{class:`working`,children:r.mirroring(i)}):n(t,{children:[n(`p`,{class:`bad`,children:a??r.mirrorFailed}),n(`p`,{class:`soft`,children:r.mirrorRetry})]})}var a=1e3;function o(t,n){e(()=>{if(!t?.some(({state:e})=>e===`mirroring`))return;let e=setTimeout(n,a);return()=>clearTimeout(e)},[t])}export{i as n,o as t};

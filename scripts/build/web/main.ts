@@ -1,0 +1,3 @@
+import { updateWebFolder, WEB_FOLDERS } from "./update.ts";
+
+await Promise.all(WEB_FOLDERS.map(updateWebFolder));
