@@ -166,7 +166,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/history.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: AS code FROM events",
-      "server/sessions/session-builder.ts: WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
+      "server/sessions/agent/last-settings.ts: WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
     ],
   },
   {

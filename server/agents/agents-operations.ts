@@ -9,6 +9,7 @@ import { created, type Preconditions, versioned } from "../core/request/resource
 import type { AgentCatalogue } from "./catalogue.ts";
 import { startsPrograms } from "./entry-sandbox.ts";
 import { hasProxiedKey, type PersonalKeys } from "./sandbox/keys/key-plan.ts";
+import type { SandboxPolicy } from "./sandbox/policy/sandbox-policy.ts";
 import type { TenantAgent } from "./tenant-agent.ts";
 
 /** The caller of an operation. */
@@ -20,17 +21,21 @@ export interface AgentWriter {
   delete(call: AgentsCall, agentType: string, preconditions: Preconditions): Promise<void>;
 }
 
+/** Finds out what agents offer to a member, by starting them without a session. */
+interface AgentOffers {
+  /** Tests an agent. */
+  check(agentType: string, caller: Membership): Promise<AgentCheck>;
+  /** Returns the modes and options of an agent. */
+  read(agentType: string, caller: Membership): Promise<AgentSettings>;
+  /** Returns what `read` has found out lately. Does not start the agent. */
+  known(agentType: string, caller: Membership, catalogue: AgentCatalogue): Promise<AgentSettings | undefined>;
+}
+
 export interface AgentsOperationsOptions {
   readonly catalogue: AgentCatalogue;
   readonly writer: AgentWriter;
-  /** Returns the modes and options that an agent has lately offered to a member. Does not start it. */
-  readonly knownSettings: (agentType: string, caller: Membership, catalogue: AgentCatalogue) => Promise<AgentSettings | undefined>;
-  /** Returns the state of the sandbox of a tenant's agent. */
-  readonly sandboxOf: (agentType: string) => AgentSandbox;
-  /** Tests an agent for a member. */
-  readonly check: (agentType: string, caller: Membership) => Promise<AgentCheck>;
-  /** Returns the modes and options that an agent offers to a member. */
-  readonly settings: (agentType: string, caller: Membership) => Promise<AgentSettings>;
+  readonly offered: AgentOffers;
+  readonly sandboxPolicy: Pick<SandboxPolicy, "stateOf">;
   /** Returns the state of the sandboxes, by agent type. */
   readonly sandboxes: () => Promise<ReadonlyMap<string, AgentSandbox>>;
   /** Returns null if the member has no key or sign-in for an agent. */
@@ -85,22 +90,22 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async settings({ agentType }: rest.AgentsSettingsInput, { membership }: AgentsCall) {
-    return { status: 200, body: await this.#options.settings(agentType, membership) } as const;
+    return { status: 200, body: await this.#options.offered.read(agentType, membership) } as const;
   }
 
   async check({ agentType }: rest.AgentsCheckInput, { membership }: AgentsCall) {
-    return { status: 200, body: await this.#options.check(agentType, membership) } as const;
+    return { status: 200, body: await this.#options.offered.check(agentType, membership) } as const;
   }
 
   async #view(agent: Agent, caller: Membership, catalogue: AgentCatalogue): Promise<Agent> {
     const own = catalogue.tenantAgent(agent.agentType);
     const described = own === undefined ? await this.#withMetering(agent, caller) : this.#withDefinition(agent, own, caller);
-    const settings = await this.#options.knownSettings(agent.agentType, caller, catalogue);
+    const settings = await this.#options.offered.known(agent.agentType, caller, catalogue);
     return this.#withProblem({ ...described, ...(settings && { settings }) }, caller, catalogue);
   }
 
   #withDefinition(agent: Agent, { entry, definition }: TenantAgent, caller: Membership): Agent {
-    const sandbox = startsPrograms(entry) ? this.#options.sandboxOf(agent.agentType) : undefined;
+    const sandbox = startsPrograms(entry) ? this.#options.sandboxPolicy.stateOf(agent.agentType) : undefined;
     return {
       ...agent,
       ...(sandbox && { sandbox }),

@@ -2,25 +2,28 @@ import type { SettingValues } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { omitUndefined } from "../core/util/omit-undefined.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
-import { type AdmitApprover, modeChoices } from "./approvers.ts";
+import { type Approvers, modeChoices } from "./approvers.ts";
 import { closingError } from "./closing-error.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import { sessionArchived } from "./session-archived.ts";
 import type { SessionLoop } from "./session-loop.ts";
+import type { SessionRecord } from "./session-record.ts";
 import { checkMode, checkOption, inOptions, type OptionFields } from "./state/setting-checks.ts";
+
+export interface AgentControlOptions {
+  readonly record: SessionRecord;
+  readonly loop: SessionLoop;
+  readonly log: SessionLog;
+  readonly driver: SessionDriver;
+  readonly approvers: Approvers;
+}
 
 /** Starts the agent of a session and changes its settings. */
 export class AgentControl {
-  readonly #loop: SessionLoop;
-  readonly #log: SessionLog;
-  readonly #driver: SessionDriver;
-  readonly #admitApprover: AdmitApprover;
+  readonly #options: AgentControlOptions;
 
-  constructor(loop: SessionLoop, log: SessionLog, driver: SessionDriver, admitApprover: AdmitApprover) {
-    this.#admitApprover = admitApprover;
-    this.#loop = loop;
-    this.#log = log;
-    this.#driver = driver;
+  constructor(options: AgentControlOptions) {
+    this.#options = options;
   }
 
   /**
@@ -30,14 +33,15 @@ export class AgentControl {
    * session is closing
    */
   async activate(): Promise<void> {
+    const { loop, log } = this.#options;
     for (;;) {
-      const { status, closing } = this.#loop.state;
+      const { status, closing } = loop.state;
       if (closing === "archived") throw sessionArchived();
       if (closing !== null) throw closingError(closing);
       if (status === "ready" || status === "running" || status === "waiting") return;
-      this.#log.assertNotStalled();
-      this.#loop.dispatch({ kind: "activate" });
-      const failure = await this.#loop.nextStatusChange();
+      log.assertNotStalled();
+      loop.dispatch({ kind: "activate" });
+      const failure = await loop.nextStatusChange();
       if (failure !== null) throw new GatewayError(failure.code, failure.message);
     }
   }
@@ -51,22 +55,24 @@ export class AgentControl {
    * AGENT_FAILED, UPSTREAM_TIMEOUT; otherwise as `activate`
    */
   async changeSettings({ modeId, options = {} }: SettingValues, userId: string, fields: OptionFields = inOptions): Promise<void> {
+    const { record, loop, log, driver, approvers } = this.#options;
     const changed = Object.entries(options);
     if (modeId === undefined && changed.length === 0) return;
     await this.activate();
-    if (modeId !== undefined) checkMode(this.#loop.state.settings, modeId);
-    for (const [optionId, value] of changed) checkOption(this.#loop.state.settings, optionId, value, fields(optionId));
-    const modes = modeChoices({ ...omitUndefined({ modeId }), options }, this.#loop.state.settings);
-    if (modes.length > 0) await this.#admitApprover({ userId, action: "choose the mode" });
-    if (modeId !== undefined) await this.#driver.setMode(modeId, userId);
-    for (const [optionId, value] of changed) await this.#driver.setOption(optionId, value, userId);
-    await this.#log.whenPersisted();
+    if (modeId !== undefined) checkMode(loop.state.settings, modeId);
+    for (const [optionId, value] of changed) checkOption(loop.state.settings, optionId, value, fields(optionId));
+    const modes = modeChoices({ ...omitUndefined({ modeId }), options }, loop.state.settings);
+    if (modes.length > 0) await approvers.admit({ tenantId: log.tenantId, userId, creator: record.createdBy, action: "choose the mode" });
+    if (modeId !== undefined) await driver.setMode(modeId, userId);
+    for (const [optionId, value] of changed) await driver.setOption(optionId, value, userId);
+    await log.whenPersisted();
   }
 
   /** Shuts the agent down as soon as no turn runs, so that the next turn starts it with its current provisions. */
   outdate(): void {
-    this.#driver.outdate?.();
-    this.#loop.dispatch({ kind: "outdated" });
+    const { loop, driver } = this.#options;
+    driver.outdate?.();
+    loop.dispatch({ kind: "outdated" });
   }
 
   /** Switches the agent to another mode. Otherwise like `changeSettings`. */

@@ -67,9 +67,6 @@ export class Approvers {
   }
 }
 
-/** `Approvers.admit` for one session. */
-export type AdmitApprover = (approval: Pick<Approval, "userId" | "starter" | "action">) => Promise<void>;
-
 function described(entry: string): string {
   if (entry === "session_creator") return "the creator of the session";
   return entry === "turn_starter" ? "whoever started the turn" : `the role ${entry.slice("role:".length)}`;

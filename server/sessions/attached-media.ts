@@ -1,20 +1,21 @@
-import type { Attachment, InlineAttachment, Media, UploadedFile } from "../../generated/gateway/types.ts";
+import { buffer } from "node:stream/consumers";
+import type { Attachment, InlineAttachment, Media } from "../../generated/gateway/types.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { AcceptedTurn, StoredAttachment } from "../core/storage/accepted-turn.ts";
+import { copyKeptFile, keepFileOfAgent } from "../files/workspace/kept-files.ts";
+import type { SessionLog } from "./log/session-log.ts";
+import type { SessionServices } from "./session-services.ts";
 
 /** Maximum size of the attachments embedded in the event of a prompt, in base64 characters. Leaves room for the text of the prompt. */
 const INLINE_UNITS = 64 * 1024;
 
-/** Files of a session's turns. */
-export interface AttachmentStore {
-  /** See `AgentContext`. */
-  keepFile(bytes: Uint8Array): Promise<string | null>;
-  /** Returns an uploaded file that a user can see, which is kept from then on; null if there is none. */
-  useUpload(fileId: string, userId: string): Promise<UploadedFile | null>;
-  /** Reads the content of an uploaded file. */
-  readUpload(file: UploadedFile): Promise<Buffer>;
-  /** Copies an uploaded file into the session, so that it remains if the upload is deleted. Returns its download path. */
-  keepUpload(file: UploadedFile): Promise<string>;
+/** The session that receives attachments, and the user who sends them. */
+interface AttachOptions {
+  readonly services: SessionServices;
+  readonly log: SessionLog;
+  readonly logger: Logger;
+  readonly userId: string;
 }
 
 /** An attachment as recorded with its turn, and as shown in the log. */
@@ -31,43 +32,45 @@ interface Attached {
  */
 export async function attach(
   attachments: readonly Attachment[],
-  store: AttachmentStore,
-  userId: string,
+  options: AttachOptions,
 ): Promise<Required<Pick<AcceptedTurn, "attachments" | "shown">>> {
   let room = INLINE_UNITS;
   const attached: Attached[] = [];
   for (const attachment of attachments) {
-    const next = "data" in attachment ? await attachInline(attachment, room, store) : await attachUpload(attachment, room, store, userId);
+    const next = "data" in attachment ? await attachInline(attachment, room, options) : await attachUpload(attachment, room, options);
     room -= next.shown.data?.length ?? 0;
     attached.push(next);
   }
   return { attachments: attached.map(({ recorded }) => recorded), shown: attached.map(({ shown }) => shown) };
 }
 
-async function attachInline(recorded: InlineAttachment, room: number, store: AttachmentStore): Promise<Attached> {
+async function attachInline(recorded: InlineAttachment, room: number, { services, log, logger }: AttachOptions): Promise<Attached> {
   const { name, mimeType, data } = recorded;
   const bytes = Buffer.from(data, "base64");
   const head = { mimeType, name, size: bytes.length };
   if (data.length <= room) return { recorded, shown: { ...head, data } };
-  const url = await store.keepFile(bytes);
+  const url = await keepFileOfAgent(services.storage.layout, log.id, bytes, (message, error) => logger.warn({ error }, message));
   return { recorded, shown: url === null ? head : { ...head, url } };
 }
 
 async function attachUpload(
   given: Exclude<Attachment, InlineAttachment>,
   room: number,
-  store: AttachmentStore,
-  userId: string,
+  { services, log, userId }: AttachOptions,
 ): Promise<Attached> {
+  const { storage, uploads } = services;
+  const { tenantId, id: sessionId } = log;
   const { fileId } = given;
-  const file = await store.useUpload(fileId, userId);
+  const file = await uploads.use(tenantId, fileId, { userId, sessionId });
   if (file === null) throw new GatewayError("FILE_NOT_FOUND", `There is no uploaded file with the ID ${fileId}.`);
   const { size, hash } = file;
   const { name = file.name, mimeType = file.mimeType } = given;
   const head = { mimeType, name, size, fileId: file.id };
   if (Math.ceil(size / 3) * 4 <= room) {
-    const data = (await store.readUpload(file)).toString("base64");
+    const data = (await buffer(uploads.read(tenantId, file))).toString("base64");
     return { recorded: { name, mimeType, data }, shown: { ...head, data } };
   }
-  return { recorded: { name, mimeType, size, hash }, shown: { ...head, url: await store.keepUpload(file) } };
+  // The session gets a copy, which remains if the upload is deleted.
+  const url = await uploads.withLocalFile(tenantId, file, (path) => copyKeptFile(storage.layout, sessionId, hash, path));
+  return { recorded: { name, mimeType, size, hash }, shown: { ...head, url } };
 }

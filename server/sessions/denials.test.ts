@@ -91,8 +91,8 @@ test.each([
       log: { whenCommitted: ignore },
       driver: { prompt: () => steps.push("prompt"), reportUnpromptedActivity: ignore },
       charges: { has: () => false, reserve: ignore, prompted: ignore },
-      beforeTurn: () => null,
-      hasLeft: async (userId: string) => userId === "ben",
+      workspace: { beforeTurn: () => null },
+      storage: { query: async (_registry: unknown, _sql: string, [userId]: string[]) => (userId === "ben" ? [{}] : []) },
       access: { createdBy: "ada" },
     }),
   );

@@ -9,12 +9,12 @@ const at = (seq: number) => ({ sessionId: "one", seq, ts: 10 + seq });
 
 function project() {
   const record = newRecord("one", { agentType: "echo", name: "Test", projectId: null, metadata: {}, cwd: null, createdBy: "ada" }, 1);
-  return new SessionProjection(record, () => () => undefined);
+  return new SessionProjection(record);
 }
 
 test("a snapshot has the requests without an answer, oldest first, including those of a turn that was continued", () => {
   const projection = project();
-  projection.resume("turn", [{ ...PERMISSION, requestId: "earlier", ...at(1) }]);
+  projection.resume([{ ...PERMISSION, requestId: "earlier", ...at(1) }]);
   for (const [index, requestId] of ["a", "b"].entries()) {
     projection.apply({ type: "question_requested", ...TURN, requestId, question: "Who?" }, at(2 + index));
   }
@@ -28,7 +28,7 @@ test.each([0, 1])("requests in a snapshot lose their input and content from the 
   const projection = project();
   const request = (requestId: string, input: string) => ({ ...PERMISSION, requestId, input, ...at(1) });
   const room = LIMITS.listBytes - 2 * JSON.stringify(request("a", "")).length;
-  projection.resume("turn", [request("a", ""), request("b", "x".repeat(room + excess)), request("c", "")]);
+  projection.resume([request("a", ""), request("b", "x".repeat(room + excess)), request("c", "")]);
   expect(projection.pendingRequests.map((pending) => ["input" in pending, "content" in pending])).toEqual(
     [true, excess === 0, false].map((isWhole) => [isWhole, isWhole]),
   );

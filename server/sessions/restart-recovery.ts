@@ -1,26 +1,16 @@
 import type { SessionStatus } from "../../generated/gateway/types.ts";
-import type { Logger } from "../core/observability/logger.ts";
-import type { TenantGate } from "../core/platform/tenant-gate.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import type { Storage } from "../core/storage/storage.ts";
 import { OwnedElsewhereError } from "../core/util/gateways.ts";
 import { BackgroundRecovery } from "./background-recovery.ts";
-import type { AgentHosts } from "./hosting/agent-hosts.ts";
-import type { SessionOwners } from "./session-owners.ts";
+import type { SessionLoader } from "./session-loader.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import type { SessionServices } from "./session-services.ts";
 import { liveSessions } from "./session-store.ts";
 
-export interface RestartRecoveryOptions {
-  readonly storage: Pick<Storage, "query">;
-  readonly gate: Pick<TenantGate, "isActive">;
-  readonly hosts: Pick<AgentHosts, "has">;
-  /** Absent for a gateway that is alone. */
-  readonly owners?: SessionOwners | undefined;
+export interface RestartRecoveryOptions extends Pick<SessionServices, "storage" | "gate" | "hosts" | "owners" | "logger"> {
+  readonly loader: Pick<SessionLoader, "settleAll">;
   /** Returns a session. Recovers it if it is not in memory. */
   readonly load: (tenantId: string, sessionId: string) => Promise<SessionRuntime>;
-  /** See `SessionLoader.settleAll`. */
-  readonly settleAll: (tenantId: string) => Promise<void>;
-  readonly logger: Logger;
 }
 
 /** IDs of the sessions whose rows show an agent or a turn. */
@@ -52,7 +42,7 @@ export class RestartRecovery {
   async openTenant(tenantId: string): Promise<void> {
     // In a cluster, other gateways are running turns of the tenant. Each session is recovered when it is claimed.
     if (this.#options.owners !== undefined) return;
-    await this.#options.settleAll(tenantId);
+    await this.#options.loader.settleAll(tenantId);
     const { working, idle } = await this.live(tenantId);
     await this.#recover(tenantId, working);
     this.#later(tenantId, idle);

@@ -1,42 +1,41 @@
 import { randomUUID } from "node:crypto";
-import { closedTenant, type TenantGate } from "../core/platform/tenant-gate.ts";
+import { closedTenant } from "../core/platform/tenant-gate.ts";
 import type { Person } from "../core/request/membership.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import { SessionLog } from "./log/session-log.ts";
 import { RestartRecovery } from "./restart-recovery.ts";
-import { SessionBuilder, type SessionBuilderOptions } from "./session-builder.ts";
-import { SessionLoader, type SessionLoaderOptions } from "./session-loader.ts";
-import { SessionMemory, type SessionMemoryOptions } from "./session-memory.ts";
+import { SessionBuilder } from "./session-builder.ts";
+import { SessionLoader } from "./session-loader.ts";
+import { SessionMemory } from "./session-memory.ts";
 import { visibleTo } from "./session-not-found.ts";
 import { type NewSession, newRecord, type SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import type { SessionServices } from "./session-services.ts";
 import { insertSession, setSessionFields, tenantsWithLiveSessions } from "./session-store.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
 
 const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: false };
 
-export type SessionDirectoryOptions = SessionBuilderOptions & SessionLoaderOptions & SessionMemoryOptions & { gate: TenantGate };
-
 /** Finds and creates sessions, and keeps those in use in memory. */
 export class SessionDirectory {
   readonly recovery: RestartRecovery;
-  readonly #options: SessionDirectoryOptions;
+  readonly #services: SessionServices;
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #builder: SessionBuilder;
   readonly #loader: SessionLoader;
   readonly #memory: SessionMemory;
   #onOpened: ((tenantId: string) => Promise<void>) | undefined;
 
-  constructor(options: SessionDirectoryOptions) {
-    this.#options = options;
-    this.#builder = new SessionBuilder(options);
-    this.#loader = new SessionLoader(options, this.#builder);
-    this.#memory = new SessionMemory(options);
+  constructor(services: SessionServices) {
+    this.#services = services;
+    this.#builder = new SessionBuilder(services);
+    this.#loader = new SessionLoader(services, this.#builder);
+    this.#memory = new SessionMemory(services);
     this.recovery = new RestartRecovery({
-      ...options,
+      ...services,
+      loader: this.#loader,
       load: (tenantId, sessionId) => this.#load(tenantId, sessionId),
-      settleAll: (tenantId) => this.#loader.settleAll(tenantId),
     });
   }
 
@@ -68,7 +67,7 @@ export class SessionDirectory {
   /** Resumes the turns that were queued when the gateway exited, and the agents that have outlived it. */
   async openAll(): Promise<void> {
     // A failure has been logged, and must not affect other tenants. `openTenant` rejects those that are not active.
-    for (const tenantId of await tenantsWithLiveSessions(this.#options.storage)) {
+    for (const tenantId of await tenantsWithLiveSessions(this.#services.storage)) {
       await this.openTenant(tenantId)
         .then(() => this.recovery.resumeTenant(tenantId))
         .catch(() => undefined);
@@ -85,13 +84,13 @@ export class SessionDirectory {
    * do not create it again.
    */
   async storedTenants(): Promise<string[]> {
-    const { storage, gate } = this.#options;
+    const { storage, gate } = this.#services;
     return (await storage.registries()).filter((name) => !gate.isPurged(name));
   }
 
   /** Whether `storedTenants` lists a tenant. */
   async isStored(tenantId: string): Promise<boolean> {
-    const { storage, gate } = this.#options;
+    const { storage, gate } = this.#services;
     return (await storage.listsRegistry(tenantId)) && !gate.isPurged(tenantId);
   }
 
@@ -102,7 +101,7 @@ export class SessionDirectory {
 
   /** Whether the gate admits a tenant. */
   isActive(tenantId: string): boolean {
-    return this.#options.gate.isActive(tenantId);
+    return this.#services.gate.isActive(tenantId);
   }
 
   /**
@@ -111,7 +110,7 @@ export class SessionDirectory {
    * @throws GatewayError TENANT_SUSPENDED, TENANT_ARCHIVED
    */
   async hasTenant(tenantId: string): Promise<boolean> {
-    this.#options.gate.check(tenantId);
+    this.#services.gate.check(tenantId);
     return this.isUsable(tenantId);
   }
 
@@ -147,7 +146,7 @@ export class SessionDirectory {
    * @throws StorageError if the registry cannot be opened; GatewayError TENANT_SUSPENDED, TENANT_ARCHIVED
    */
   openTenant(tenantId: string): Promise<void> {
-    const closed = this.#options.gate.closedState(tenantId);
+    const closed = this.#services.gate.closedState(tenantId);
     if (closed !== undefined) return Promise.reject(closedTenant(closed));
     let opened = this.#tenants.get(tenantId);
     if (opened === undefined) {
@@ -156,7 +155,7 @@ export class SessionDirectory {
       opened.catch((error: unknown) => {
         // Retry next time: the registry may be repaired while the gateway is running.
         this.#tenants.delete(tenantId);
-        this.#options.logger.warn({ tenantId, error }, "opening the registry of a tenant failed");
+        this.#services.logger.warn({ tenantId, error }, "opening the registry of a tenant failed");
       });
     }
     return opened;
@@ -169,8 +168,8 @@ export class SessionDirectory {
    */
   create(tenantId: string, session: NewSession, also: (record: SessionRecord) => Statement[] = () => []): Promise<SessionRuntime> {
     return this.#register(tenantId, session, also, (record) => {
-      this.#options.storage.expectEvents(record.id);
-      const runtime = this.#builder.build(tenantId, record, new SessionLog(this.#options.log, tenantId, record.id, 0), NO_TURNS, true);
+      this.#services.storage.expectEvents(record.id);
+      const runtime = this.#builder.build(record, new SessionLog(this.#services.eventLog, tenantId, record.id, 0), NO_TURNS, true);
       this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
       return runtime;
     });
@@ -193,14 +192,14 @@ export class SessionDirectory {
     keep: (record: SessionRecord) => Statement[],
   ): Promise<SessionRuntime> {
     const complete = async (record: SessionRecord) => {
-      const log = new SessionLog(this.#options.log, tenantId, record.id, 0);
+      const log = new SessionLog(this.#services.eventLog, tenantId, record.id, 0);
       try {
         const openTurn = await fill(record, log);
-        const runtime = this.#builder.build(tenantId, record, log, NO_TURNS, log.lastSeq === 0);
+        const runtime = this.#builder.build(record, log, NO_TURNS, log.lastSeq === 0);
         runtime.endForkedTurn(openTurn);
         this.#memory.add(tenantId, record.id, Promise.resolve(runtime));
         await log.whenCommitted(log.lastSeq);
-        await this.#options.storage.transact({ kind: "registry", tenantId }, [
+        await this.#services.storage.transact({ kind: "registry", tenantId }, [
           setSessionFields(record.id, { isCopying: false }),
           ...keep(record),
         ]);
@@ -221,7 +220,7 @@ export class SessionDirectory {
     also: (record: SessionRecord) => Statement[],
     complete: (record: SessionRecord) => SessionRuntime | Promise<SessionRuntime>,
   ): Promise<SessionRuntime> {
-    const { storage, owners, now } = this.#options;
+    const { storage, owners, now } = this.#services;
     await this.openTenant(tenantId);
     const record = newRecord(session.id ?? randomUUID(), session, now());
     const insert = () => storage.transact({ kind: "registry", tenantId }, [insertSession(record), ...also(record)]);
@@ -296,7 +295,7 @@ export class SessionDirectory {
   }
 
   async #open(tenantId: string): Promise<void> {
-    await this.#options.storage.transact({ kind: "registry", tenantId }, []);
+    await this.#services.storage.transact({ kind: "registry", tenantId }, []);
     await this.#onOpened?.(tenantId);
     await this.recovery.openTenant(tenantId);
   }

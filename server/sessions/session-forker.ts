@@ -6,10 +6,10 @@ import { isDeepStrictEqual } from "node:util";
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { DurableEvent, Fork, Session, SessionRepository, SessionSource, SourceReference } from "../../generated/gateway/types.ts";
 import { isForkable, parseStoredSession } from "../agents/acp/agent-memory.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import { checkSettingFields } from "../core/request/known-fields.ts";
 import type { Statement } from "../core/storage/requests.ts";
-import type { Storage } from "../core/storage/storage.ts";
 import { BaselinePack } from "../files/workspace/baseline-pack.ts";
 import { copyBaseline, presentMode } from "../files/workspace/copy-baseline.ts";
 import { keptFileHashes, relinkKeptFiles } from "../files/workspace/kept-files.ts";
@@ -45,8 +45,9 @@ import { inheritedAccess } from "./sharing/inherited-access.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
 import { workspaceOf } from "./workspace-of.ts";
 
-export interface SessionForkerOptions extends Pick<SessionsServiceOptions, "catalogue" | "defaultsOf" | "logger"> {
-  storage: Storage;
+export interface SessionForkerOptions
+  extends Pick<ModuleContext, "storage">,
+    Pick<SessionsServiceOptions, "catalogue" | "defaultsOf" | "logger"> {
   directory: SessionDirectory;
   sessions: SessionsService;
   history: HistoryService;
@@ -259,7 +260,7 @@ export class SessionForker {
       // No agent has reported settings since the last choice.
       const { storage, logger } = this.#options;
       const until = { epoch: record.epoch, seq: log.committedSeq };
-      const present = await readChoices(storage, record.id, until, (message, error) => logger.warn({ error }, message));
+      const present = await readChoices(storage, record.id, until, logger);
       if (isDeepStrictEqual(wanted, chosenValues(present)) || !wantedSettings(choices, undefined).some(isMode)) return;
     } else if (modeChoices(wanted, current).length === 0) return;
     await this.#options.approvers.admit({ tenantId, userId, creator: userId, action: "choose the mode" });

@@ -1,7 +1,5 @@
 import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
 import type { PendingRequest } from "../../generated/gateway/types.ts";
-import type { EventLog } from "../../packages/event-log/event-log.ts";
-import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import { StagedRestore } from "../files/workspace/staged-restore.ts";
 import type { Query } from "./history/history.ts";
@@ -9,34 +7,24 @@ import { readOpenTurn } from "./history/read-open-turn.ts";
 import { readRunningTurn } from "./hosting/read-running-turn.ts";
 import { readUnloggedUsage } from "./hosting/usage-record.ts";
 import { SessionLog } from "./log/session-log.ts";
-import type { SessionBuilder, SessionBuilderOptions } from "./session-builder.ts";
+import type { SessionBuilder } from "./session-builder.ts";
 import { sessionNotFound } from "./session-not-found.ts";
-import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import type { SessionServices } from "./session-services.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 import type { OpenTurn } from "./state/open-turn.ts";
 
-export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "catalogue" | "logger"> {
-  /** Returns the rules of an agent's sandbox. Omitted if there are no sandboxes. */
-  isolationOf?: SandboxPolicy["isolationOf"];
-  log: EventLog;
-  /** Releases credits reserved for turns that are no longer open. `openTurns` yields null if the open turns of a session cannot be read. */
-  releaseCredits: (tenantId: string, openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>, only?: string) => Promise<void>;
-  /** Absent for a gateway that is alone. */
-  owners?: SessionOwners | undefined;
-}
-
 /** Loads stored sessions. */
 export class SessionLoader {
-  readonly #options: SessionLoaderOptions;
+  readonly #services: SessionServices;
   readonly #builder: SessionBuilder;
   /** Completes what an earlier process has begun for a session, before any request or turn uses it. */
   onLoaded: ((tenantId: string, session: SessionRuntime) => Promise<void>) | undefined;
   /** Whether a tenant may use a folder of the machine. */
   permitsProject: (tenantId: string, folder: string) => Promise<boolean> = async () => false;
 
-  constructor(options: SessionLoaderOptions, builder: SessionBuilder) {
-    this.#options = options;
+  constructor(services: SessionServices, builder: SessionBuilder) {
+    this.#services = services;
     this.#builder = builder;
   }
 
@@ -52,10 +40,10 @@ export class SessionLoader {
    * @throws GatewayError SESSION_NOT_FOUND; OwnedElsewhereError
    */
   async load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
-    const { storage, owners } = this.#options;
+    const { storage, eventLog, catalogue, sandboxPolicy, hosts, owners } = this.#services;
     const stored = await readSession(storage, tenantId, sessionId);
     if (stored === null) throw sessionNotFound(sessionId);
-    const entry = (await this.#options.catalogue.of(tenantId, stored.agentType)).outliving(stored.agentType);
+    const entry = (await catalogue.of(tenantId, stored.agentType)).outliving(stored.agentType);
     const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
     if (hydrated !== null) await this.#finishRestore(tenantId, stored);
     const row = await readSession(storage, tenantId, sessionId);
@@ -65,18 +53,17 @@ export class SessionLoader {
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
     const isDenied = row.inPlaceFolder !== null && !(await this.permitsProject(tenantId, row.inPlaceFolder));
     const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch, ...(isDenied && { isProjectDenied: true }) };
-    const runtime = this.#builder.build(tenantId, record, new SessionLog(this.#options.log, tenantId, sessionId, lastSeq), hydrated, false);
+    const runtime = this.#builder.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
-    const { hosts } = this.#options;
     // The entry of the agent may have changed since the former gateway started it.
     const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null;
     if (!canContinue) {
       if (hosts.has(sessionId)) await owners?.endInherited(sessionId);
       hosts.discard(sessionId);
     }
-    const former = hosts.take(sessionId, entry, this.#options.isolationOf?.(record.agentType, record.restrictions?.hosts, tenantId));
+    const former = hosts.take(sessionId, entry, sandboxPolicy.isolationOf(record.agentType, record.restrictions?.hosts, tenantId));
     // In a cluster, an agent on another machine may have received the prompt.
     if (former !== null || (owners === undefined && canContinue && status === "activating")) {
       const turn =
@@ -92,7 +79,7 @@ export class SessionLoader {
 
   /** Adds what the key proxy has counted after the loss of the turn's gateway. */
   async #withUnloggedUsage(runtime: SessionRuntime, turn: OpenTurn): Promise<OpenTurn> {
-    const { storage, logger } = this.#options;
+    const { storage, logger } = this.#services;
     const sessionId = runtime.record.id;
     const usage = await readUnloggedUsage(storage.layout.usageRecord(sessionId), turn).catch((error: unknown) => {
       logger.warn({ sessionId, error }, "reading the recorded usage of a turn failed");
@@ -104,14 +91,14 @@ export class SessionLoader {
   /** Does for a session that was claimed what `settleAll` does for all. @throws GatewayError SESSION_NOT_FOUND for an incomplete fork */
   async #settleClaimed(tenantId: string, row: StoredSession, lastSeq: number): Promise<void> {
     if (!row.isCopying) return this.#releaseCredits(tenantId, row.id);
-    await new SessionLog(this.#options.log, tenantId, row.id, lastSeq).recordDeletion(BY_GATEWAY);
+    await new SessionLog(this.#services.eventLog, tenantId, row.id, lastSeq).recordDeletion(BY_GATEWAY);
     throw sessionNotFound(row.id);
   }
 
   /** Completes a restore of files that an earlier process has begun. */
   async #finishRestore(tenantId: string, session: StoredSession): Promise<void> {
     const sessionId = session.id;
-    const { storage, logger } = this.#options;
+    const { storage, logger } = this.#services;
     const isCommitted = async (afterSeq: number) => {
       const sql = "SELECT seq FROM events WHERE seq > ? AND type IN ('session_rewound', 'file_restored') LIMIT 1";
       return (await storage.query({ kind: "session", sessionId }, sql, [afterSeq])).length > 0;
@@ -126,16 +113,16 @@ export class SessionLoader {
 
   /** Deletes the forks that an earlier process has begun. Nobody was notified of them. */
   async #deleteIncomplete(tenantId: string): Promise<void> {
-    const { storage, log, logger } = this.#options;
+    const { storage, eventLog, logger } = this.#services;
     for (const { id } of await incompleteForks(storage, tenantId)) {
-      const deleting = new SessionLog(log, tenantId, id, 0).recordDeletion(BY_GATEWAY);
+      const deleting = new SessionLog(eventLog, tenantId, id, 0).recordDeletion(BY_GATEWAY);
       await deleting.catch((error: unknown) => logger.warn({ tenantId, sessionId: id, error }, "deleting an incomplete fork failed"));
     }
   }
 
   /** Releases credits of turns that are no longer open. On failure the credits stay reserved, and the tenant is opened all the same. */
   async #releaseCredits(tenantId: string, only?: string): Promise<void> {
-    const { storage, hosts, releaseCredits, logger } = this.#options;
+    const { storage, hosts, credits, logger } = this.#services;
     const openTurns = async (sessionId: string) => {
       try {
         const { queued = [] } = (await storage.hydrate(tenantId, sessionId)) ?? {};
@@ -149,6 +136,8 @@ export class SessionLoader {
         return null;
       }
     };
-    await releaseCredits(tenantId, openTurns, only).catch((error: unknown) => logger.warn({ tenantId, error }, "releasing credits failed"));
+    await credits
+      .releaseOrphans(tenantId, openTurns, only)
+      .catch((error: unknown) => logger.warn({ tenantId, error }, "releasing credits failed"));
   }
 }

@@ -1,25 +1,26 @@
-import type { SandboxLimitExceeded } from "../../generated/gateway/types.ts";
 import type { TurnFailure } from "../agents/runtime/turn-outcome.ts";
 import type { TurnCharges } from "../billing/turn-charges.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
+import type { FileVersions } from "../files/workspace/file-versions.ts";
 import { changesActivity } from "./activity/session-activity.ts";
 import type { LastSettings } from "./agent/last-settings.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionProjection } from "./session-projection.ts";
+import type { SessionTelemetry } from "./session-telemetry.ts";
 import { type Input, step } from "./state/session-machine.ts";
 import type { Effect, SessionState, Step } from "./state/session-state.ts";
 
-export interface SessionLoopOptions {
+export interface SessionLoopOptions extends Pick<ModuleContext, "now"> {
   readonly log: SessionLog;
   readonly projection: SessionProjection;
   readonly lastSettings: LastSettings;
   readonly charges: TurnCharges;
-  /** Called with each `sandbox.limit_exceeded` that is appended. */
-  readonly onLimitExceeded: (event: Pick<SandboxLimitExceeded, "resource" | "killed">) => void;
+  readonly files: FileVersions;
+  readonly telemetry: SessionTelemetry;
   /** Called when the activity of the session has changed. */
   readonly onActivity: () => void;
   /** Called with the effects of each step, after its events were appended. */
   readonly onEffects: (effects: readonly Effect[]) => void;
-  readonly now: () => number;
 }
 
 /** Holds the state of a session: feeds the state machine with inputs, appends its events to the log, and passes its effects on. */
@@ -53,13 +54,14 @@ export class SessionLoop {
   }
 
   apply({ state, events, effects }: Step): void {
-    const { log, projection, lastSettings, charges, onActivity, onEffects } = this.#options;
+    const { log, projection, lastSettings, charges, files, telemetry, onActivity, onEffects } = this.#options;
     const before = this.#state;
     this.#state = state;
     for (const event of events.map((emitted) => charges.charged(emitted))) {
       projection.apply(event, log.append(event));
       lastSettings.apply(event);
-      if (event.type === "sandbox.limit_exceeded") this.#options.onLimitExceeded(event);
+      telemetry.apply(event);
+      if (event.type === "turn_started") files.noteTurnStart();
       if (event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error") {
         const answer = event.type === "turn_complete" ? event.finalText : null;
         for (const resolve of this.#answerListeners.splice(0)) resolve(answer);

@@ -1,15 +1,16 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { MAX_CACHED_SESSIONS, SessionMemory, type SessionMemoryOptions, SWEEP_SESSIONS } from "./session-memory.ts";
+import { stub } from "../core/request/testing/access-checks.ts";
+import { MAX_CACHED_SESSIONS, SessionMemory, SWEEP_SESSIONS } from "./session-memory.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 
 test("the sessions in memory return to their limit after more were busy, and are not all visited for each new one", async () => {
   let [isBusy, visits, count] = [true, 0, 0];
-  const isWatched = (id: string) => {
+  const participants = (id: string) => {
     visits++;
-    return isBusy || id === "0";
+    return { size: isBusy || id === "0" ? 1 : 0 };
   };
-  const memory = new SessionMemory({ isWatched } as SessionMemoryOptions);
+  const memory = new SessionMemory(stub({ broadcaster: { participants } }));
   const add = async (sessions: number) => {
     for (const end = count + sessions; count < end; count++) {
       memory.add("acme", `${count}`, Promise.resolve({ canUnload: true, log: { tenantId: "acme", id: `${count}` } } as SessionRuntime));

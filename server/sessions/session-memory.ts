@@ -1,8 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { EventLog } from "../../packages/event-log/event-log.ts";
-import type { Logger } from "../core/observability/logger.ts";
-import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import type { SessionServices } from "./session-services.ts";
 
 /** Number of sessions kept in memory. Beyond it, idle sessions are dropped. Each takes about 14 KiB, which every full collection visits. */
 export const MAX_CACHED_SESSIONS = 1000;
@@ -13,19 +11,10 @@ const SETTLE_MS = 10;
 /** Longest time for which such a session waits for a moment without a running request, in ms. */
 const REQUESTS_MS = 15_000;
 
-export interface SessionMemoryOptions {
-  log: Pick<EventLog, "flush">;
-  /** Absent for a gateway that is alone. */
-  owners?: SessionOwners | undefined;
-  /** Whether a client is subscribed to the session, which therefore has to stay in memory. */
-  isWatched: (sessionId: string) => boolean;
-  logger: Logger;
-}
-
 /** The sessions in memory. In a cluster, they are those that this gateway owns. */
 export class SessionMemory {
-  readonly #options: SessionMemoryOptions;
-  readonly #keepers: ((sessionId: string) => boolean)[];
+  readonly #services: SessionServices;
+  readonly #keepers: ((sessionId: string) => boolean)[] = [];
   /** Least recently used first. */
   readonly #sessions = new Map<string, Promise<SessionRuntime>>();
   /** In a cluster: sessions that are being created, handed over or released. Requests for them wait. */
@@ -35,15 +24,14 @@ export class SessionMemory {
   /** Sessions that were added beyond the limit since idle ones were dropped. */
   #added = 0;
 
-  constructor(options: SessionMemoryOptions) {
-    this.#options = options;
-    this.#keepers = [options.isWatched];
+  constructor(services: SessionServices) {
+    this.#services = services;
   }
 
   /** Returns a session, and calls a function to load it if it is not in memory. */
   find(tenantId: string, sessionId: string, load: () => Promise<SessionRuntime>): Promise<SessionRuntime> {
     const key = keyOf(tenantId, sessionId);
-    if (this.#options.owners !== undefined) {
+    if (this.#services.owners !== undefined) {
       const again = () => this.find(tenantId, sessionId, load);
       const changing = this.#changing.get(key);
       if (changing !== undefined) return changing.then(again);
@@ -63,7 +51,7 @@ export class SessionMemory {
 
   add(tenantId: string, sessionId: string, session: Promise<SessionRuntime>): void {
     this.#sessions.set(keyOf(tenantId, sessionId), session);
-    if (this.#options.owners !== undefined) this.#usedAt.set(keyOf(tenantId, sessionId), performance.now());
+    if (this.#services.owners !== undefined) this.#usedAt.set(keyOf(tenantId, sessionId), performance.now());
     if (this.#sessions.size > MAX_CACHED_SESSIONS && ++this.#added >= SWEEP_SESSIONS) void this.#dropIdleSessions();
   }
 
@@ -91,7 +79,7 @@ export class SessionMemory {
   /** Drops a session. In a cluster, leaves it to the gateway that needs it next, once its events are committed. Never rejects. */
   async release(tenantId: string, sessionId: string): Promise<void> {
     const loaded = this.#take(tenantId, sessionId);
-    if (this.#options.owners !== undefined) await this.change(tenantId, sessionId, () => this.#leave(tenantId, sessionId, loaded));
+    if (this.#services.owners !== undefined) await this.change(tenantId, sessionId, () => this.#leave(tenantId, sessionId, loaded));
   }
 
   /** Ends the agent and the terminals of a drained session in which no turn runs, and releases the session. */
@@ -106,7 +94,7 @@ export class SessionMemory {
       await session.endProcesses();
       // A request that found the session earlier may still write.
       while (!session.isSettled) await delay(SETTLE_MS, undefined, { ref: false });
-      await this.#options.log.flush();
+      await this.#services.eventLog.flush();
       await this.#leave(tenantId, id, this.#take(tenantId, id));
     });
   }
@@ -136,7 +124,7 @@ export class SessionMemory {
   }
 
   async #leave(tenantId: string, sessionId: string, loaded: Promise<SessionRuntime> | undefined): Promise<void> {
-    const { owners, logger } = this.#options;
+    const { owners, logger } = this.#services;
     // The request that has loaded it reports a failure.
     const log = (await loaded?.catch(() => undefined))?.log;
     // A request that still has the session must not write for the next owner.
@@ -148,7 +136,8 @@ export class SessionMemory {
 
   #rests(session: SessionRuntime): boolean {
     const { tenantId, id } = session.log;
-    return session.canUnload && !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(keyOf(tenantId, id));
+    if (!session.canUnload || this.#services.broadcaster.participants(id).size > 0) return false;
+    return !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(keyOf(tenantId, id));
   }
 
   /** Drops the least recently used sessions beyond the limit, of those without activity and subscribers. */

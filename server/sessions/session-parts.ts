@@ -1,11 +1,10 @@
-import { serializeError, serializeTurnQueued } from "../../generated/gateway/serializers.ts";
+import { serializeError } from "../../generated/gateway/serializers.ts";
 import { EventLog } from "../../packages/event-log/event-log.ts";
 import { LogBroadcaster } from "../../packages/event-log/log-broadcaster.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
-import { uncoveredAgents } from "../billing/budget.ts";
 import { BudgetStore } from "../billing/budget-store.ts";
 import { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
@@ -25,7 +24,6 @@ import { OwnerCalls } from "./owners/owner-calls.ts";
 import { SessionDirectory } from "./session-directory.ts";
 import { SessionList } from "./session-list.ts";
 import type { SessionOwners } from "./session-owners.ts";
-import type { SessionRecord } from "./session-record.ts";
 import { SessionRecords } from "./session-records.ts";
 
 /** The sessions of all tenants, with what their turns write to and are charged by. */
@@ -96,7 +94,7 @@ export function createSessionParts(
   // The first source, because the others depend on it.
   provisions.add(isolationSource(sandboxPolicy));
   provisions.add(async () => ({ networks: config.webhookNetworks }));
-  const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts, (message) => log.warn(message));
+  const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts, log);
   const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, log });
   const checkpoints = new Checkpoints({ storage, sandboxes, log });
   const approvers = new Approvers();
@@ -105,24 +103,18 @@ export function createSessionParts(
     storage,
     gate,
     uploads,
-    log: eventLog,
+    eventLog,
+    broadcaster,
     catalogue,
     provisions,
     checkpoints,
     hosts,
-    isolationOf: (...session) => sandboxPolicy.isolationOf(...session),
+    sandboxPolicy,
     owners: cluster?.sessions,
-    releaseCredits: (...orphans) => credits.releaseOrphans(...orphans),
-    creditsFor: ({ id, agentType }, tenantId, agents) => {
-      const uncovered = uncoveredAgents(agents.entries).find((one) => one === agentType);
-      return credits.forSession(tenantId, id, agents.pricing(agentType), uncovered);
-    },
-    isWatched: (sessionId) => broadcaster.participants(sessionId).size > 0,
-    onTurn: (...turn) => observeTurn(context, catalogue, ...turn),
-    onLimitExceeded: ({ resource, killed }) => metrics.exceededLimits.inc({ resource, killed }),
+    credits,
+    metrics,
+    tracing: context.tracing,
     onActivity: (tenantId, session) => activity.changed(tenantId, session),
-    onQueued: (sessionId, turn, position, sender) =>
-      broadcaster.sendToSessions([sessionId], textFrame(serializeTurnQueued({ sessionId, turn, position })), sender),
     logger: log,
     now,
   });
@@ -130,12 +122,7 @@ export function createSessionParts(
   const owners = new OwnerCalls(directory, gateways);
   const list = new SessionList(storage, directory);
   const records = new SessionRecords(storage, directory);
-  const activity = new ActivityFeed({
-    broadcaster,
-    sessionsOf: (tenantId) => directory.ofTenant(tenantId),
-    loaded: (tenantId, sessionId) => directory.loaded(tenantId, sessionId),
-    recentSessions: async (caller, limit) => (await list.page(caller, { limit, includeArchived: false })).sessions,
-  });
+  const activity = new ActivityFeed({ broadcaster, directory, list });
   return {
     catalogue,
     podium,
@@ -157,30 +144,5 @@ export function createSessionParts(
     outdateAgents: agentOutdater(directory, mcpStore, gateways, log),
     hosts,
     git: { sandboxes, checkpoints, setFields: gitFieldSetter(storage, directory, broadcaster) },
-  };
-}
-
-/** Reports the start of a turn. The returned function reports its end. */
-function observeTurn(
-  { metrics, tracing, log }: ModuleContext,
-  catalogue: AgentCatalogue,
-  tenantId: string,
-  { id: sessionId, agentType }: SessionRecord,
-  turnId: string,
-): (outcome: string) => void {
-  metrics.runningTurns.inc();
-  log.info({ tenantId, sessionId, turnId, agentType }, "turn started");
-  const span = tracing.start("turn", {
-    "diminuendo.tenant_id": tenantId,
-    "diminuendo.session_id": sessionId,
-    "diminuendo.turn_id": turnId,
-    "diminuendo.agent_type": agentType,
-  });
-  return (outcome) => {
-    metrics.runningTurns.dec();
-    // Tenants choose the names of their agents, so these would make any number of series.
-    metrics.turns.inc({ agent_type: catalogue.entries.has(agentType) ? agentType : "(tenant)", outcome });
-    log.info({ tenantId, sessionId, turnId, agentType, outcome }, "turn ended");
-    span.end(outcome === "ok" || outcome === "stopped" ? undefined : outcome);
   };
 }

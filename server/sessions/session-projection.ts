@@ -9,15 +9,11 @@ import type { SessionRecord } from "./session-record.ts";
 /** Applies the events of a session to its record. */
 export class SessionProjection {
   readonly #record: SessionRecord;
-  readonly #onTurn: (turnId: string) => (outcome: string) => void;
   readonly #requests = new Map<string, PendingRequest>();
-  #turnEnded: (outcome: string) => void = () => undefined;
   #failure: FailedTurn | null = null;
 
-  /** @param onTurn see `SessionRuntimeOptions` */
-  constructor(record: SessionRecord, onTurn: (turnId: string) => (outcome: string) => void) {
+  constructor(record: SessionRecord) {
     this.#record = record;
-    this.#onTurn = onTurn;
   }
 
   /** Failure of the latest turn, if it ended since the session was loaded; otherwise null. */
@@ -44,9 +40,8 @@ export class SessionProjection {
     });
   }
 
-  /** Continues with a turn whose start is in the log already. */
-  resume(turnId: string, requests: readonly PendingRequest[]): void {
-    this.#turnEnded = this.#onTurn(turnId);
+  /** Continues with the open requests of a turn whose start is in the log already. */
+  resume(requests: readonly PendingRequest[]): void {
     for (const request of requests) this.#requests.set(request.requestId, request);
   }
 
@@ -60,16 +55,13 @@ export class SessionProjection {
         record.status = event.status;
         break;
       case "turn_started":
-        this.#turnEnded = this.#onTurn(event.turnId);
         this.#failure = null;
         break;
       case "turn_error":
-        this.#turnEnded(event.code);
         this.#failure = { turnId: event.turnId, code: event.code, message: event.message };
         break;
       case "turn_complete":
       case "turn_stopped":
-        this.#turnEnded(event.type === "turn_complete" ? "ok" : "stopped");
         record.inputTokens += event.usage.inputTokens;
         record.outputTokens += event.usage.outputTokens;
         record.cost = addCost(record.cost, event.usage.cost);

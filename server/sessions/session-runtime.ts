@@ -1,82 +1,60 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { RunTurnReceived } from "../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
-import type { AgentCommand, ModelUsage, QueuedTurn, StateSnapshot, TurnUsage } from "../../generated/gateway/types.ts";
+import type { AgentCommand, StateSnapshot, TurnUsage } from "../../generated/gateway/types.ts";
+import type { DrivenAgent } from "../agents/driven-agent.ts";
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
-import { type CreditNeed, TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
+import { uncoveredAgents } from "../billing/budget.ts";
+import { TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { OpenTurns } from "../core/storage/session-database.ts";
-import type { FileVersions } from "../files/workspace/file-versions.ts";
+import { FileVersions } from "../files/workspace/file-versions.ts";
 import type { FileSave, SaveResult } from "../files/workspace/save-file.ts";
 import { type Activity, activityOf } from "./activity/session-activity.ts";
-import { AgentDriver, type AgentDriverOptions } from "./agent/agent-driver.ts";
-import { LastSettings, type ReadLastEvent } from "./agent/last-settings.ts";
+import { AgentDriver } from "./agent/agent-driver.ts";
+import { LastSettings } from "./agent/last-settings.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
 import { TurnHosts } from "./agent/turn-hosts.ts";
 import { AgentControl } from "./agent-control.ts";
-import type { AdmitApprover } from "./approvers.ts";
-import type { AttachmentStore } from "./attached-media.ts";
 import { CredentialScopeGuard } from "./credential-scope.ts";
-import { EffectRunner, type EffectRunnerOptions } from "./effect-runner.ts";
+import { EffectRunner } from "./effect-runner.ts";
 import type { FormerAgent } from "./hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "./hosting/continue-session.ts";
 import { RemoteDriver, type RemoteDriverOptions } from "./hosting/remote-driver.ts";
 import type { Subscriber } from "./log/broadcaster.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import { sessionArchived } from "./session-archived.ts";
-import { SessionLoop, type SessionLoopOptions } from "./session-loop.ts";
+import { SessionLoop } from "./session-loop.ts";
 import { SessionNaming } from "./session-naming.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import { SessionProjection } from "./session-projection.ts";
-import { type CredentialScope, type SessionRecord, toSession } from "./session-record.ts";
+import { type SessionRecord, toSession } from "./session-record.ts";
+import type { SessionServices } from "./session-services.ts";
+import { setSessionFields } from "./session-store.ts";
+import { SessionTelemetry } from "./session-telemetry.ts";
+import { SessionWorkspace } from "./session-workspace.ts";
 import { snapshotOf } from "./state/active-turn.ts";
 import { isDown } from "./state/agent-steps.ts";
 import type { OpenTurn, ReadTurn } from "./state/open-turn.ts";
-import { type Input, resume } from "./state/session-machine.ts";
+import { resume } from "./state/session-machine.ts";
 import { endForkedTurn, recover } from "./state/session-recovery.ts";
 import { type ClosingReason, initialState, type SessionState } from "./state/session-state.ts";
 import { turnsBefore } from "./state/turn-admission.ts";
 import { TurnControl } from "./turn-control.ts";
 import { type AcceptTerms, type TurnAcceptance, TurnIntake } from "./turn-intake.ts";
-import { TurnQueue, toQueuedTurn } from "./turn-queue.ts";
+import { TurnQueue } from "./turn-queue.ts";
 
-export interface SessionRuntimeOptions {
-  record: SessionRecord;
-  log: SessionLog;
-  logger: Logger;
+export interface SessionRuntimeOptions extends Pick<RemoteDriverOptions, "startInBackground"> {
+  readonly services: SessionServices;
+  readonly record: SessionRecord;
+  readonly log: SessionLog;
   /** Turns that had not ended when the session was loaded. */
-  openTurns: Pick<OpenTurns, "queued" | "withdrawn" | "hadTurns">;
-  /** Reads the agent's last settings from the log; undefined for a new session. */
-  readLastEvent: ReadLastEvent | undefined;
+  readonly openTurns: Pick<OpenTurns, "queued" | "withdrawn" | "hadTurns" | "hasRunTurns">;
   /** Whether the session was created with an empty log, instead of being loaded. */
-  isNew: boolean;
-  /** Looks up a turn in the log by its `clientTurnId`. */
-  findTurn: (clientTurnId: string) => Promise<string | undefined>;
-  /** Called when a turn starts. Returns a callback for its end, which is called with `ok`, `stopped` or an error code. */
-  onTurn: (turnId: string) => (outcome: string) => void;
-  driver: Pick<AgentDriverOptions, "agent" | "prepareWorkspace" | "pathOf" | "warn"> & {
-    files: Pick<FileVersions, "captureAll" | "captureOne" | "captureBaseline" | "hasRunTurns" | "restore" | "save" | "unrecordedPaths">;
-  };
-  /** See `Checkpoints`. */
-  checkpoints: Pick<EffectRunnerOptions, "beforeTurn"> & { afterTurn(stop: AbortSignal): Promise<void>; stop(): Promise<void> };
-  /** Access to the agent hosts; null for agents that end with the gateway. */
-  hosting: Pick<RemoteDriverOptions, "hosts" | "entry" | "conversation" | "startInBackground"> | null;
-  /** See `AgentHosts.endProcesses`. */
-  endProcesses: () => Promise<void>;
-  credits: () => Promise<TurnCredits>;
-  hasLeft: EffectRunnerOptions["hasLeft"];
-  onLimitExceeded: SessionLoopOptions["onLimitExceeded"];
-  /** Called when the activity of the session has changed. */
-  onActivity: (session: SessionRuntime) => void;
+  readonly isNew: boolean;
   /** Called when the agent reports a title. */
-  onTitle: (title: string) => void;
-  /** Called when a turn has joined the queue. `sender` knows it already. */
-  onQueued: (turn: QueuedTurn, position: number, sender: Subscriber | null) => void;
-  attachments: AttachmentStore;
-  admitApprover: AdmitApprover;
-  storeScope: (scope: CredentialScope) => Promise<unknown>;
-  now: () => number;
+  readonly onTitle: (title: string) => void;
 }
 
 /** A session in memory: connects its parts, and leads it from loading or recovery to closing. */
@@ -98,7 +76,12 @@ export class SessionRuntime {
   recovering: Promise<void> | null = null;
   /** Whether a terminal may have changed files since the last turn has begun. */
   hadProcesses = false;
-  readonly #options: SessionRuntimeOptions;
+  readonly #services: SessionServices;
+  readonly #logger: Logger;
+  /** The agent if it runs in the gateway; null if it runs in an agent host. */
+  readonly #localAgent: DrivenAgent | null;
+  readonly #files: FileVersions;
+  readonly #telemetry: SessionTelemetry;
   readonly #driver: SessionDriver;
   readonly #projection: SessionProjection;
   readonly #intake: TurnIntake;
@@ -110,85 +93,87 @@ export class SessionRuntime {
   /** Resolves when a change between two turns is complete; null if there is none. */
   #change: Promise<void> | null = null;
 
-  constructor(options: SessionRuntimeOptions) {
-    this.#options = options;
-    this.record = options.record;
-    this.log = options.log;
-    this.#charges = new TurnCharges({
-      credits: options.credits,
+  constructor({ services, record, log, openTurns, isNew, onTitle, startInBackground }: SessionRuntimeOptions) {
+    const { storage, catalogue, broadcaster, approvers, now } = services;
+    const { tenantId, id: sessionId } = log;
+    const { agentType } = record;
+    const { queued, withdrawn, hadTurns, hasRunTurns } = openTurns;
+    const logger = services.logger.child({ tenantId, sessionId });
+    this.record = record;
+    this.log = log;
+    this.#services = services;
+    this.#logger = logger;
+    // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
+    this.#localAgent = catalogue.entries.has(agentType) && catalogue.outliving(agentType) === null ? catalogue.driven(agentType) : null;
+    this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record });
+    this.#telemetry = new SessionTelemetry(services, tenantId, record);
+    this.#projection = new SessionProjection(record);
+    this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
+    this.naming = new SessionNaming(record, hadTurns);
+    this.scope = new CredentialScopeGuard(record, (credentialScope) =>
+      storage.transact({ kind: "registry", tenantId }, [setSessionFields(sessionId, { credentialScope })]),
+    );
+    const charges = new TurnCharges({
+      credits: () => this.#credits(),
       onUnfunded: (turnId, { code, message }) => this.#loop.dispatch({ kind: "revoke", turnId, code, message }),
-      log: options.logger,
+      log: logger,
     });
-    this.#projection = new SessionProjection(options.record, options.onTurn);
-    const { queued, withdrawn, hadTurns } = options.openTurns;
-    this.lastSettings = new LastSettings(options.readLastEvent, options.logger);
-    this.#loop = new SessionLoop(initialState(options.record.status, queued, options.record.archived ? "archived" : null, withdrawn), {
-      log: options.log,
+    this.#charges = charges;
+    const loop = new SessionLoop(initialState(record.status, queued, record.archived ? "archived" : null, withdrawn), {
+      log,
       projection: this.#projection,
       lastSettings: this.lastSettings,
-      charges: this.#charges,
-      onLimitExceeded: options.onLimitExceeded,
-      onActivity: () => options.onActivity(this),
+      charges,
+      files: this.#files,
+      telemetry: this.#telemetry,
+      onActivity: () => services.onActivity(tenantId, this),
       onEffects: (effects) => this.#effects.run(effects),
-      now: options.now,
+      now,
     });
-    this.naming = new SessionNaming(options.record, hadTurns);
-    this.scope = new CredentialScopeGuard(options.record, options.storeScope);
-    this.turn = new TurnControl(this.#loop, options.log, this.#hosts, options.admitApprover);
-    for (const { turnId } of queued) this.#hosts.open(turnId);
-    this.queue = new TurnQueue({
-      state: () => this.#loop.state,
-      log: options.log,
-      dispatch: (input) => this.#loop.dispatch(input),
-      releaseForeignHost: (turnId, userId) => this.turn.releaseForeignHost(turnId, userId),
-    });
-    this.#intake = new TurnIntake({
-      state: () => this.#loop.state,
-      log: options.log,
-      charges: this.#charges,
-      hosts: this.#hosts,
-      isNew: options.isNew,
-      findTurn: options.findTurn,
-      now: options.now,
-      attachments: options.attachments,
-      change: () => this.#change,
-      begin: (turn) => this.#loop.dispatch({ kind: "accepted", turn }),
-    });
-    const { files } = options.driver;
-    const driver = {
-      ...options.driver,
-      files: {
-        captureOne: (path) => files.captureOne(path),
-        async captureAll(stop, report) {
-          const checkpoint = options.checkpoints.afterTurn(stop);
-          const capturing = files.captureAll(stop, report).finally(() => checkpoint);
-          // The end of the turn follows.
-          options.log.deferCommit(capturing);
-          await capturing;
-        },
-      } satisfies AgentDriverOptions["files"],
-      log: options.log,
-      report: (input: Input) => this.#loop.dispatch(input),
+    this.#loop = loop;
+    const hosts = this.#hosts;
+    for (const { turnId } of queued) hosts.open(turnId);
+    this.turn = new TurnControl({ record, loop, log, hosts, approvers });
+    this.queue = new TurnQueue({ loop, log, control: this.turn, broadcaster });
+    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change: () => this.#change });
+    const workspace = new SessionWorkspace({ services, session: this, files: this.#files, lastSettings: this.lastSettings, logger });
+    const mcpServers = () => this.#mcpServers;
+    const driver =
+      this.#localAgent === null
+        ? new RemoteDriver({ services, agentType, loop, log, workspace, charges, turnHosts: hosts, logger, mcpServers, startInBackground })
+        : this.#localDriver(this.#localAgent, workspace);
+    this.#driver = driver;
+    this.agent = new AgentControl({ record, loop, log, driver, approvers });
+    this.#effects = new EffectRunner({ storage, loop, log, driver, charges, hosts, workspace, access: record, onTitle, logger });
+  }
+
+  /** Creates the driver of an agent in the gateway. It takes functions, because it also runs in agent hosts, which have no services. */
+  #localDriver(agent: DrivenAgent, workspace: SessionWorkspace): AgentDriver {
+    return new AgentDriver({
+      agent,
+      log: this.log,
+      files: workspace,
+      prepareWorkspace: (signal) => workspace.prepare(signal),
+      pathOf: (hash) => this.#services.storage.layout.blob(this.record.id, hash),
+      report: (input) => this.#loop.dispatch(input),
       state: () => this.#loop.state,
       mcpServers: () => this.#mcpServers,
-      hostOf: (turnId: string) => this.#hosts.of(turnId),
-      whenFunded: (turnId: string, next?: ModelUsage) => this.#charges.whenFunded(turnId, next),
-      cover: (turnId: string, need: CreditNeed) => this.#charges.cover(turnId, need),
-    };
-    this.#driver = options.hosting === null ? new AgentDriver(driver) : new RemoteDriver({ ...driver, ...options.hosting });
-    this.agent = new AgentControl(this.#loop, options.log, this.#driver, options.admitApprover);
-    this.#effects = new EffectRunner({
-      loop: this.#loop,
-      log: options.log,
-      driver: this.#driver,
-      charges: this.#charges,
-      hosts: this.#hosts,
-      beforeTurn: options.checkpoints.beforeTurn,
-      hasLeft: options.hasLeft,
-      access: options.record,
-      onTitle: options.onTitle,
-      logger: options.logger,
+      hostOf: (turnId) => this.#hosts.of(turnId),
+      whenFunded: (turnId, next) => this.#charges.whenFunded(turnId, next),
+      cover: (turnId, need) => this.#charges.cover(turnId, need),
+      warn: (message, error) => this.#logger.warn({ error }, message),
     });
+  }
+
+  /** Returns the credits of the session with the current price of its agent. */
+  async #credits(): Promise<TurnCredits> {
+    const { catalogue, credits } = this.#services;
+    const { id, agentType } = this.record;
+    const agents = await catalogue.of(this.log.tenantId, agentType);
+    // The key proxy reserves credits by the price in this entry. An agent host receives it when the agent starts.
+    if (this.#localAgent !== null) this.#localAgent.entry = agents.entries.get(agentType);
+    const uncovered = uncoveredAgents(agents.entries).find((one) => one === agentType);
+    return credits.forSession(this.log.tenantId, id, agents.pricing(agentType), uncovered);
   }
 
   get state(): SessionState {
@@ -212,7 +197,7 @@ export class SessionRuntime {
 
   /** Whether the agent runs in a process that outlives the gateway. */
   get outlivesGateway(): boolean {
-    return this.#options.hosting !== null;
+    return this.#localAgent === null;
   }
 
   /** Whether a turn started by a user is running, queued or being recorded, or the session is changed between two turns. */
@@ -260,9 +245,11 @@ export class SessionRuntime {
     if (turn !== null) {
       const { turnId } = turn.turn;
       this.#hosts.open(turnId);
-      this.#projection.resume(turnId, turn.requests);
+      this.#files.noteTurnStart();
+      this.#telemetry.turnStarted(turnId);
+      this.#projection.resume(turn.requests);
       const charging = this.#charges.resume(turn.turn, turn.usage);
-      await charging.catch((error: unknown) => this.#options.logger.warn({ error }, "reserving credits failed"));
+      await charging.catch((error: unknown) => this.#logger.warn({ error }, "reserving credits failed"));
       if (this.#loop.state.active?.phase !== "starting") this.#charges.prompted(turnId, turn.turn.startedBy === "agent");
     }
     if (former === null) {
@@ -280,7 +267,7 @@ export class SessionRuntime {
 
   /** Starts the turns that were queued when the session was loaded. */
   resume(): void {
-    this.#loop.apply(resume(this.#loop.state, this.#options.now()));
+    this.#loop.apply(resume(this.#loop.state, this.#services.now()));
   }
 
   /**
@@ -297,9 +284,7 @@ export class SessionRuntime {
     const acceptance = await this.#intake.accept(request, userId, terms);
     const begin = () => {
       acceptance.begin();
-      const position = acceptance.duplicate ? 0 : this.queue.positionOf(acceptance.turnId);
-      const turn = this.#loop.state.queue[position - 1];
-      if (turn !== undefined) this.#options.onQueued(toQueuedTurn(turn), position, sender);
+      if (!acceptance.duplicate) this.queue.announce(acceptance.turnId, sender);
     };
     return { ...acceptance, begin };
   }
@@ -364,24 +349,23 @@ export class SessionRuntime {
    * that no turn reports them as its own changes.
    */
   filesPlaced(folder: string): Promise<void> {
-    return this.#options.driver.files.captureBaseline(folder);
+    return this.#files.captureBaseline(folder);
   }
 
   /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */
   async cloned(stop: AbortSignal): Promise<void> {
-    const { files } = this.#options.driver;
-    if (files.hasRunTurns) await files.captureBaseline("", stop);
+    if (this.#files.hasRunTurns) await this.#files.captureBaseline("", stop);
   }
 
   /** Restores files of the workspace. See `FileVersions`. */
   restoreFiles(...restore: Parameters<FileVersions["restore"]>): Promise<void> {
-    return this.#options.driver.files.restore(...restore);
+    return this.#files.restore(...restore);
   }
 
   /** Saves a user's content as a file of the workspace, and appends the events. See `FileVersions`. */
   saveFile(save: FileSave, userId: string): Promise<SaveResult> {
     const turnId = () => this.#loop.state.active?.turn.turnId;
-    return this.#options.driver.files.save(save, {
+    return this.#files.save(save, {
       isInTurn: () => turnId() !== undefined,
       changed: (change) => this.append([{ type: "file_changed", turnId: turnId() ?? "", ...change }]),
       saved: (file) => this.append([{ type: "file_saved", ...file, userId }]),
@@ -390,7 +374,7 @@ export class SessionRuntime {
 
   /** Returns the files of the workspace that differ from their newest version. */
   unrecordedFiles(): Promise<string[]> {
-    return this.#options.driver.files.unrecordedPaths();
+    return this.#files.unrecordedPaths();
   }
 
   /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued. */
@@ -411,14 +395,14 @@ export class SessionRuntime {
     if (flushing !== undefined) await flushing;
     this.#loop.dispatch({ kind: "close", reason });
     while (!isDown(this.#loop.state)) await this.#loop.nextStatusChange();
-    if (reason !== "rewound") await this.#options.checkpoints.stop();
+    if (reason !== "rewound") await this.#services.checkpoints.stop(this);
     // A change of settings closes the session as a rewind does, and the next gateway may continue after a shutdown.
     if (reason !== "rewound" && reason !== "shutdown") await this.endProcesses();
   }
 
   /** Ends the terminals of the session. Never rejects. */
   endProcesses(): Promise<void> {
-    return this.#options.endProcesses();
+    return this.#services.hosts.endProcesses(this.record.id);
   }
 
   /** Starts no further turn. Queued turns wait for the next gateway. */

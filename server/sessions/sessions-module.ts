@@ -52,9 +52,7 @@ export interface SessionsModuleOptions {
   /** See `SessionHomesOptions`. */
   readonly developerTenant: string | null;
   readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null>; readonly members: MemberNames };
-  readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility"> & {
-    readonly configuration: { forgetSession(tenantId: string, sessionId: string): Promise<void> };
-  };
+  readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility" | "configuration">;
   readonly integrations: Pick<SessionsServiceOptions, "repositories">;
   readonly credentials: {
     find(tenantId: string, name: string): Promise<string | null>;
@@ -81,14 +79,14 @@ export function sessionsModule(
     ledger: credits,
     layout,
     now,
-    warn: (message, detail) => log.warn({ detail }, message),
+    log,
   });
   const homes = new SessionHomes({
     layout,
     catalogue,
     developerTenant,
     inheritsHome: config.devMode || parts.sandboxPolicy.isEarlierInstallation,
-    tenantIds: () => directory.storedTenants(),
+    directory,
     env: process.env,
     now,
     log,
@@ -135,14 +133,10 @@ export function sessionsModule(
     defaultVisibility,
     accessChanges,
     attemptAccess,
-    releaseCredits: (tenantId, sessionId) => credits.releaseSession(tenantId, sessionId),
+    credits,
     copies,
-    onDeleted: (tenantId, sessionId) => {
-      void settings.configuration.forgetSession(tenantId, sessionId);
-      podium?.records.releaseSession(sessionId).catch((error: unknown) => {
-        log.warn({ tenantId, sessionId, error }, "deleting the instance of a session on Podium failed");
-      });
-    },
+    configuration: settings.configuration,
+    podium,
     now,
     logger: log,
   });
@@ -178,7 +172,7 @@ export function sessionsModule(
     catalogue,
     checks,
     summaryFor,
-    release: (sessionId) => podium?.records.releaseSession(sessionId),
+    podium,
     now,
   });
   return {
@@ -207,10 +201,8 @@ export function sessionsModule(
       agents: new AgentsOperations({
         catalogue,
         writer: agentWriter,
-        knownSettings: (...agent) => offered.known(...agent),
-        sandboxOf: (agentType) => parts.sandboxPolicy.stateOf(agentType),
-        check: (agentType, caller) => offered.check(agentType, caller),
-        settings: (agentType, caller) => offered.read(agentType, caller),
+        offered,
+        sandboxPolicy: parts.sandboxPolicy,
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),
         personalKeys: summaryFor,
         prefersSignIn: async (agentType, entry) => {

@@ -21,7 +21,8 @@ import { isConditionFailure } from "../../packages/event-log/storage-error.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { FirstTurn } from "../agents/model/session-title.ts";
-import type { Logger } from "../core/observability/logger.ts";
+import type { Podium } from "../agents/podium/podium.ts";
+import type { CreditLedger } from "../billing/credit-ledger.ts";
 import { requirePermission } from "../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import { checkSettingFields } from "../core/request/known-fields.ts";
@@ -29,7 +30,6 @@ import { checkPreconditions, hasPreconditions, type Preconditions } from "../cor
 import { readersOf } from "../core/request/session-access.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
-import type { Storage } from "../core/storage/storage.ts";
 import { SerialQueue } from "../core/util/serial-queue.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import type { CopyRemover } from "./agent/copy-remover.ts";
@@ -51,6 +51,7 @@ import { sessionNotFound } from "./session-not-found.ts";
 import { applyChange, changesAccess, type NewSession, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
 import { chosenRepository, type SessionDefaults, type SessionRepositories } from "./session-repositories.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import type { SessionServices } from "./session-services.ts";
 import { readSession, replaceName, updateSession } from "./session-store.ts";
 import { titleOf } from "./session-title.ts";
 import { type AccessChanges, requireSharing } from "./sharing/access-changes.ts";
@@ -59,8 +60,7 @@ import type { AttemptAccess } from "./sharing/attempt-access.ts";
 /** Maximum time for a model to name a session, in ms. */
 const TITLE_MS = 10_000;
 
-export interface SessionsServiceOptions {
-  storage: Storage;
+export interface SessionsServiceOptions extends Pick<SessionServices, "storage" | "logger" | "now"> {
   sessions: SessionDirectory;
   list: SessionList;
   catalogue: AgentCatalogue;
@@ -68,8 +68,7 @@ export interface SessionsServiceOptions {
   activity: Pick<ActivityFeed, "changed" | "deleted">;
   /** Asks a model to name a session after its first turn. Returns null if there is no model. */
   titleFor: (tenantId: string, session: SessionRecord, turn: FirstTurn, signal: AbortSignal) => Promise<string | null>;
-  /** Releases all credits reserved for a session. */
-  releaseCredits: (tenantId: string, sessionId: string) => Promise<void>;
+  credits: Pick<CreditLedger, "releaseSession">;
   repositories: SessionRepositories;
   scopeOf: InitialScope;
   approvers: Pick<Approvers, "admit">;
@@ -80,11 +79,9 @@ export interface SessionsServiceOptions {
   accessChanges: Pick<AccessChanges, "statementsFor" | "announce">;
   attemptAccess: Pick<AttemptAccess, "exclusively" | "follow">;
   copies: Pick<CopyRemover, "after">;
-  /** Called when a session was deleted, to remove in the background what other parts hold for it. */
-  onDeleted: (tenantId: string, sessionId: string) => void;
-  now: () => number;
-  /** Logs a failure that is not reported to a client. */
-  logger: Logger;
+  configuration: { forgetSession(tenantId: string, sessionId: string): Promise<void> };
+  /** Null if no agents run on Podium. */
+  podium: Podium | null;
 }
 
 /** Returns statements for the transaction that stores a session. */
@@ -411,7 +408,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   async #remove(call: SessionCall): Promise<void> {
     const { session, actor } = call;
     const { tenantId } = call.membership;
-    const { storage, sessions, repositories, copies, releaseCredits, onDeleted, logger } = this.#options;
+    const { storage, sessions, repositories, copies, credits, configuration, podium, logger } = this.#options;
     const { id } = session.record;
     await session.close("deleted");
     await repositories.end(id);
@@ -419,11 +416,14 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     await session.log.whenPersisted();
     // Record the deletion first, so that a gateway that is killed here completes it after its restart.
     await copies.after(call, "deleted", () => session.log.recordDeletion(actor));
-    await releaseCredits(tenantId, id).catch((error: unknown) =>
-      logger.warn({ tenantId, sessionId: id, error }, "releasing credits failed"),
-    );
+    await credits
+      .releaseSession(tenantId, id)
+      .catch((error: unknown) => logger.warn({ tenantId, sessionId: id, error }, "releasing credits failed"));
     sessions.forget(tenantId, id);
-    onDeleted(tenantId, id);
+    void configuration.forgetSession(tenantId, id);
+    podium?.records.releaseSession(id).catch((error: unknown) => {
+      logger.warn({ tenantId, sessionId: id, error }, "deleting the instance of a session on Podium failed");
+    });
     await storage.release({ kind: "session", sessionId: id });
     await storage.applyWal({ sessionId: id });
   }

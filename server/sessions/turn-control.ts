@@ -3,25 +3,28 @@ import type { RequestAnswer } from "../agents/runtime/turn-outcome.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../core/storage/kept-answer.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
-import type { AdmitApprover } from "./approvers.ts";
+import type { Approval, Approvers } from "./approvers.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";
+import type { SessionRecord } from "./session-record.ts";
 import { checkAnswer, isApproval } from "./state/answer-check.ts";
 import { type OpenRequest, SYSTEM_USER } from "./state/session-state.ts";
 import { controlRejection } from "./state/turn-admission.ts";
 
+export interface TurnControlOptions {
+  readonly record: SessionRecord;
+  readonly loop: SessionLoop;
+  readonly log: SessionLog;
+  readonly hosts: TurnHosts;
+  readonly approvers: Approvers;
+}
+
 /** The commands of users to the turns of a session, and the clients that serve their files and terminals. */
 export class TurnControl {
-  readonly #loop: SessionLoop;
-  readonly #log: SessionLog;
-  readonly #hosts: TurnHosts;
-  readonly #admitApprover: AdmitApprover;
+  readonly #options: TurnControlOptions;
 
-  constructor(loop: SessionLoop, log: SessionLog, hosts: TurnHosts, admitApprover: AdmitApprover) {
-    this.#admitApprover = admitApprover;
-    this.#loop = loop;
-    this.#log = log;
-    this.#hosts = hosts;
+  constructor(options: TurnControlOptions) {
+    this.#options = options;
   }
 
   /**
@@ -31,10 +34,11 @@ export class TurnControl {
    * @throws GatewayError NO_ACTIVE_TURN
    */
   async stop(userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
+    const { loop, log } = this.#options;
     const turnId = this.#controllableTurn();
-    this.#loop.dispatch({ kind: "stop", userId });
-    this.#log.keepAnswer(keep(turnId));
-    await this.#log.whenPersisted();
+    loop.dispatch({ kind: "stop", userId });
+    log.keepAnswer(keep(turnId));
+    await log.whenPersisted();
     return turnId;
   }
 
@@ -45,12 +49,13 @@ export class TurnControl {
    * @throws GatewayError NO_ACTIVE_TURN
    */
   async steer(content: string, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
+    const { loop, log } = this.#options;
     const turnId = this.#controllableTurn();
-    this.#log.assertNotStalled();
+    log.assertNotStalled();
     this.releaseForeignHost(turnId, userId);
-    this.#loop.dispatch({ kind: "steer", content, userId });
-    this.#log.keepAnswer(keep(turnId));
-    await this.#log.whenPersisted();
+    loop.dispatch({ kind: "steer", content, userId });
+    log.keepAnswer(keep(turnId));
+    await log.whenPersisted();
     return turnId;
   }
 
@@ -61,33 +66,34 @@ export class TurnControl {
    * @throws GatewayError QUESTION_NOT_FOUND, INVALID_MESSAGE; otherwise as `admitAnswer`
    */
   async answer(requestId: string, answer: RequestAnswer, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<void> {
+    const { loop, log } = this.#options;
     if (isApproval(this.#openRequest(requestId), answer)) await this.admitAnswer(requestId, answer, userId);
     // Somebody else may have answered meanwhile.
     const request = this.#openRequest(requestId);
     checkAnswer(request, answer);
-    this.#log.assertNotStalled();
+    log.assertNotStalled();
     if (!answer.dismissed) this.releaseForeignHost(request.turnId, userId);
-    this.#loop.dispatch({ kind: "answer", requestId, answer, userId });
-    this.#log.keepAnswer(keep(requestId));
-    await this.#log.whenPersisted();
+    loop.dispatch({ kind: "answer", requestId, answer, userId });
+    log.keepAnswer(keep(requestId));
+    await log.whenPersisted();
   }
 
   /** Checks that a user may give an answer. Everybody may reject a request. @throws GatewayError FORBIDDEN, CONFIG_UNAVAILABLE */
   async admitAnswer(requestId: string, answer: RequestAnswer, userId: string): Promise<void> {
-    const request = this.#loop.state.requests.get(requestId);
+    const request = this.#options.loop.state.requests.get(requestId);
     if (request === undefined || !isApproval(request, answer)) return;
     const starter = this.ownerOf(request.turnId) ?? SYSTEM_USER;
-    await this.#admitApprover({ userId, ...(starter === SYSTEM_USER ? {} : { starter }), action: "approve requests" });
+    await this.#admit({ userId, ...(starter === SYSTEM_USER ? {} : { starter }) });
   }
 
   /** Checks that a user may approve the requests of a turn that they start. @throws as `admitAnswer` */
   admitApprover(userId: string): Promise<void> {
-    return this.#admitApprover({ userId, starter: userId, action: "approve requests" });
+    return this.#admit({ userId, starter: userId });
   }
 
   /** The user who started a running or queued turn; null if there is no such turn. */
   ownerOf(turnId: string): string | null {
-    const { active, queue } = this.#loop.state;
+    const { active, queue } = this.#options.loop.state;
     const turn = active?.turn.turnId === turnId ? active.turn : queue.find((waiting) => waiting.turnId === turnId);
     return turn?.userId ?? null;
   }
@@ -100,29 +106,34 @@ export class TurnControl {
    * machine.
    */
   setHost(turnId: string, host: TurnHost): void {
-    this.#hosts.set(turnId, host);
+    this.#options.hosts.set(turnId, host);
   }
 
   /** Removes a tool client from a turn. No-op if the turn has a different tool client. */
   releaseHost(turnId: string, host: TurnHost): void {
-    this.#hosts.release(turnId, host);
+    this.#options.hosts.release(turnId, host);
   }
 
   /** Moves file and terminal access to the gateway if a user other than the owner of the turn controls it; see `setHost`. */
   releaseForeignHost(turnId: string, userId: string): void {
-    if (this.ownerOf(turnId) !== userId) this.#hosts.release(turnId);
+    if (this.ownerOf(turnId) !== userId) this.#options.hosts.release(turnId);
+  }
+
+  #admit(users: Pick<Approval, "userId" | "starter">): Promise<void> {
+    const { record, log, approvers } = this.#options;
+    return approvers.admit({ ...users, tenantId: log.tenantId, creator: record.createdBy, action: "approve requests" });
   }
 
   #openRequest(requestId: string): OpenRequest {
-    const request = this.#loop.state.requests.get(requestId);
+    const request = this.#options.loop.state.requests.get(requestId);
     if (request !== undefined) return request;
     throw new GatewayError("QUESTION_NOT_FOUND", "No open question or permission request has this ID. It may have been answered already.");
   }
 
   #controllableTurn(): string {
-    const rejection = controlRejection(this.#loop.state);
-    if (rejection !== null || this.#loop.state.active === null)
-      throw new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session.");
-    return this.#loop.state.active.turn.turnId;
+    const { loop } = this.#options;
+    const rejection = controlRejection(loop.state);
+    if (rejection !== null || loop.state.active === null) throw new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session.");
+    return loop.state.active.turn.turnId;
   }
 }

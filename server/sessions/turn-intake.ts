@@ -2,14 +2,18 @@ import { randomUUID } from "node:crypto";
 import type { RunTurnReceived } from "../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { TurnCharges } from "../billing/turn-charges.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
 import type { KeepAnswer, KeptAnswer } from "../core/storage/kept-answer.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
-import { type AttachmentStore, attach } from "./attached-media.ts";
+import { attach } from "./attached-media.ts";
 import { closingError } from "./closing-error.ts";
+import { readTurnId } from "./history/history.ts";
+import { upToDateQuery } from "./history/session-query.ts";
 import type { SessionLog } from "./log/session-log.ts";
-import type { SessionState } from "./state/session-state.ts";
+import type { SessionLoop } from "./session-loop.ts";
+import type { SessionServices } from "./session-services.ts";
 import { turnRejection, turnsBefore } from "./state/turn-admission.ts";
 
 /** Subtracted from the position of interrupting turns, so that they sort before all other queued turns. */
@@ -41,19 +45,16 @@ export interface AcceptTerms {
 }
 
 export interface TurnIntakeOptions {
-  readonly state: () => SessionState;
-  readonly log: Pick<SessionLog, "recordTurn" | "checkRoom">;
+  readonly services: SessionServices;
+  readonly loop: SessionLoop;
+  readonly log: SessionLog;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
-  /** See `SessionRuntimeOptions`. */
-  readonly findTurn: (clientTurnId: string) => Promise<string | undefined>;
+  readonly logger: Logger;
+  /** Whether the session was created with an empty log, instead of being loaded. */
   readonly isNew: boolean;
-  readonly now: () => number;
-  readonly attachments: AttachmentStore;
   /** Returns a promise that resolves when the current change between two turns is complete; null if there is none. */
   readonly change: () => Promise<void> | null;
-  /** Queues a recorded turn for execution. */
-  readonly begin: (turn: AcceptedTurn) => void;
 }
 
 /** Number of the latest turns of a session whose `clientTurnId` stays in memory. The log has the others. */
@@ -108,23 +109,29 @@ export class TurnIntake {
   }
 
   async #acceptUnlessStored(request: RunTurnReceived, clientTurnId: string, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
-    const stored = await (this.#hasAllIds ? undefined : this.#options.findTurn(clientTurnId));
+    const stored = await (this.#hasAllIds ? undefined : this.#findInLog(clientTurnId));
     if (stored !== undefined) return { turnId: stored, duplicate: true, begin: () => undefined };
     return this.#acceptNew(request, userId, terms);
   }
 
+  async #findInLog(clientTurnId: string): Promise<string | undefined> {
+    const { services, log } = this.#options;
+    return readTurnId(await upToDateQuery(services.storage, log.id), clientTurnId);
+  }
+
   async #acceptNew(request: RunTurnReceived, userId: string, terms: AcceptTerms): Promise<TurnAcceptance> {
+    const { services, loop, log, charges, logger } = this.#options;
     for (let change = this.#options.change(); change !== null; change = this.#options.change()) await change;
-    const rejection = turnRejection(this.#options.state(), request.whenBusy, this.#recording);
+    const rejection = turnRejection(loop.state, request.whenBusy, this.#recording);
     if (rejection === "TURN_IN_PROGRESS")
       throw new GatewayError(rejection, "A turn is already running. Wait for its end, stop it, or set whenBusy.");
     if (rejection !== null)
       throw new GatewayError(rejection, `The queue is full: it holds at most ${LIMITS.queuedTurns} turns. Wait until one has started.`);
-    const { isDraining, active, closing } = this.#options.state();
+    const { isDraining, active, closing } = loop.state;
     // Behind a running turn it is queued, and the next gateway starts it.
     if (isDraining && active === null) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down. Send the turn again later.");
     if (closing !== null) throw closingError(closing);
-    const before = turnsBefore(this.#options.state(), this.#recording);
+    const before = turnsBefore(loop.state, this.#recording);
     const queued = before > 0 && request.whenBusy !== "interrupt";
     let turn = this.#turnOf(request, userId);
     const reply: AcceptedReply = { turnId: turn.turnId, ...(queued ? { queued: true, position: before } : {}) };
@@ -133,17 +140,16 @@ export class TurnIntake {
       if (hasBegun) return;
       hasBegun = true;
       this.#recording--;
-      this.#options.begin(turn);
+      loop.dispatch({ kind: "accepted", turn });
     };
     this.#recording++;
     try {
-      await this.#options.charges.reserve(turn);
-      if (request.attachments !== undefined)
-        turn = { ...turn, ...(await attach(request.attachments, this.#options.attachments, turn.userId)) };
+      await charges.reserve(turn);
+      if (request.attachments !== undefined) turn = { ...turn, ...(await attach(request.attachments, { services, log, logger, userId })) };
       await this.#record(turn, terms.keep?.(reply) ?? null, terms.mayStart ? begin : null);
     } catch (error) {
       this.#recording--;
-      this.#options.charges.release(turn.turnId);
+      charges.release(turn.turnId);
       throw error;
     }
     return { ...reply, begin };
@@ -151,11 +157,11 @@ export class TurnIntake {
 
   /** @param begin starts the turn; null if only the caller of `accept` may */
   async #record(turn: AcceptedTurn, answer: KeptAnswer | null, begin: (() => void) | null): Promise<void> {
-    const { log, hosts, state } = this.#options;
+    const { loop, log, hosts } = this.#options;
     const checking = begin === null ? undefined : log.checkRoom();
     if (checking !== undefined) await checking;
     // It must neither overtake another turn nor stop one before it is recorded.
-    if (checking !== undefined && turnsBefore(state(), this.#recording - 1) === 0) {
+    if (checking !== undefined && turnsBefore(loop.state, this.#recording - 1) === 0) {
       return log.recordTurn(turn, answer, () => {
         hosts.open(turn.turnId);
         begin?.();
@@ -166,7 +172,7 @@ export class TurnIntake {
   }
 
   #turnOf({ text, clientTurnId, whenBusy }: RunTurnReceived, userId: string): AcceptedTurn {
-    const position = Math.max(this.#lastPosition + 1, this.#options.now());
+    const position = Math.max(this.#lastPosition + 1, this.#options.services.now());
     this.#lastPosition = position;
     const interrupts = whenBusy === "interrupt";
     return {

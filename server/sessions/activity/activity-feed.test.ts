@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { Session, SessionActivity } from "../../../generated/gateway/types.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import { type ActivityReader, Broadcaster } from "../log/broadcaster.ts";
 import { initialState } from "../state/session-state.ts";
 import { ActivityFeed } from "./activity-feed.ts";
@@ -68,14 +69,11 @@ class SteppedReader implements ActivityReader {
 test("sessions that change or are deleted while a reader receives the state are not reported as they were", async () => {
   const broadcaster = new Broadcaster();
   const loaded = new Map<string, ActiveSession>();
+  const find = (_tenantId: string, id: string) => (loaded.has(id) ? Promise.resolve(loaded.get(id)) : undefined);
   const feed = new ActivityFeed({
     broadcaster,
-    sessionsOf: () => Promise.resolve([]),
-    loaded: (_tenantId, id) => {
-      const session = loaded.get(id);
-      return session === undefined ? undefined : Promise.resolve(session);
-    },
-    recentSessions: () => Promise.resolve(Array.from({ length: 53 }, (_, index) => sessionOf(`${index}`))),
+    directory: stub({ ofTenant: async () => [], loaded: find }),
+    list: stub({ page: async () => ({ sessions: Array.from({ length: 53 }, (_, index) => sessionOf(`${index}`)) }) }),
   });
   const reader = new SteppedReader();
   broadcaster.joinTenant(TENANT, reader);
@@ -94,9 +92,8 @@ test("a session that is renamed while the commit of another one is awaited is re
   const broadcaster = new Broadcaster();
   const feed = new ActivityFeed({
     broadcaster,
-    sessionsOf: () => Promise.resolve([]),
-    loaded: () => undefined,
-    recentSessions: () => Promise.resolve([]),
+    directory: { ofTenant: async () => [], loaded: () => undefined },
+    list: stub({}),
   });
   const reader = new SteppedReader();
   broadcaster.joinTenant(TENANT, reader);

@@ -6,17 +6,15 @@ import type { Person } from "../../core/request/membership.ts";
 import { isReader, readersOf } from "../../core/request/session-access.ts";
 import { type ActivityReader, type Broadcaster, userOf } from "../log/broadcaster.ts";
 import type { ActivityReport, RemoteSessions } from "../remote-sessions.ts";
+import type { SessionDirectory } from "../session-directory.ts";
+import type { SessionList } from "../session-list.ts";
 import { type ActiveSession, type ActivityQuery, committed, queryActivities } from "./activity-query.ts";
 import { type Activity, idleActivity, isAtWork } from "./session-activity.ts";
 
 export interface ActivityFeedOptions {
   broadcaster: Broadcaster;
-  /** Returns the tenant's sessions in memory. */
-  sessionsOf: (tenantId: string) => Promise<ActiveSession[]>;
-  /** Returns a session if it is in memory. */
-  loaded: (tenantId: string, sessionId: string) => Promise<ActiveSession> | undefined;
-  /** Returns the most recently updated sessions that a caller can see and that are not archived. */
-  recentSessions: (caller: Person, limit: number) => Promise<Session[]>;
+  directory: Pick<SessionDirectory, "ofTenant" | "loaded">;
+  list: Pick<SessionList, "page">;
 }
 
 /** A session in memory, as another gateway has reported it, or as stored. Null stands for `activity_synced`. */
@@ -80,7 +78,7 @@ export class ActivityFeed {
   /** Returns the selected activities of a tenant on all gateways, sorted by ID. @throws GatewayError OWNER_UNAVAILABLE */
   async query(tenantId: string, query: ActivityQuery): Promise<Activity[]> {
     const elsewhere = (await this.remote?.activities(tenantId, query)) ?? [];
-    const here = await queryActivities(await this.#options.sessionsOf(tenantId), query);
+    const here = await queryActivities(await this.#options.directory.ofTenant(tenantId), query);
     // A session that moves may be in both.
     const byId = new Map([...elsewhere, ...here].map((activity) => [activity.session.id, activity]));
     return [...byId.values()].sort((left, right) => (left.session.id < right.session.id ? -1 : 1)).slice(0, query.count);
@@ -116,13 +114,13 @@ export class ActivityFeed {
   /** Returns the sessions that wait, then the others at work, then the recent ones. A session may occur again. */
   async #current(caller: Person, recent: number): Promise<[string, Entry][]> {
     const { tenantId, userId } = caller;
-    const { sessionsOf, recentSessions } = this.#options;
+    const { directory, list } = this.#options;
     await this.remote?.watch(tenantId);
-    const stored = recent === 0 ? [] : await recentSessions(caller, recent);
+    const stored = recent === 0 ? [] : (await list.page(caller, { limit: recent, includeArchived: false })).sessions;
     const elsewhere = (await this.remote?.activities(tenantId, { userId, including: stored.map(({ id }) => id) })) ?? [];
     const reports = new Map(elsewhere.map((activity) => [activity.session.id, reportOf(activity)]));
     const atWork = [
-      ...(await sessionsOf(tenantId)).map((session) => ({ activity: session.activity(), entry: session })),
+      ...(await directory.ofTenant(tenantId)).map((session) => ({ activity: session.activity(), entry: session })),
       ...elsewhere.map((activity) => ({ activity, entry: reports.get(activity.session.id) ?? null })),
     ].filter(({ activity }) => isAtWork(activity));
     atWork.sort((left, right) => Math.sign(right.activity.pendingCount) - Math.sign(left.activity.pendingCount));
@@ -161,7 +159,7 @@ export class ActivityFeed {
     if ("record" in session) return encode(session);
     if ("frame" in session) return session;
     // It may have changed since it was read.
-    const loaded = await this.#options.loaded(tenantId, session.id)?.catch(() => undefined);
+    const loaded = await this.#options.directory.loaded(tenantId, session.id)?.catch(() => undefined);
     return loaded === undefined ? reportOf(idleActivity(session)) : encode(loaded);
   }
 

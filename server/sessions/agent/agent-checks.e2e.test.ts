@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startModelEndpoint } from "../../agents/model/testing/model-endpoint.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -46,7 +47,13 @@ test.each([
   const endpoint = await startModelEndpoint("openai", () => ({ status, body: JSON.stringify({ error: { message } }) }));
   const catalogue = new AgentCatalogue({ model: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m" } });
   onTestFinished(async () => void (await Promise.all([catalogue.close(), endpoint.close()])));
-  const checks = new AgentChecks({ catalogue, provisions: new Provisions(), layout: new Layout(await temporaryFolder()), now: Date.now });
+  const checks = new AgentChecks({
+    catalogue,
+    provisions: new Provisions(),
+    layout: new Layout(await temporaryFolder()),
+    now: Date.now,
+    log: testLog(),
+  });
   const check = await checks.check("model", { tenantId: "acme", userId: "ada" });
   expect(check).toMatchObject({ ready: false, message: expect.stringContaining(expected) });
   expect(check.message).not.toContain("MARK");
@@ -57,7 +64,7 @@ test("an agent that hangs is reported after the timeout", async () => {
   const catalogue = new AgentCatalogue({
     hangs: { runtime: "acp", command: process.execPath, args: ["-e", "setInterval(() => {}, 1000)"] },
   });
-  const checks = new AgentChecks({ catalogue, provisions: new Provisions(), layout, now: Date.now, timeoutMs: 500 });
+  const checks = new AgentChecks({ catalogue, provisions: new Provisions(), layout, now: Date.now, log: testLog(), timeoutMs: 500 });
   expect(await checks.check("hangs", { tenantId: "acme", userId: "ada" })).toMatchObject({
     ready: false,
     code: "UPSTREAM_TIMEOUT",

@@ -9,6 +9,7 @@ import { type AgentContext, AgentError, NO_TRANSCRIPTS } from "../../agents/runt
 import { checkRuntime } from "../../agents/runtime/check-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { serverFetch } from "../../agents/sandbox/network/server-fetch.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { Layout } from "../../core/storage/layout.ts";
@@ -26,15 +27,12 @@ const CHECK_MS = 25_000;
 /** Each check may start a program. */
 const CHECKS_AT_ONCE = 4;
 
-export interface AgentChecksOptions {
+export interface AgentChecksOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly catalogue: Pick<AgentCatalogue, "of">;
   readonly provisions: Pick<Provisions, "collect">;
   /** Without it, the key proxy rejects the requests of a check. */
   readonly ledger?: CheckLedger;
   readonly layout: Layout;
-  readonly now: () => number;
-  /** Logs failures of the sandbox, whose causes the caller does not see. */
-  readonly warn?: AgentContext["warn"];
   /** See `CHECK_MS`. */
   readonly timeoutMs?: number;
 }
@@ -62,7 +60,7 @@ export class AgentChecks {
   }
 
   async #check(agentType: string, { tenantId, userId, key, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
-    const { catalogue, provisions, ledger, layout, now, warn = ignore, timeoutMs = CHECK_MS } = this.#options;
+    const { catalogue, provisions, ledger, layout, now, log, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
@@ -92,7 +90,8 @@ export class AgentChecks {
         withhold: (notice) => {
           hosts.withheld = notice;
         },
-        warn,
+        // The caller does not see the causes of failures of the sandbox.
+        warn: (message, detail) => log.warn({ detail }, message),
       });
       const context = contextOf({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));

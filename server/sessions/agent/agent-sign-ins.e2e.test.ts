@@ -35,7 +35,7 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
     const reaches = (state: object) => expect.poll(() => signIns.handle({ signInId, owner, action: "read" })).toMatchObject(state);
     return { signInId, reaches, enter: (code: string) => signIns.handle({ signInId, owner, action: "code", code }) };
   };
-  const check = () => new AgentChecks({ ...options, provisions: new Provisions() }).check("agent", ADA);
+  const check = () => new AgentChecks({ ...options, provisions: new Provisions(), log: surroundings.log }).check("agent", ADA);
   return { signIns, start, check, folder };
 }
 

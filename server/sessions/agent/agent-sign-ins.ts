@@ -2,10 +2,11 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentSignIn, AgentSignInRequest } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
+import { Unreachable } from "../../core/util/gateways.ts";
 import type { SignInRun } from "./run-sign-in.ts";
 import { RunningSignIn, type RunningSignInOptions } from "./running-sign-in.ts";
 
@@ -36,11 +37,9 @@ export interface SignInKeeper {
   keep(change: SignInChange, files: SignInFiles): Promise<void>;
 }
 
-export interface AgentSignInsOptions extends Pick<RunningSignInOptions, "run"> {
+export interface AgentSignInsOptions extends Pick<ModuleContext, "gateways" | "now">, Pick<RunningSignInOptions, "run"> {
   readonly catalogue: Pick<AgentCatalogue, "check">;
   readonly keeper: SignInKeeper;
-  readonly gateways: Pick<Gateways, "others" | "serve" | "call">;
-  readonly now: () => number;
   /** Defaults to `agentSignInTimeout`. */
   readonly timeoutMs?: number;
 }

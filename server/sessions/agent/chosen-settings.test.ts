@@ -1,6 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { type ScriptedAgents, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { openTestSessions } from "../testing/test-sessions.ts";
 import { addChoiceEvent, type ChoiceEvent, NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
 import { CHECKPOINT_EVENTS, readChoices } from "./read-choices.ts";
@@ -110,7 +111,13 @@ test("a long log is read from a checkpoint of the same epoch", async () => {
       return storage.query(database, sql, params);
     },
   };
-  const read = (position = { epoch, seq }) => readChoices(watched, id, position, () => expect.fail());
+  const read = (position = { epoch, seq }) =>
+    readChoices(
+      watched,
+      id,
+      position,
+      testLog(() => expect.fail()),
+    );
   const choices = await read();
   expect([await read(), await read({ epoch: "other", seq })]).toEqual([choices, choices]);
   await writeFile(storage.layout.settingsCheckpoint(id), "{");

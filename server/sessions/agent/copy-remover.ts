@@ -4,10 +4,8 @@ import { knownAgentNamed } from "../../agents/known-agents.ts";
 import type { AgentCopies } from "../../agents/runtime/agent-runtime.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import { FinalError, type JobDefinition, JobError, type JobType, LaterError } from "../../core/jobs/job.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Storage } from "../../core/storage/storage.ts";
-import type { Gateways } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { AgentChecks } from "./agent-checks.ts";
@@ -30,13 +28,9 @@ const TIME_LIMIT_MS = 300_000;
 /** Interval of attempts to delete a copy that a fork uses, in ms. */
 const SHARED_RETRY_MS = 86_400_000;
 
-export interface CopyRemoverOptions {
-  readonly storage: Storage;
+export interface CopyRemoverOptions extends Pick<ModuleContext, "storage" | "gateways" | "log" | "now"> {
   readonly checks: Pick<AgentChecks, "check">;
   readonly homes: Pick<SessionHomes, "removeConversations">;
-  readonly gateways: Gateways;
-  readonly now: () => number;
-  readonly log: Logger;
 }
 
 /** Deletes the copies that agent programs keep of conversations. A private home is deleted with its session, and needs no job for that. */

@@ -1,12 +1,17 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { AgentSettings, ContextSize } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 
 /** Type of an event that reports settings, commands or the size of the context. */
-export type SettingsEventType = "settings.updated" | "commands.updated" | "usage.updated";
+type SettingsEventType = "settings.updated" | "commands.updated" | "usage.updated";
 
-/** Reads the latest event of a type from the log; undefined if there is none. A later rewind takes the place of `usage.updated`. */
-export type ReadLastEvent = (type: SettingsEventType) => Promise<DurableEventBody | undefined>;
+export interface LastSettingsOptions extends Pick<ModuleContext, "storage"> {
+  readonly sessionId: string;
+  /** Whether the session was created with an empty log, so that there is nothing to read. */
+  readonly isNew: boolean;
+  readonly logger: Logger;
+}
 
 const NONE: AgentSettings = { modes: null, options: [], commands: [] };
 
@@ -16,19 +21,16 @@ function settingsIn({ modes, options, account }: Omit<AgentSettings, "commands">
 
 /** The settings, commands and size of the context that the agent of a session reported last, also before the session was loaded. */
 export class LastSettings {
+  readonly #options: LastSettingsOptions;
   #current: AgentSettings = NONE;
   #context: ContextSize | undefined;
   readonly #unknown: Set<SettingsEventType>;
-  readonly #read: ReadLastEvent | undefined;
-  readonly #logger: Logger;
   #isLogged = false;
   #reading: Promise<void> | undefined;
 
-  /** @param read undefined for a new session */
-  constructor(read: ReadLastEvent | undefined, logger: Logger) {
-    this.#read = read;
-    this.#logger = logger;
-    this.#unknown = new Set(read === undefined ? [] : ["settings.updated", "commands.updated", "usage.updated"]);
+  constructor(options: LastSettingsOptions) {
+    this.#options = options;
+    this.#unknown = new Set(options.isNew ? [] : ["settings.updated", "commands.updated", "usage.updated"]);
   }
 
   get current(): AgentSettings {
@@ -52,7 +54,7 @@ export class LastSettings {
   load(): Promise<void> {
     if (this.#unknown.size === 0) return Promise.resolve();
     this.#reading ??= this.#load()
-      .catch((error: unknown) => this.#logger.warn({ error }, "reading the last settings of an agent failed"))
+      .catch((error: unknown) => this.#options.logger.warn({ error }, "reading the last settings of an agent failed"))
       .finally(() => {
         this.#reading = undefined;
       });
@@ -75,10 +77,21 @@ export class LastSettings {
 
   async #load(): Promise<void> {
     for (const type of [...this.#unknown]) {
-      const event = await this.#read?.(type);
+      const event = await this.#read(type);
       // The agent may have reported newer ones in the meantime.
       if (!this.#unknown.delete(type) || event === undefined) continue;
       this.apply(event);
     }
+  }
+
+  /** Reads the latest event of a type from the log; undefined if there is none. A later rewind takes the place of `usage.updated`. */
+  async #read(type: SettingsEventType): Promise<DurableEventBody | undefined> {
+    const { storage, sessionId } = this.#options;
+    const [row] = await storage.query<{ json: string }>(
+      { kind: "session", sessionId },
+      "SELECT json FROM events WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
+      [type, type === "usage.updated" ? "session_rewound" : type],
+    );
+    return row === undefined ? undefined : (JSON.parse(row.json) as DurableEventBody);
   }
 }

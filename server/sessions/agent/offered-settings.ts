@@ -1,7 +1,9 @@
 import type { AgentCheck, AgentSettings, SettingValues } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Podium } from "../../agents/podium/podium.ts";
 import type { AgentContext, AgentRuntime } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
@@ -31,14 +33,13 @@ interface CachedOffer {
   settings?: AgentSettings;
 }
 
-export interface OfferedSettingsOptions {
+export interface OfferedSettingsOptions extends Pick<ModuleContext, "now"> {
   readonly catalogue: Pick<AgentCatalogue, "of">;
   readonly checks: Pick<AgentChecks, "check">;
   /** Returns null if the agent uses no key or sign-in of the caller. */
   readonly summaryFor: (caller: Caller, agentType: string) => Promise<PersonalSummary | null>;
-  /** Removes what a runtime keeps for a session outside of its folder. */
-  readonly release: (sessionId: string) => Promise<void> | undefined;
-  readonly now: () => number;
+  /** Null if no agents run on Podium. */
+  readonly podium: Podium | null;
 }
 
 /** Finds out which modes and options agents offer, by starting them without a session. */
@@ -92,13 +93,13 @@ export class OfferedSettings {
   }
 
   async #ask(agentType: string, caller: Caller): Promise<Offer> {
-    const { checks, catalogue, release } = this.#options;
+    const { checks, catalogue, podium } = this.#options;
     let offer: Offer | undefined;
     const { message = "" } = await checks.check(agentType, caller, async (runtime, context) => {
       try {
         offer = await offerOf(runtime, context, (await catalogue.of(caller.tenantId, agentType)).settings(agentType));
       } finally {
-        await release(context.sessionId);
+        await podium?.records.releaseSession(context.sessionId);
       }
     });
     if (offer === undefined) throw new GatewayError("AGENT_UNAVAILABLE", message);

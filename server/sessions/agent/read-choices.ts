@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
 import { upToDateQuery } from "../history/session-query.ts";
@@ -28,7 +29,7 @@ export async function readChoices(
   storage: Pick<Storage, "applyWal" | "query" | "layout">,
   sessionId: string,
   until: LogPosition,
-  warn: (message: string, error: unknown) => void,
+  logger: Logger,
 ): Promise<Choices> {
   const path = storage.layout.settingsCheckpoint(sessionId);
   const stored = await readCheckpoint(path);
@@ -46,7 +47,9 @@ export async function readChoices(
   }
   if (until.seq - start.seq >= CHECKPOINT_EVENTS) {
     const checkpoint: Checkpoint = { ...until, choices };
-    await replaceFile(path, JSON.stringify(checkpoint)).catch((error: unknown) => warn("storing a checkpoint of settings failed", error));
+    await replaceFile(path, JSON.stringify(checkpoint)).catch((error: unknown) =>
+      logger.warn({ error }, "storing a checkpoint of settings failed"),
+    );
   }
   return choices;
 }

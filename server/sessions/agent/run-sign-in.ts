@@ -7,7 +7,7 @@ import { AgentError, type AgentEvent, type AgentProvisions, NO_PROVISIONS } from
 import { type SignInContext, type SignInFiles, signInRuntime } from "../../agents/runtime/sign-in-context.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
@@ -17,12 +17,11 @@ import { scratchSessionId } from "./scratch-sessions.ts";
 import type { SessionHomes } from "./session-homes.ts";
 import { SignInHome } from "./sign-in-home.ts";
 
-export interface SignInRunOptions {
+export interface SignInRunOptions extends Pick<ModuleContext, "log"> {
   readonly catalogue: Pick<AgentCatalogue, "driven">;
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly homes: Pick<SessionHomes, "provide">;
   readonly layout: Layout;
-  readonly log: Logger;
 }
 
 /** A sign-in, and the person who answers it. */

@@ -24,26 +24,24 @@ import { hasProxiedKey, operatorEnvironment } from "../../agents/sandbox/keys/ke
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import { EXCEPTIONS } from "../../agents/sandbox/policy/exceptions.ts";
 import { findUserSetup, NO_SETUP, type SetupSituation, type UserSetup } from "../../agents/user-setup/user-setup.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
+import type { SessionDirectory } from "../session-directory.ts";
 import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
 import type { ProvisionSource, StartingSession } from "./provisions.ts";
 import { removeScratchSessions } from "./scratch-sessions.ts";
 
-export interface SessionHomesOptions {
+export interface SessionHomesOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly layout: Layout;
   readonly catalogue: Pick<AgentCatalogue, "driven" | "entries">;
   /** The tenant of the developer who runs the gateway; null outside of development mode. */
   readonly developerTenant: string | null;
   /** Whether sessions receive the settings and sign-ins in the gateway's home. */
   readonly inheritsHome: boolean;
-  /** Lists all tenants. */
-  readonly tenantIds: () => Promise<readonly string[]>;
+  readonly directory: Pick<SessionDirectory, "storedTenants">;
   /** The gateway's environment. */
   readonly env: Readonly<NodeJS.ProcessEnv>;
-  readonly now: () => number;
-  readonly log: Logger;
 }
 
 /** Gives sessions a private home folder, and a cache for packages. */
@@ -139,7 +137,7 @@ export class SessionHomes {
   }
 
   async #needsHome(entry: AgentConfig, { tenantId, session, deletesIn }: StartingSession, earlier: AgentProvisions): Promise<boolean> {
-    const { layout, developerTenant, inheritsHome, tenantIds } = this.#options;
+    const { layout, developerTenant, inheritsHome, directory } = this.#options;
     if (entry.runtime === "podium" || (entry.runtime === "demo" && entry.script === "echo")) return false;
     if (earlier.isolation !== undefined || earlier.tenantLimits !== undefined || typeof deletesIn === "object") return true;
     if (entry.runtime === "demo" || deletesIn === "shared") return false;
@@ -147,7 +145,7 @@ export class SessionHomes {
     // A session keeps its home, which has the agent's conversation.
     if (hasCredentials || existsSync(layout.home(session.id))) return true;
     if (developerTenant !== null) return tenantId !== developerTenant;
-    return !inheritsHome || (await tenantIds()).some((other) => other !== tenantId);
+    return !inheritsHome || (await directory.storedTenants()).some((other) => other !== tenantId);
   }
 
   /** Returns the folders of an entry that its agent may write to, by variable. */

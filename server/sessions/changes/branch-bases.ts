@@ -1,15 +1,15 @@
 import { existsSync } from "node:fs";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";
 import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
+import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { Git, GitError } from "../git/git.ts";
 import { baseOf } from "../git/session-base.ts";
 import type { SessionRecord } from "../session-record.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { mergeBase, resolveRevisions } from "./store-queries.ts";
 
@@ -37,11 +37,10 @@ export interface BranchBase {
   readonly warning?: string;
 }
 
-export interface BranchBasesOptions {
+export interface BranchBasesOptions extends Pick<ModuleContext, "log"> {
   readonly layout: Layout;
   readonly origins: BaseOrigins;
   readonly history: CheckpointHistory;
-  readonly log: Logger;
   /** By default `SHORT_WAIT_MS`. */
   readonly shortWaitMs?: number;
 }
@@ -71,7 +70,7 @@ export class BranchBases {
    *
    * @param reading may still be pending, so that the update overlaps with it
    */
-  async fetchAndFind(tenantId: string, session: SessionRuntime, reading: Stored | Promise<Stored>): Promise<BranchBase> {
+  async fetchAndFind(tenantId: string, session: CheckpointedSession, reading: Stored | Promise<Stored>): Promise<BranchBase> {
     const { layout, shortWaitMs = SHORT_WAIT_MS } = this.#options;
     const base = baseOf(layout, tenantId, session.record);
     if (base === null) return this.find(tenantId, session, await reading);
@@ -86,7 +85,7 @@ export class BranchBases {
   }
 
   /** Returns the base of a checkpoint, as the mirror is now. An unfinished merge counts as committed. */
-  async find(tenantId: string, session: SessionRuntime, { store, checkpoint }: Stored): Promise<BranchBase> {
+  async find(tenantId: string, session: CheckpointedSession, { store, checkpoint }: Stored): Promise<BranchBase> {
     const { head, merging = [] } = checkpoint;
     const base = baseOf(this.#options.layout, tenantId, session.record);
     if (base === null || !existsSync(base.mirror)) return this.#start(session, store, checkpoint);
@@ -136,13 +135,13 @@ export class BranchBases {
    * Whether a checkpoint has commits that the mirror's base lacks. The origin's base may have them, because the agent has merged it, or
    * the user has merged the work. Without such commits, the merge base stays the same however far the base has advanced.
    */
-  async #isAhead(tenantId: string, session: SessionRuntime, stored: Stored): Promise<boolean> {
+  async #isAhead(tenantId: string, session: CheckpointedSession, stored: Stored): Promise<boolean> {
     const { head, merging = [] } = stored.checkpoint;
     return merging.length > 0 || (await this.find(tenantId, session, stored)).commit !== head;
   }
 
   /** Returns the base that a fork or import has recorded, or else HEAD of the first checkpoint. */
-  async #start(session: SessionRuntime, store: CheckpointStore, { head, merging = [] }: Checkpoint): Promise<BranchBase> {
+  async #start(session: CheckpointedSession, store: CheckpointStore, { head, merging = [] }: Checkpoint): Promise<BranchBase> {
     let [tip = null] = await resolveRevisions(store.git, ["refs/base^{commit}"]);
     if (tip === null) {
       const first = await this.#options.history.first(session);

@@ -1,16 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ChangeTotals } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Checkpoint, EMPTY_TREE } from "../git/checkpoint.ts";
+import type { CheckpointedSession } from "../git/checkpoints.ts";
 import type { SessionGit } from "../git/session-git.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
 import type { BranchBases } from "./branch-bases.ts";
 import { changedFiles, totalsOf } from "./tree-diff.ts";
 
-export interface ChangeTrackerOptions {
+export interface ChangeTrackerOptions extends Pick<ModuleContext, "log"> {
   readonly git: Pick<SessionGit, "checkpoints" | "setFields">;
   readonly bases: BranchBases;
-  readonly log: Logger;
 }
 
 interface Tracked {
@@ -23,9 +22,9 @@ interface Tracked {
 /** Keeps `Session.changes` at the newest checkpoint, in the background. */
 export class ChangeTracker {
   readonly #options: ChangeTrackerOptions;
-  readonly #sessions = new WeakMap<SessionRuntime, Tracked>();
+  readonly #sessions = new WeakMap<CheckpointedSession, Tracked>();
   /** Number of running reviews of the branch. */
-  readonly #reviews = new WeakMap<SessionRuntime, number>();
+  readonly #reviews = new WeakMap<CheckpointedSession, number>();
   readonly #running = new Set<Promise<void>>();
   #isStopped = false;
 
@@ -34,7 +33,7 @@ export class ChangeTracker {
   }
 
   /** Starts to count the changes of a new checkpoint. Of those that arrive meanwhile, only the newest is counted. */
-  follow(tenantId: string, session: SessionRuntime, checkpoint: Checkpoint): void {
+  follow(tenantId: string, session: CheckpointedSession, checkpoint: Checkpoint): void {
     const tracked = this.#sessions.get(session) ?? { newest: checkpoint, counted: null, isCounting: false };
     this.#sessions.set(session, tracked);
     tracked.newest = checkpoint;
@@ -44,7 +43,7 @@ export class ChangeTracker {
   }
 
   /** Runs a review of the branch. It calls `report`, so the checkpoint that it takes is not counted twice. */
-  async duringReview<Result>(tenantId: string, session: SessionRuntime, review: () => Promise<Result>): Promise<Result> {
+  async duringReview<Result>(tenantId: string, session: CheckpointedSession, review: () => Promise<Result>): Promise<Result> {
     this.#reviews.set(session, (this.#reviews.get(session) ?? 0) + 1);
     try {
       return await review();
@@ -56,7 +55,7 @@ export class ChangeTracker {
   }
 
   /** Stores the totals that a review has found, unless there is a newer checkpoint. */
-  async report(tenantId: string, session: SessionRuntime, checkpoint: Checkpoint, changes: ChangeTotals): Promise<void> {
+  async report(tenantId: string, session: CheckpointedSession, checkpoint: Checkpoint, changes: ChangeTotals): Promise<void> {
     const tracked = this.#sessions.get(session);
     if (session.deletion !== null || (tracked !== undefined && tracked.newest.id !== checkpoint.id)) return;
     if (tracked !== undefined) tracked.counted = checkpoint;
@@ -69,7 +68,7 @@ export class ChangeTracker {
     await Promise.all(this.#running);
   }
 
-  async #catchUp(tenantId: string, session: SessionRuntime, tracked: Tracked): Promise<void> {
+  async #catchUp(tenantId: string, session: CheckpointedSession, tracked: Tracked): Promise<void> {
     const { git, bases, log } = this.#options;
     const isWanted = () => !this.#isStopped && session.deletion === null;
     tracked.isCounting = true;

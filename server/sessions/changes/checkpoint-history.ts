@@ -1,7 +1,7 @@
 import type { CheckpointCreated, CommitDelivered } from "../../../generated/gateway/types.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { upToDateQuery } from "../history/session-query.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
 
 const FIRST = `SELECT json ->> '$.checkpoint' AS checkpoint FROM events WHERE type = 'checkpoint.created' ORDER BY seq LIMIT 1`;
 const OPENING = `
@@ -44,44 +44,44 @@ export class CheckpointHistory {
     this.#storage = storage;
   }
 
-  async first(session: SessionRuntime): Promise<string | null> {
+  async first(session: CheckpointedSession): Promise<string | null> {
     return (await this.#query<{ checkpoint: string }>(session, FIRST, []))[0]?.checkpoint ?? null;
   }
 
   /** Returns the checkpoint whose uncommitted files are a user's; null if there is none. A new clone has only those that it was given. */
-  async beforeWork(session: SessionRuntime): Promise<string | null> {
+  async beforeWork(session: CheckpointedSession): Promise<string | null> {
     const { source, repository } = session.record;
     if (source !== null || repository !== null) return source?.includeUncommitted ? this.first(session) : null;
     const [first, second] = await this.#query<Pick<Mark, "moment" | "checkpoint">>(session, OPENING, []);
     return first?.checkpoint ?? (second?.moment === "before_turn" ? second.checkpoint : null);
   }
 
-  async newest(session: SessionRuntime): Promise<string | null> {
+  async newest(session: CheckpointedSession): Promise<string | null> {
     return (await this.#query<{ checkpoint: string }>(session, NEWEST, []))[0]?.checkpoint ?? null;
   }
 
   /** Whether the newest checkpoint has other working files than an earlier one. */
-  async hasChangedSince(session: SessionRuntime, id: string): Promise<boolean> {
+  async hasChangedSince(session: CheckpointedSession, id: string): Promise<boolean> {
     const rows = await this.#query<{ checkpoint: string; tree: string }>(session, TREES, []);
     return rows.some(({ checkpoint, tree }) => checkpoint === id && tree !== rows.at(-1)?.tree);
   }
 
   /** Returns the commits that users have made. */
-  async committed(session: SessionRuntime): Promise<string[]> {
+  async committed(session: CheckpointedSession): Promise<string[]> {
     return (await this.#query<{ id: string }>(session, COMMITTED, [])).map(({ id }) => id);
   }
 
   /** Returns the commits that were delivered in one way, newest first. */
-  async delivered(session: SessionRuntime, how: CommitDelivered["how"]): Promise<string[]> {
+  async delivered(session: CheckpointedSession, how: CommitDelivered["how"]): Promise<string[]> {
     return (await this.#query<{ id: string }>(session, DELIVERED, [how])).map(({ id }) => id);
   }
 
   /** Returns null if no such turn has started. */
-  async ofTurn(session: SessionRuntime, turnId: string): Promise<TurnCheckpoints | null> {
+  async ofTurn(session: CheckpointedSession, turnId: string): Promise<TurnCheckpoints | null> {
     return checkpointsOfTurn(await this.#query<Mark>(session, MARKS, [turnId]), turnId);
   }
 
-  async #query<Row>({ record: { id: sessionId }, log }: SessionRuntime, sql: string, params: string[]): Promise<Row[]> {
+  async #query<Row>({ record: { id: sessionId }, log }: CheckpointedSession, sql: string, params: string[]): Promise<Row[]> {
     if (log.lastSeq === 0) return [];
     await log.whenPersisted();
     const query = await upToDateQuery(this.#storage, sessionId);

@@ -2,19 +2,20 @@ import { lstatSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { CheckpointCreated, SessionRewound } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { nullIfAbsent } from "../../core/util/missing-files.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { upToDateQuery } from "../history/session-query.ts";
+import type { SessionLog } from "../log/session-log.ts";
 import { sessionNotFound } from "../session-not-found.ts";
 import type { SessionRecord } from "../session-record.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
+import type { SessionState } from "../state/session-state.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import type { Checkpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
@@ -25,13 +26,22 @@ import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { existingMirror } from "./session-base.ts";
 import { type CleanCheckout, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
 
-export interface CheckpointsOptions {
-  readonly storage: Storage;
+export interface CheckpointsOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly sandboxes: GitSandboxes;
-  readonly log: Logger;
 }
 
-type Listener = (tenantId: string, session: SessionRuntime, checkpoint: Checkpoint) => void;
+/** A session in memory, as far as its checkpoints use it. See `SessionRuntime`. */
+export interface CheckpointedSession {
+  readonly record: SessionRecord;
+  readonly log: SessionLog;
+  readonly state: SessionState;
+  readonly isBusy: boolean;
+  readonly deletion: Promise<void> | null;
+  runningRequests: number;
+  append(events: readonly DurableEventBody[]): void;
+}
+
+type Listener = (tenantId: string, session: CheckpointedSession, checkpoint: Checkpoint) => void;
 
 interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId" | "changedPaths"> {
   readonly signal?: AbortSignal | undefined;
@@ -41,7 +51,7 @@ interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId" | "change
 
 /** State of a session while it is loaded. */
 interface Known {
-  readonly session: SessionRuntime;
+  readonly session: CheckpointedSession;
   newest: Checkpoint | null;
   /** Modification time of the index when it was refreshed. */
   refreshedAt: number;
@@ -90,7 +100,7 @@ export class Checkpoints {
    * @returns null if the workspace is no repository
    * @throws GitError
    */
-  async take(tenantId: string, session: SessionRuntime, signal?: AbortSignal, checkout?: CleanCheckout): Promise<Checkpoint | null> {
+  async take(tenantId: string, session: CheckpointedSession, signal?: AbortSignal, checkout?: CleanCheckout): Promise<Checkpoint | null> {
     return this.#hasRepository(session) ? this.#take(tenantId, session, { moment: "other", signal, checkout }) : null;
   }
 
@@ -99,7 +109,7 @@ export class Checkpoints {
    *
    * @param stop ends the waiting
    */
-  beforeTurn(tenantId: string, session: SessionRuntime, { turnId, startedBy }: AcceptedTurn, stop: AbortSignal): Promise<void> | null {
+  beforeTurn(tenantId: string, session: CheckpointedSession, { turnId, startedBy }: AcceptedTurn, stop: AbortSignal): Promise<void> | null {
     if (!this.#hasRepository(session)) return null;
     if (startedBy === "agent") {
       // The agent is already at work.
@@ -114,7 +124,7 @@ export class Checkpoints {
   }
 
   /** Takes the checkpoint at the end of the running turn. Never rejects. */
-  async afterTurn(tenantId: string, session: SessionRuntime, stop: AbortSignal): Promise<void> {
+  async afterTurn(tenantId: string, session: CheckpointedSession, stop: AbortSignal): Promise<void> {
     const turnId = session.state.active?.turn.turnId;
     if (turnId === undefined || !this.#hasRepository(session)) return;
     await untilAborted(this.#takeForTurn(tenantId, session, { moment: "after_turn", turnId, signal: stop }), stop).catch(() => undefined);
@@ -169,7 +179,7 @@ export class Checkpoints {
   }
 
   /** Stops the checkpoints of a session that have begun. Resolves when nothing writes to its folder any more. */
-  async stop(session: SessionRuntime): Promise<void> {
+  async stop(session: CheckpointedSession): Promise<void> {
     const known = this.#knownOf(session);
     await this.#opening.run(session.record.id, async () => undefined);
     known.stop.abort();
@@ -178,7 +188,7 @@ export class Checkpoints {
   }
 
   /** Synchronous, so that the turns of other sessions do not wait. */
-  #hasRepository({ record }: SessionRuntime): boolean {
+  #hasRepository({ record }: CheckpointedSession): boolean {
     try {
       return lstatSync(join(workspaceOf(this.#options.storage.layout, record), ".git"), { throwIfNoEntry: false })?.isDirectory() === true;
     } catch {
@@ -186,14 +196,14 @@ export class Checkpoints {
     }
   }
 
-  #knownOf(session: SessionRuntime): Known {
+  #knownOf(session: CheckpointedSession): Known {
     const found = this.#known.get(session.record);
     const known = found?.session === session ? found : { session, newest: null, refreshedAt: 0, stop: new AbortController() };
     this.#known.set(session.record, known);
     return known;
   }
 
-  async #takeForTurn(tenantId: string, session: SessionRuntime, occasion: Occasion & { turnId: string }): Promise<void> {
+  async #takeForTurn(tenantId: string, session: CheckpointedSession, occasion: Occasion & { turnId: string }): Promise<void> {
     const { signal: closed } = this.#knownOf(session).stop;
     await this.#take(tenantId, session, occasion).catch((error: unknown) => {
       if (closed.aborted || session.deletion !== null) return;
@@ -204,7 +214,7 @@ export class Checkpoints {
     });
   }
 
-  async #take(tenantId: string, session: SessionRuntime, occasion: Occasion): Promise<Checkpoint> {
+  async #take(tenantId: string, session: CheckpointedSession, occasion: Occasion): Promise<Checkpoint> {
     const { record } = session;
     const known = this.#knownOf(session);
     const { signal: closed } = known.stop;
@@ -237,7 +247,7 @@ export class Checkpoints {
   }
 
   /** Whether refreshing the index can help, and its lock cannot get in the way of a user or an agent. */
-  async #mayRefresh(session: SessionRuntime, { moment }: Occasion): Promise<boolean> {
+  async #mayRefresh(session: CheckpointedSession, { moment }: Occasion): Promise<boolean> {
     if (session.record.inPlaceFolder !== null || (moment === "other" && session.isBusy)) return false;
     const time = await this.#indexTime(session.record);
     return time !== this.#knownOf(session).refreshedAt && Math.floor(time / SECOND_MS) < Math.floor(Date.now() / SECOND_MS);
@@ -248,7 +258,7 @@ export class Checkpoints {
   }
 
   /** Returns the ID of the newest checkpoint in the log; undefined if there is none since the last rewind. */
-  async #newestLogged({ record, log }: SessionRuntime): Promise<string | undefined> {
+  async #newestLogged({ record, log }: CheckpointedSession): Promise<string | undefined> {
     if (log.lastSeq === 0) return undefined;
     await log.whenCommitted(log.lastSeq);
     const query = await upToDateQuery(this.#options.storage, record.id);
@@ -258,7 +268,7 @@ export class Checkpoints {
     return event?.type === "checkpoint.created" ? event.checkpoint : undefined;
   }
 
-  #announce(tenantId: string, session: SessionRuntime, checkpoint: Checkpoint, { moment, turnId, changedPaths = [] }: Occasion): void {
+  #announce(tenantId: string, session: CheckpointedSession, checkpoint: Checkpoint, { moment, turnId, changedPaths = [] }: Occasion): void {
     const { id, tree, head, branch, skipped } = checkpoint;
     session.append([
       {

@@ -8,7 +8,7 @@ import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
 import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/missing-files.ts";
@@ -27,10 +27,9 @@ const MAX_KEPT = 8;
 /** Maximum length of `GitPlace.reports`. */
 const MAX_REPORTS = 10;
 
-export interface GitSandboxesOptions {
+export interface GitSandboxesOptions extends Pick<ModuleContext, "log"> {
   readonly layout: Layout;
   readonly policy: Pick<SandboxPolicy, "isolationOf">;
-  readonly log: Logger;
 }
 
 /** A sandbox for git, and the folders in it. */

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { ModelClient } from "../../agents/model/requests/model-client.ts";
 import { runningWith } from "../../agents/process/testing/processes.ts";
+import { testLog } from "../../core/observability/testing/test-log.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { AgentHost, CHECK_MS } from "./agent-host.ts";
 import { AgentHosts } from "./agent-hosts.ts";
@@ -149,7 +150,12 @@ test("a kept host of an earlier version gets no new agent, and its agents are re
   const socket = await keptSocket(dataDir);
   await new Promise<void>((listening) => server.listen(socket, listening));
   const warnings: string[] = [];
-  const hosts = new AgentHosts(dataDir, null, undefined, (message) => warnings.push(message));
+  const hosts = new AgentHosts(
+    dataDir,
+    null,
+    undefined,
+    testLog(({ msg }) => warnings.push(msg)),
+  );
   onTestFinished(() => {
     hosts.close();
     hosts.leave();

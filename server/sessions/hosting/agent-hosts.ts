@@ -7,6 +7,7 @@ import type { Podium } from "../../agents/podium/podium.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { HEAP_FLAGS } from "../../core/config/memory.js";
 import { podiumVariables } from "../../core/config/podium.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
 import type { HostLink } from "./host-link.ts";
 import { portsSocket } from "./host-protocol.ts";
@@ -46,15 +47,15 @@ export class AgentHosts {
   readonly #dataDir: string;
   readonly #sockets: HostSockets;
   readonly #keeper: HostKeeper | undefined;
-  readonly #warn: (message: string) => void;
+  readonly #log: Logger | undefined;
   /** By the name of the socket. */
   readonly #links = new Map<string, HostLink>();
   readonly #version = ownVersion();
   #own: Promise<HostLink> | null = null;
   #processListener: ProcessListener | undefined;
 
-  constructor(dataDir: string, podium: Podium | null = null, keeper?: HostKeeper, warn: (message: string) => void = () => undefined) {
-    this.#warn = warn;
+  constructor(dataDir: string, podium: Podium | null = null, keeper?: HostKeeper, log?: Logger) {
+    this.#log = log;
     this.podium = podium;
     this.#dataDir = resolve(dataDir);
     this.#keeper = keeper;
@@ -175,7 +176,7 @@ export class AgentHosts {
   /** Ends the processes of a session. Resolves when they have exited. Never rejects. */
   async endProcesses(sessionId: string): Promise<void> {
     const ending = this.processesOf(sessionId)?.call(sessionId, "end");
-    await ending?.catch(() => this.#warn("ending the processes of a session failed"));
+    await ending?.catch(() => this.#log?.warn("ending the processes of a session failed"));
   }
 
   /** Ends all agent hosts. Call it when no agent is left. */
@@ -215,7 +216,7 @@ export class AgentHosts {
       if (!name.startsWith(KEPT)) continue;
       const link = this.#links.get(name) ?? (await this.#open(name));
       if (link?.canIsolate) return link;
-      if (link !== null) this.#warn("kept agent host is outdated, restart it");
+      if (link !== null) this.#log?.warn("kept agent host is outdated, restart it");
     }
     return null;
   }

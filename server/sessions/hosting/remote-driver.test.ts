@@ -20,9 +20,8 @@ test.each(["captureOne", "captureAll"])("the host gets the result of %s only whe
   const log = new SessionLog(events, "acme", randomUUID(), 0);
   const driver = new RemoteDriver({
     log,
-    state: () => ({}),
-    report: () => log.append({ type: "file_changed", turnId: randomUUID(), ...CHANGE }),
-    files: { captureOne: async () => CHANGE, captureAll: async (_stop: AbortSignal, report: CaptureReport) => report.changed(CHANGE) },
+    loop: { state: {}, dispatch: () => log.append({ type: "file_changed", turnId: randomUUID(), ...CHANGE }) },
+    workspace: { captureOne: async () => CHANGE, captureAll: async (_stop: AbortSignal, report: CaptureReport) => report.changed(CHANGE) },
   } as unknown as RemoteDriverOptions);
   const send = ({ type }: { type: string }) => type === "result" && answered.resolve(log.committedSeq);
   driver.resume({ agent: {}, link: { listen: () => undefined, send } } as unknown as FormerAgent);
@@ -41,7 +40,7 @@ test.each([
   [{ isolation: {}, home: {} }, true, "value"],
 ])("a start with %j in a host that can isolate (%s) gets a result with %s", async (provisions, canIsolate, expected) => {
   const sent = Promise.withResolvers<object>();
-  const options = { log: { id: randomUUID() }, prepareWorkspace: async () => ({ provisions }) } as unknown as RemoteDriverOptions;
+  const options = { log: { id: randomUUID() }, workspace: { prepare: async () => ({ provisions }) } } as unknown as RemoteDriverOptions;
   const driver = new RemoteDriver(options);
   const send = ({ outcome }: { outcome?: object }) => outcome && sent.resolve(outcome);
   driver.resume({ agent: {}, link: { listen: () => undefined, send, canIsolate } } as unknown as FormerAgent);

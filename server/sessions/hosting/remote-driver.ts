@@ -5,13 +5,20 @@ import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import { AgentError, type BackgroundResult, type Conversation } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
+import type { TurnCharges } from "../../billing/turn-charges.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { CaptureReport } from "../../files/workspace/file-versions.ts";
 import type { AgentDriver, AgentDriverOptions } from "../agent/agent-driver.ts";
 import type { SessionDriver } from "../agent/session-driver.ts";
+import type { TurnHosts } from "../agent/turn-hosts.ts";
+import { EarlierConversation } from "../history/earlier-conversation.ts";
 import type { SessionLog } from "../log/session-log.ts";
-import type { SessionState, TurnEventBody } from "../state/session-state.ts";
-import type { AgentHosts, FormerAgent } from "./agent-hosts.ts";
+import type { SessionLoop } from "../session-loop.ts";
+import type { SessionServices } from "../session-services.ts";
+import type { SessionWorkspace } from "../session-workspace.ts";
+import type { TurnEventBody } from "../state/session-state.ts";
+import type { FormerAgent } from "./agent-hosts.ts";
 import { OpenCalls, outcomeOf, sentArguments } from "./calls.ts";
 import { abilitiesOf, callClient } from "./client-calls.ts";
 import type { HostLink, HostListener, HostMessage } from "./host-link.ts";
@@ -23,15 +30,17 @@ const FLUSH_MS = 2_000;
 const HOST_ENDED: TurnFailure = { code: "AGENT_FAILED", message: "The process that runs the agents exited." };
 const HOST_OUTDATED: TurnFailure = { code: "AGENT_UNAVAILABLE", message: "The gateway was upgraded while the agent started. Try again." };
 
-export interface RemoteDriverOptions extends Omit<AgentDriverOptions, "agent" | "log" | "pathOf" | "state"> {
-  readonly hosts: Pick<AgentHosts, "own" | "podium">;
-  /** Returns the current entry of the agent; null if it is no longer in the catalogue. */
-  readonly entry: () => Promise<AgentConfig | null>;
+export interface RemoteDriverOptions extends Pick<AgentDriverOptions, "mcpServers"> {
+  readonly services: SessionServices;
+  readonly agentType: string;
+  readonly loop: SessionLoop;
   readonly log: SessionLog;
-  readonly state: () => SessionState;
-  readonly conversation: Conversation;
+  readonly workspace: SessionWorkspace;
+  readonly charges: TurnCharges;
+  readonly turnHosts: TurnHosts;
+  readonly logger: Logger;
   /** See `AgentContext.startInBackground`. A repeated call has the same ID. */
-  readonly startInBackground?: (processId: string, command: string) => Promise<BackgroundResult | undefined>;
+  readonly startInBackground: (processId: string, command: string) => Promise<BackgroundResult | undefined>;
 }
 
 /** Drives the agent of a session in an agent host, so that it outlives the gateway. */
@@ -56,17 +65,18 @@ export class RemoteDriver implements SessionDriver, HostListener {
 
   async activate(): Promise<void> {
     const start = ++this.#start;
-    const { hosts, mcpServers, report, warn } = this.#options;
+    const { services, agentType, loop, log, mcpServers, logger } = this.#options;
     let link: HostLink;
     let entry: AgentConfig | null;
     try {
-      entry = await this.#options.entry();
+      entry = (await services.catalogue.of(log.tenantId, agentType)).outliving(agentType);
       if (start !== this.#start) return;
-      if (entry === null) return report({ kind: "activation_failed", ...MISSING_AGENT });
-      link = await hosts.own({ sessionId: this.#sessionId, entry });
+      if (entry === null) return loop.dispatch({ kind: "activation_failed", ...MISSING_AGENT });
+      link = await services.hosts.own({ sessionId: this.#sessionId, entry });
     } catch (error) {
-      warn("starting the agent host failed", error);
-      if (start === this.#start) report({ kind: "activation_failed", code: "AGENT_UNAVAILABLE", message: "The agent host did not start." });
+      logger.warn({ error }, "starting the agent host failed");
+      if (start === this.#start)
+        loop.dispatch({ kind: "activation_failed", code: "AGENT_UNAVAILABLE", message: "The agent host did not start." });
       return;
     }
     if (start !== this.#start) return;
@@ -89,7 +99,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
   async prompt(turn: AcceptedTurn): Promise<void> {
     this.clientChanged(turn.turnId);
     this.#command("prompt", turn);
-    if (turn.startedBy === "agent" && this.#options.state().queue.length > 0) this.finishSoon();
+    if (turn.startedBy === "agent" && this.#options.loop.state.queue.length > 0) this.finishSoon();
   }
 
   reportUnpromptedActivity(): void {
@@ -139,7 +149,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
 
   /** Reports to the agent host which requests the client of a turn serves. */
   clientChanged(turnId: string): void {
-    const client = this.#options.hostOf(turnId);
+    const client = this.#options.turnHosts.of(turnId);
     this.#link?.send({ type: "client", sessionId: this.#sessionId, turnId, client: client === null ? null : abilitiesOf(client) });
   }
 
@@ -170,10 +180,10 @@ export class RemoteDriver implements SessionDriver, HostListener {
   }
 
   #handleOne(message: HostMessage): void {
-    const { report, warn } = this.#options;
+    const { loop, logger } = this.#options;
     switch (message.type) {
       case "input":
-        report(message.input);
+        loop.dispatch(message.input);
         break;
       case "call":
         void this.#answerCall(message);
@@ -185,7 +195,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
         this.#calls.settle(message.id, message.outcome);
         break;
       case "warn":
-        warn(message.message, message.detail);
+        logger.warn({ error: message.detail }, message.message);
         break;
     }
   }
@@ -196,9 +206,9 @@ export class RemoteDriver implements SessionDriver, HostListener {
     this.#handle();
     this.#calls.fail({ kind: "agent", ...HOST_ENDED, isSafe: true });
     for (const answering of this.#answering.values()) answering.abort();
-    const { state, report } = this.#options;
-    if (state().status === "activating") report({ kind: "activation_failed", ...HOST_ENDED });
-    else report({ kind: "agent_exited", failure: HOST_ENDED });
+    const { loop } = this.#options;
+    if (loop.state.status === "activating") loop.dispatch({ kind: "activation_failed", ...HOST_ENDED });
+    else loop.dispatch({ kind: "agent_exited", failure: HOST_ENDED });
   }
 
   get #sessionId(): string {
@@ -235,9 +245,9 @@ export class RemoteDriver implements SessionDriver, HostListener {
 
   /** Appends what `FileVersions` reports to the running turn. */
   #captureReport(): CaptureReport {
-    const { state, report } = this.#options;
-    const add = (event: Extract<TurnEventBody, { type: "file_changed" | "files_skipped" }>) => report({ kind: "update", event });
-    const turnId = state().active?.turn.turnId ?? "";
+    const { loop } = this.#options;
+    const add = (event: Extract<TurnEventBody, { type: "file_changed" | "files_skipped" }>) => loop.dispatch({ kind: "update", event });
+    const turnId = loop.state.active?.turn.turnId ?? "";
     return {
       changed: (change) => add({ type: "file_changed", turnId, ...change }),
       skipped: (files) => add({ type: "files_skipped", turnId, ...files }),
@@ -255,38 +265,38 @@ export class RemoteDriver implements SessionDriver, HostListener {
   }
 
   async #run(method: string, args: readonly unknown[], signal: AbortSignal): Promise<unknown> {
-    const { hosts, prepareWorkspace, conversation, files, hostOf, whenFunded, cover } = this.#options;
+    const { services, workspace, charges, turnHosts } = this.#options;
     switch (method) {
       case "prepareWorkspace": {
-        const { workspace, provisions, chosenSettings } = await prepareWorkspace(signal);
+        const { workspace: folder, provisions, chosenSettings } = await workspace.prepare(signal);
         this.isUnisolated = provisions.isolation === undefined;
         const needsIsolation = provisions.isolation !== undefined || provisions.home !== undefined;
         if (needsIsolation && !this.#link?.canIsolate) throw new AgentError(HOST_OUTDATED, { isSafe: true });
-        return { workspace, provisions, chosenSettings };
+        return { workspace: folder, provisions, chosenSettings };
       }
       case "conversation":
-        return askConversation(conversation, args);
+        return askConversation(new EarlierConversation(services.storage, this.#sessionId), args);
       case "instances": {
         const [name, ...rest] = args as [keyof PodiumAccess["records"], string, string];
-        return hosts.podium?.records[name](...rest);
+        return services.hosts.podium?.records[name](...rest);
       }
       case "startInBackground":
-        return this.#options.startInBackground?.(...(args as [string, string]));
+        return this.#options.startInBackground(...(args as [string, string]));
       case "whenFunded":
-        return whenFunded(...(args as Parameters<typeof whenFunded>));
+        return charges.whenFunded(...(args as Parameters<TurnCharges["whenFunded"]>));
       case "cover":
-        return cover(...(args as Parameters<typeof cover>));
+        return charges.cover(...(args as Parameters<TurnCharges["cover"]>));
       case "captureAll":
-        await files.captureAll(signal, this.#captureReport());
+        await workspace.captureAll(signal, this.#captureReport());
         return this.#versionsCommitted();
       case "captureOne": {
-        const change = await files.captureOne(args[0] as string);
+        const change = await workspace.captureOne(args[0] as string);
         if (change !== null) this.#captureReport().changed(change);
         return this.#versionsCommitted();
       }
       case "client": {
         const [turnId, request, ...rest] = args as [string, string, ...unknown[]];
-        const client = hostOf(turnId);
+        const client = turnHosts.of(turnId);
         if (client === null)
           throw new AgentError({ code: "AGENT_FAILED", message: "The client is no longer connected." }, { isSafe: true });
         return callClient(client, request, rest, signal);

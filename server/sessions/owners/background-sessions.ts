@@ -1,5 +1,5 @@
 import type { AnswerQuestionReceived, RunTurnReceived } from "../../../generated/gateway/handlers.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Member } from "../../core/request/membership.ts";
@@ -12,13 +12,12 @@ import type { OpenRequest } from "../state/session-state.ts";
 import type { TurnsService } from "../turns-service.ts";
 import type { OwnerCalls, SessionKey, SessionOperation } from "./owner-calls.ts";
 
-export interface BackgroundSessionsOptions {
+export interface BackgroundSessionsOptions extends Pick<ModuleContext, "log"> {
   readonly owners: Pick<OwnerCalls, "define">;
   readonly turns: Pick<TurnsService, "runTurn" | "answerQuestion">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog" | "participants">;
   /** Returns a member with their current permissions; null if the user is not a member of the tenant. */
   readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
-  readonly log: Logger;
 }
 
 /** State of a session, as far as work in the background needs it. */

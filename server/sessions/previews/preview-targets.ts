@@ -1,6 +1,7 @@
 import type { Duplex } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
@@ -14,10 +15,9 @@ import type { PreviewGrant } from "./preview-grants.ts";
 /** Number of sessions whose last request is remembered. */
 const MAX_USED = 10_000;
 
-export interface PreviewTargetsOptions extends Pick<SessionParts, "hosts" | "directory"> {
+export interface PreviewTargetsOptions extends Pick<ModuleContext, "now">, Pick<SessionParts, "hosts" | "directory"> {
   readonly layout: Layout;
   readonly permissionsOf: (caller: { tenantId: string; userId: string; keyId: string | null }) => Promise<readonly Permission[]>;
-  readonly now: () => number;
 }
 
 /** The ports and files of a session, for one request. */

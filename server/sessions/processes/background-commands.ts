@@ -1,6 +1,7 @@
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { BackgroundResult } from "../../agents/runtime/agent-runtime.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
@@ -13,11 +14,10 @@ const FIRST_OUTPUT_MS = 3_000;
 const SNAPSHOT_MS = 5_000;
 const SIZE = { columns: 120, rows: 30 };
 
-export interface BackgroundCommandsOptions {
+export interface BackgroundCommandsOptions extends Pick<ModuleContext, "now"> {
   readonly hosts: Pick<AgentHosts, "processesOf">;
   readonly starter: ProcessStarter;
   readonly service: ProcessesService;
-  readonly now: () => number;
 }
 
 /** Starts a command of an agent as a process of the user whose turn it is. Returns its screen after a short time. @throws GatewayError */

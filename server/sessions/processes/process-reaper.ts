@@ -1,18 +1,17 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HostedProcesses } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 
 /** Time between two runs, in ms. */
 const REAP_MS = 2_000;
 
-export interface ProcessReaperOptions {
+export interface ProcessReaperOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly hosts: Pick<AgentHosts, "processes" | "processesOf" | "endProcesses">;
   /** Whether a connection is attached to a process of the session, or a turn has run since a time. */
   readonly isInUse: (session: HostedProcesses, since: number) => Promise<boolean>;
   /** Whether a user may still use the terminals of a session. */
   readonly isPermitted: (tenantId: string, userId: string, sessionId: string) => Promise<boolean>;
-  readonly now: () => number;
-  readonly warn: (sessionId: string, error: unknown) => void;
 }
 
 /** Ends the processes that nobody uses, and those of users who have lost their access. */
@@ -54,10 +53,14 @@ export class ProcessReaper {
 
   /** Never rejects. */
   async #run(): Promise<void> {
-    const { hosts, now, warn } = this.#options;
+    const { hosts, now, log } = this.#options;
     const sessions = hosts.processes;
     this.#usedAt = new Map(sessions.map(({ sessionId }) => [sessionId, this.#usedAt.get(sessionId) ?? now()]));
-    await Promise.all(sessions.map((session) => this.#check(session).catch((error: unknown) => warn(session.sessionId, error))));
+    const check = (session: HostedProcesses) =>
+      this.#check(session).catch((error: unknown) => {
+        log.warn({ sessionId: session.sessionId, error }, "checking the processes of a session failed");
+      });
+    await Promise.all(sessions.map(check));
   }
 
   async #check(session: HostedProcesses): Promise<void> {

@@ -3,10 +3,10 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
 import { AgentError, type AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
 import { sessionArchived } from "../session-archived.ts";
 import { sessionNotFound } from "../session-not-found.ts";
@@ -17,8 +17,9 @@ import { workspaceOf } from "../workspace-of.ts";
 /** Maximum time in ms for which a start waits for the clone of the session's repository. */
 const CLONE_MS = 20_000;
 
-export interface ProcessStarterOptions extends Pick<SessionParts, "catalogue" | "hosts" | "provisions" | "sandboxPolicy"> {
-  readonly storage: Storage;
+export interface ProcessStarterOptions
+  extends Pick<ModuleContext, "storage">,
+    Pick<SessionParts, "catalogue" | "hosts" | "provisions" | "sandboxPolicy"> {
   readonly isDevelopment: boolean;
 }
 

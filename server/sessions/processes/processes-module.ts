@@ -33,7 +33,7 @@ export function processesModule({ storage, config, gate, log, now }: ModuleConte
       (await people.memberOf(tenantId, userId))?.may("session:write") === true &&
       (await records.findFor({ tenantId, userId }, sessionId).catch(nullIfDeleted)) !== null,
     now,
-    warn: (sessionId, error) => log.warn({ sessionId, error }, "checking the processes of a session failed"),
+    log,
   });
   hosts.onProcesses((message) => {
     service.receive(message);

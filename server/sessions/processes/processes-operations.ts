@@ -1,7 +1,7 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 import type { PortWatcher } from "../previews/port-watcher.ts";
@@ -9,13 +9,11 @@ import type { SessionCall } from "../session-call.ts";
 import type { ProcessStarter } from "./process-starter.ts";
 import type { ProcessesService } from "./processes-service.ts";
 
-export interface SessionProcessesOptions {
-  readonly storage: Storage;
+export interface SessionProcessesOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly hosts: Pick<AgentHosts, "processesOf">;
   readonly starter: ProcessStarter;
   readonly service: ProcessesService;
   readonly ports: Pick<PortWatcher, "refresh">;
-  readonly now: () => number;
 }
 
 /** REST operations of `/api/v1/sessions/{sessionId}/processes`. */

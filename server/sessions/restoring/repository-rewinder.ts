@@ -1,7 +1,5 @@
 import { readFile, rm } from "node:fs/promises";
-import type { Logger } from "../../core/observability/logger.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
 import { removeTreeInside } from "../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
@@ -9,6 +7,7 @@ import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import { upToDateQuery } from "../history/session-query.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
+import type { SessionServices } from "../session-services.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import { isRewoundAfter } from "./rewind-queries.ts";
 
@@ -24,10 +23,8 @@ export interface RepositoryStep {
   readonly removes: boolean;
 }
 
-export interface RepositoryRewinderOptions {
-  readonly storage: Storage;
+export interface RepositoryRewinderOptions extends Pick<SessionServices, "storage" | "logger"> {
   readonly checkpoints: Pick<Checkpoints, "restore" | "take">;
-  readonly logger: Logger;
 }
 
 /**

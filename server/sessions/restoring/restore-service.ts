@@ -3,22 +3,20 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { modeField } from "../../files/workspace/file-mode.ts";
 import type { FilesService } from "../../files/workspace/files-service.ts";
 import { obstaclesOf } from "../../files/workspace/obstacles.ts";
 import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import type { SessionCall } from "../session-call.ts";
+import type { SessionServices } from "../session-services.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import { persisted } from "./persisted.ts";
 import type { RewindService } from "./rewind-service.ts";
 
-export interface RestoreServiceOptions {
-  storage: Storage;
+export interface RestoreServiceOptions extends Pick<SessionServices, "storage" | "logger"> {
   files: FilesService;
   rewinds: RewindService;
-  logger: Logger;
 }
 
 /** Restores earlier versions of files, and rewinds turns. */

@@ -1,10 +1,8 @@
 import type { RewindSessionReceived } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RewindPreview, SessionRewound } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { KeepAnswer } from "../../core/storage/kept-answer.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { CopyRemover } from "../agent/copy-remover.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
@@ -14,6 +12,7 @@ import type { Query } from "../history/history.ts";
 import { upToDateQuery } from "../history/session-query.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
+import type { SessionServices } from "../session-services.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import { CheckpointScope } from "./checkpoint-scope.ts";
 import { persisted } from "./persisted.ts";
@@ -23,11 +22,9 @@ import { affectedCommits, affectedFiles, changesRepository, leftFiles, type Work
 import { CLOCK_LAG_MS, planRewind } from "./rewind-plan.ts";
 import { countUnversionedChanges, deliveredCommits, startOfTurn, type TurnStart, wasLastTurnInterrupted } from "./rewind-queries.ts";
 
-export interface RewindServiceOptions {
-  readonly storage: Storage;
+export interface RewindServiceOptions extends Pick<SessionServices, "storage" | "logger"> {
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take" | "restore">;
   readonly copies: Pick<CopyRemover, "after">;
-  readonly logger: Logger;
 }
 
 /** Rewinds turns: the conversation, the versions of files, and then the repository. */

@@ -1,11 +1,10 @@
 import { serializeSessionCreated, serializeSessionUpdated } from "../../../generated/gateway/serializers.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Readers, readersOf } from "../../core/request/session-access.ts";
 import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
 import { type Actor, BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import { changeEntry } from "../audited-session.ts";
 import { audienceOf, type Broadcaster } from "../log/broadcaster.ts";
@@ -24,15 +23,13 @@ declare module "../../core/storage/change-notifications.ts" {
   }
 }
 
-export interface AttemptAccessOptions {
-  readonly storage: Pick<Storage, "query" | "transact" | "onNotification">;
+export interface AttemptAccessOptions extends Pick<ModuleContext, "storage" | "log"> {
   /** Shared by all gateways. */
   readonly queue: Queue;
   readonly directory: Pick<SessionDirectory, "loaded">;
   readonly list: Pick<SessionList, "present">;
   readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
   readonly accessChanges: Pick<AccessChanges, "statementsFor" | "withdrawHere">;
-  readonly log: Logger;
 }
 
 /** The change of one attempt. */

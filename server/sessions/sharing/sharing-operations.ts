@@ -1,13 +1,13 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { PrivateSession } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { encodeCursor } from "../../core/request/cursor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { keyInCursor, listed, paginate } from "../../core/request/paging.ts";
 import { found, versioned } from "../../core/request/resource.ts";
 import { maySee } from "../../core/request/session-access.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { nullIfDeleted } from "../owners/background-sessions.ts";
 import type { SessionCall } from "../session-call.ts";
@@ -23,8 +23,7 @@ export interface MemberNames {
   require(tenantId: string, userId: string): Promise<unknown>;
 }
 
-export interface SharingOptions {
-  readonly storage: Pick<Storage, "query" | "applyWal">;
+export interface SharingOptions extends Pick<ModuleContext, "storage"> {
   readonly directory: Pick<SessionDirectory, "find">;
   readonly records: Pick<SessionRecords, "find">;
   readonly sessions: Pick<SessionsService, "changeMembers">;

@@ -2,13 +2,16 @@ import { onTestFinished } from "vitest";
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import type { TurnCredits } from "../../billing/turn-charges.ts";
+import { Metrics } from "../../core/observability/metrics.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
+import { NO_TRACING } from "../../core/observability/tracing.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { openTestStorage, storedEvents, type TestStorage } from "../../core/storage/testing/test-storage.ts";
 import { Uploads } from "../../files/uploads/uploads.ts";
 import { Provisions } from "../agent/provisions.ts";
 import { Approvers } from "../approvers.ts";
 import { AgentHosts } from "../hosting/agent-hosts.ts";
+import { Broadcaster } from "../log/broadcaster.ts";
 import { SessionDirectory } from "../session-directory.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import type { TurnAcceptance } from "../turn-intake.ts";
@@ -41,19 +44,18 @@ export async function openTestSessions(): Promise<TestSessions> {
     gate: new TenantGate(),
     storage: stored.storage,
     uploads,
-    log: stored.log,
+    eventLog: stored.log,
+    broadcaster: new Broadcaster(),
+    sandboxPolicy: { isolationOf: () => undefined },
     catalogue: agents.catalogue,
     provisions,
     checkpoints: { beforeTurn: () => null, afterTurn: async () => undefined, stop: async () => undefined },
     hosts: new AgentHosts(stored.storage.layout.root),
-    creditsFor: () => FREE,
-    releaseCredits: async () => undefined,
-    isWatched: () => true,
+    credits: { forSession: () => FREE, releaseOrphans: async () => undefined },
+    metrics: new Metrics(),
+    tracing: NO_TRACING,
     now: Date.now,
-    onTurn: () => () => undefined,
-    onLimitExceeded: () => undefined,
     onActivity: () => undefined,
-    onQueued: () => undefined,
     logger: testLog(),
   });
   const session = await directory.create("acme", {
