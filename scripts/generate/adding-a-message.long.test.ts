@@ -19,7 +19,7 @@ model CountFiles {
 }
 `;
 const SERVICE = "server/files/workspace/files-service.ts";
-const MODULES = "server/app/features.ts";
+const MODULES = "server/app/modules.ts";
 const METHOD = `
   async countFiles({ sessionId, ending }: { sessionId: string; ending: string }) {
     return { sessionId, path: ending, entries: [] };
@@ -51,6 +51,8 @@ test("adding a message: after generating, the compiler names the one missing met
   expect(await generatedFiles(copy.root)).toEqual(expect.arrayContaining(await generatedFiles(ROOT)));
   const missing = await copy.types();
   expect(missing.code).not.toBe(0);
+  expect(missing.output).toMatch(/^server\/sessions\/sessions-module.ts\(.*'countFiles' is missing/m);
+  expect(missing.output).not.toMatch(/^server\/app\//m);
   expect(missing.output).toContain(`${SERVICE}(`);
   expect(missingMethods(missing.output)).toEqual(["FilesService.countFiles"]);
 
@@ -65,6 +67,6 @@ test("adding a message: after generating, the compiler names the one missing met
 
   // The compiler also names the endpoints of a module that is not listed.
   const modules = await readFile(copy.path(MODULES), "utf8");
-  await writeFile(copy.path(MODULES), modules.replace(/^.+webhooksModule.+$/m, ""));
+  await writeFile(copy.path(MODULES), modules.replace(/^.+webhooksModule.+$/gm, ""));
   expect((await copy.types()).output).toContain("Property 'webhooks' is missing");
 });

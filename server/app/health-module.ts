@@ -10,6 +10,11 @@ import type { Settings } from "../features/settings/settings-module.ts";
 import type { SessionParts } from "../sessions/session-parts.ts";
 import type { Core } from "./core.ts";
 
+interface Needs extends Pick<Core, "verifier" | "cluster" | "identity"> {
+  readonly parts: SessionParts;
+  readonly settings: Settings;
+}
+
 interface HealthOperationsOptions {
   dependencies: () => readonly Dependency[];
   /** Returns the metrics in the text format of Prometheus. */
@@ -26,16 +31,12 @@ const OK = { status: 200, body: { status: "ok" } } as const;
  * Serves the probes. Only storage is required: authenticated clients keep working without the token issuer, and sessions without the
  * configuration store.
  */
-export function healthModule(
-  { storage, metrics, modules, log }: ModuleContext,
-  { catalogue, podium, hosts, eventLog }: SessionParts,
-  { configStore }: Settings,
-  { verifier, cluster, identity }: Core,
-) {
+export function healthModule({ storage, metrics, modules, log }: ModuleContext, { parts, settings, verifier, cluster, identity }: Needs) {
+  const { catalogue, podium, hosts, eventLog } = parts;
   const checkIssuer = verifier.check?.bind(verifier);
   const dependencies = (): Dependency[] => [
     { name: "storage", required: true, check: () => storage.check(eventLog.stalled) },
-    { name: "configuration store", required: false, check: () => configStore.check() },
+    { name: "configuration store", required: false, check: () => settings.configStore.check() },
     ...catalogue
       .modelEndpoints()
       .map(({ agentType, url, isAvailable }) => endpoint(`model of ${agentType}`, url, () => isAvailable() && !hosts.isUnavailable(url))),

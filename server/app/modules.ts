@@ -1,36 +1,45 @@
 import type { Handlers } from "../../generated/gateway/handlers.ts";
 import type { Operations } from "../../generated/gateway/operations.ts";
-import { billingModule } from "../billing/billing-module.ts";
+import { type BillingHooks, billingModule } from "../billing/billing-module.ts";
 import type { GatewayConnections } from "../cluster/drain/cluster-drain.ts";
 import { jobsModule } from "../core/modules/jobs-module.ts";
-import type { Module, ModuleContext, NamedModule } from "../core/modules/module.ts";
-import { createTenantAgents } from "../features/agents/create-tenant-agents.ts";
+import type { ModuleContext, NamedModule } from "../core/modules/module.ts";
+import { agUiModule } from "../features/ag-ui/ag-ui-module.ts";
+import { agentsModule } from "../features/agents/agents-module.ts";
 import { auditModule } from "../features/audit/audit-module.ts";
 import { ConfigurationRecorder } from "../features/audit/configuration-recorder.ts";
 import { automationsModule } from "../features/automations/automations-module.ts";
+import { githubResultsModule } from "../features/automations/github/github-results-module.ts";
+import { comparisonsModule } from "../features/comparisons/comparisons-module.ts";
 import { credentialsModule } from "../features/credentials/credentials-module.ts";
 import { gatewaysModule } from "../features/gateways/gateways-module.ts";
 import { transfersModule } from "../features/import-export/transfers-module.ts";
 import { conversationsModule } from "../features/integrations/conversations-module.ts";
 import { integrationsModule } from "../features/integrations/integrations-module.ts";
 import { notificationsModule } from "../features/notifications/notifications-module.ts";
-import { repositoriesModule } from "../features/repositories/repositories-module.ts";
+import { type RepositoriesHooks, repositoriesModule } from "../features/repositories/repositories-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
+import { searchModule } from "../features/search/search-module.ts";
 import { settingsModule } from "../features/settings/settings-module.ts";
+import { setupModule } from "../features/setup/setup-module.ts";
 import { skillsModule } from "../features/skills/skills-module.ts";
 import { tenantsModule } from "../features/tenants/tenants-module.ts";
-import { uploadsModule } from "../files/uploads/uploads-module.ts";
+import { turnCallsModule } from "../features/turn-calls/turn-calls-module.ts";
+import { webhooksModule } from "../features/webhooks/webhooks-module.ts";
+import { type UploadsHooks, uploadsModule } from "../files/uploads/uploads-module.ts";
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { peopleModule } from "../identity/people/people-module.ts";
 import { EditorProjects } from "../sessions/editor-projects.ts";
+import { leaversModule } from "../sessions/leavers/leavers-module.ts";
 import { previewsModule } from "../sessions/previews/previews-module.ts";
+import { processesModule } from "../sessions/processes/processes-module.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
+import type { SessionHooks } from "../sessions/session-hooks.ts";
 import { createSessionParts } from "../sessions/session-parts.ts";
 import { sessionsModule } from "../sessions/sessions-module.ts";
 import type { ClientCall } from "../transports/websocket/client-call.ts";
 import type { OperatorRequest } from "./commands/operator/operator-command.ts";
 import type { Core } from "./core.ts";
-import * as features from "./features.ts";
 import { healthModule } from "./health-module.ts";
 import { hiddenPaths } from "./hidden-paths.ts";
 import { openSandboxPolicy } from "./sandbox-setup.ts";
@@ -38,93 +47,87 @@ import { openSandboxPolicy } from "./sandbox-setup.ts";
 /** The modules of a gateway, with the services that the process and the transports use. */
 export type Modules = Awaited<ReturnType<typeof createModules>>;
 
+/** Handlers of the groups of the spec, except those that the transports have themselves. */
+type AllOperations = Omit<Operations<SessionCall>, "mcp">;
+type AllMessages = Omit<Handlers<ClientCall>, "connection">;
+
 /**
- * Creates all modules. A module takes the modules that it depends on as arguments.
+ * Creates all modules. Each takes its context, and one object with the modules that it needs.
  *
  * @param port the public port of this gateway
  * @param connections returns the connections, which are created later
  */
 export async function createModules(core: Core, port: number, connections: () => GatewayConnections) {
-  const { storage, cluster, verifier, catalogue, podium = null, identity = null, predefinedRooms: predefined = {}, log } = core;
+  const { storage, config, cluster, verifier, catalogue, podium = null, identity = null, predefinedRooms: predefined = {}, log } = core;
   const shared = cluster && (await import("../cluster/module-parts.ts")).moduleParts(cluster, log, connections);
-  const modules: NamedModule[] = [];
-  const contextOf = (name: string): ModuleContext => ({ ...core, modules, log: log.child({ module: name }) });
-  function use<Needs extends unknown[], Created extends Module>(
-    name: string,
-    create: (context: ModuleContext, ...needs: Needs) => Created,
-    ...needs: Needs
-  ): Created & { name: string } {
-    return { ...create(contextOf(name), ...needs), name };
-  }
-
-  // Modules that others depend on.
   const sandboxPolicy = await openSandboxPolicy(core);
-  const parts = createSessionParts(contextOf("sessions"), { catalogue, podium, sandboxPolicy }, cluster);
-  parts.provisions.add(async () => ({ gatewayPort: port }));
-  const permitsProject = (tenantId: string, folder: string): Promise<boolean> => repositories.folders.permits(tenantId, folder);
-  parts.directory.permitProjects(permitsProject);
+  const all: NamedModule[] = [];
+  const contextOf = (name: string): ModuleContext => ({ ...core, modules: all, log: log.child({ module: name }) });
+
+  // Calls to modules that are created after their callers. No module may call one while it is being created.
+  const hooks: BillingHooks & UploadsHooks & SessionHooks & RepositoriesHooks = {
+    outdateAgents: (outdated) => parts.outdateAgents(outdated),
+    remoteSessions: () => clusterSessions,
+    isOperator: (membership) => people.operators.includes(membership),
+    memberIds: async (tenantId) => (await people.members.list(tenantId)).map(({ user_id }) => user_id),
+    permissionsOf: (signer) => people.permissionsOf(signer),
+    roleOf: async (tenantId, userId) => (await people.memberOf(tenantId, userId))?.grant.name,
+    approversOf: (tenantId) => settings.approversOf(tenantId),
+    quotaOf: (tenantId) => settings.quotaOf(tenantId),
+    permitsProject: (tenantId, folder) => repositories.folders.permits(tenantId, folder),
+    credential: (tenantId, name) => credentials.store.find(tenantId, name),
+    onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
+    onLoaded: (tenantId, session) => sessions.rewinds.repositories.resume(tenantId, session),
+    onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
+    onCommitted: (committed) => rooms.onCommitted(committed),
+    onProcesses: (message) => modules.processes.onProcesses(message),
+    startInBackground: (session, processId, command) => modules.processes.startInBackground(session, processId, command),
+  };
+
+  // Modules that others need.
+  const billing = billingModule(contextOf("billing"), { catalogue, hooks });
+  catalogue.readTenantPrices(async (tenantId) => (await billing.budgets.read(tenantId)).budget.prices ?? {});
+  const files = uploadsModule(contextOf("files"), { hooks });
+  const parts = createSessionParts(contextOf("sessions"), { catalogue, podium, sandboxPolicy, billing, files, cluster, hooks });
+  const clusterSessions = shared?.sessions(parts) ?? null;
   const editorProjects = new EditorProjects({
     layout: storage.layout,
     catalogue,
-    isPermitted: permitsProject,
-    hiddenPaths: () => hiddenPaths(core.config),
+    isPermitted: hooks.permitsProject,
+    hiddenPaths: () => hiddenPaths(config),
   });
+  parts.provisions.add(async () => ({ gatewayPort: port }));
   parts.provisions.add(editorProjects.provide);
-  const jobs = use("jobs", jobsModule, (tenantId) => parts.broadcaster.members(tenantId).size > 0);
-  const people = use("people", peopleModule, parts, verifier, identity);
-  const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, log }), shared?.configStore ?? null);
+  const jobs = jobsModule(contextOf("jobs"), { parts });
+  const people = peopleModule(contextOf("people"), { parts, verifier, identity });
+  const recorder = new ConfigurationRecorder({ storage, log });
+  const settings = settingsModule(contextOf("settings"), { parts, recorder, clusterStore: shared?.configStore ?? null });
+  const integrations = integrationsModule(contextOf("integrations"));
   // Before skills and credentials, whose provisions add to the files of the repository.
-  const integrations = use("integrations", integrationsModule);
-  const credential = (tenantId: string, name: string): Promise<string | null> => credentials.store.find(tenantId, name);
-  const repositories = use("repositories", repositoriesModule, parts, integrations, credential);
-  const skills = use("skills", skillsModule, parts, settings);
-  const credentials = use("credentials", credentialsModule, parts, people, settings);
-  const billing = use("billing", billingModule, parts, people);
-  const developerTenant = core.config.devMode ? DEVELOPER.tenantId : null;
-  const sessions = use("sessions", sessionsModule, parts, {
-    developerTenant,
-    people,
-    settings,
-    integrations: repositories,
-    credentials: credentials.store,
-    agentWriter: createTenantAgents(contextOf("agents"), parts, credentials.store, billing.operations.billing.setPrice),
-    personal: credentials.personal,
-    signInKeeper: credentials.signIns,
-  });
-  const audit = use("audit", auditModule, sessions, settings);
-  const notifications = use("notifications", notificationsModule, sessions, people, settings);
-  const automations = use("automations", automationsModule, sessions, people, settings);
-  const rooms = use("rooms", roomsModule, sessions, people, settings, automations, {
-    predefined,
-    shared: shared?.rooms ?? null,
-    quota: parts.uploads.quota,
-  });
-  const tenants = use("tenants", tenantsModule, parts, people, jobs, { identity, cluster });
-  const gateways = use("gateways", gatewaysModule, parts, jobs, { port, inCluster: shared?.gateway ?? null });
-  const previews = use("previews", previewsModule, parts, people);
-  const services = {
-    people,
-    sessions,
-    settings,
-    jobs,
-    audit,
-    integrations,
-    notifications,
-    automations,
-    rooms,
-    tenants,
-    gateways,
-    previews,
-  };
+  const repositories = repositoriesModule(contextOf("repositories"), { parts, integrations, hooks });
+  const skills = skillsModule(contextOf("skills"), { parts, settings });
+  const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings });
+  const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
+  const developerTenant = config.devMode ? DEVELOPER.tenantId : null;
+  const sessions = sessionsModule(contextOf("sessions"), { parts, people, settings, repositories, credentials, agents, developerTenant });
+  const audit = auditModule(contextOf("audit"), { sessions, settings });
+  const notifications = notificationsModule(contextOf("notifications"), { sessions, people, settings });
+  const automations = automationsModule(contextOf("automations"), { sessions, people, settings });
+  const rooms = roomsModule(contextOf("rooms"), { sessions, files, people, settings, automations, predefined, shared: shared?.rooms ?? null });
+  const lastStep = shared?.lastPurgeStep ?? null;
+  const tenants = tenantsModule(contextOf("tenants"), { parts, people, jobs, identity, cluster, lastStep });
+  const gateways = gatewaysModule(contextOf("gateways"), { parts, jobs, port, inCluster: shared?.gateway ?? null });
+  const previews = previewsModule(contextOf("previews"), { parts, people });
 
-  // All modules, in the order in which their hooks run. Add a new one to `features.ts`.
-  const all = [
+  // All modules by name, in the order in which they start, sweep and stop. Add a new one after `webhooks`.
+  const modules = {
     people,
     sessions,
+    agents,
     credentials,
     integrations,
     repositories,
-    use("conversations", conversationsModule, sessions, people, settings, integrations.service),
+    conversations: conversationsModule(contextOf("conversations"), { sessions, people, settings, integrations }),
     billing,
     skills,
     audit,
@@ -132,35 +135,54 @@ export async function createModules(core: Core, port: number, connections: () =>
     notifications,
     automations,
     previews,
-    ...Object.entries(features).map(([name, create]) => ({
-      ...create(contextOf(name), { ...services, parts, repositories, credential, sharedIndexes: shared?.searchIndexes ?? null }),
-      name,
-    })),
+    agUi: agUiModule(contextOf("agUi"), { sessions }),
+    comparisons: comparisonsModule(contextOf("comparisons"), { sessions, people, settings, repositories }),
+    githubResults: githubResultsModule(contextOf("githubResults"), { people, integrations, automations, repositories }),
+    leavers: leaversModule(contextOf("leavers"), { parts }),
+    processes: processesModule(contextOf("processes"), { parts, people, previews }),
+    search: searchModule(contextOf("search"), { files, settings, sharedIndexes: shared?.searchIndexes ?? null }),
+    setup: setupModule(contextOf("setup"), { credentials }),
+    turnCalls: turnCallsModule(contextOf("turnCalls"), { sessions, people }),
+    webhooks: webhooksModule(contextOf("webhooks")),
     rooms,
     // The last one that sweeps, because moving files to a bucket can take long.
-    use("files", uploadsModule, parts.uploads, people.permissionsOf),
-    use("imports", transfersModule, parts, people, settings, automations, rooms, skills, repositories, shared?.sessionStore ?? null),
+    files,
+    imports: transfersModule(contextOf("imports"), {
+      parts,
+      files,
+      people,
+      settings,
+      automations,
+      rooms,
+      skills,
+      repositories,
+      sharedStore: shared?.sessionStore ?? null,
+    }),
     settings,
     tenants,
     gateways,
-    use("health", healthModule, parts, settings, core),
-  ] as const;
-  modules.push(...all);
-  for (const job of modules.flatMap((module) => module.jobs ?? [])) jobs.runner.defineJob(job);
-  for (const reader of modules.flatMap((module) => module.readers ?? [])) jobs.journalReaders.defineReader(reader);
-  // If no module serves a group of the spec, the compiler names it here.
-  const operations: Omit<Operations<SessionCall>, "mcp"> = merge(all, "operations");
-  const messages: Omit<Handlers<ClientCall>, "connection"> = merge(all, "messages");
+    health: healthModule(contextOf("health"), { parts, settings, verifier, cluster, identity }),
+  };
+  for (const [name, module] of Object.entries(modules)) all.push({ ...module, name });
+  for (const job of all.flatMap((module) => module.jobs ?? [])) jobs.runner.defineJob(job);
+  for (const reader of all.flatMap((module) => module.readers ?? [])) jobs.journalReaders.defineReader(reader);
+  // The compiler names a group of the spec that no module serves. Add its module to `modules` above.
+  const operations: EveryGroup<AllOperations> = merge(modules, "operations");
+  const messages: EveryGroup<AllMessages> = merge(modules, "messages");
 
   if (cluster !== null && shared !== null) {
-    const followers = { ...people, ...tenants, flags: tenants.operations.flags, budgets: parts.budgets, gate: core.gate, log };
-    tenants.lastSteps.push(await shared.joinTenants(cluster, followers));
+    const followers = { ...people, ...tenants, flags: tenants.operations.flags, budgets: billing.budgets, gate: core.gate, log };
+    await shared.joinTenants(cluster, followers);
     cluster.serve<OperatorRequest>("operator", async (request) =>
       (await import("./commands/operator/cluster-host.ts")).answerOperator(cluster, core.platform, request),
     );
   }
-  return { ...services, editorProjects, all: modules, operations, messages, contextOf };
+  const handlers = { operations: operations as AllOperations, messages: messages as AllMessages };
+  return { ...modules, ...handlers, all, editorProjects, clusterSessions, contextOf };
 }
+
+/** Requires each group, but not its methods. `satisfies Module` requires those, so that the compiler reports them in their module. */
+type EveryGroup<Groups> = { [Name in keyof Groups]: Partial<Groups[Name]> & object };
 
 /** The intersection of the handlers that a union of modules has under a key. */
 type Merged<Each, Key extends string> = (Each extends Record<Key, infer Groups> ? (groups: Groups) => void : never) extends (
@@ -169,6 +191,6 @@ type Merged<Each, Key extends string> = (Each extends Record<Key, infer Groups> 
   ? All
   : never;
 
-function merge<Each extends Module, Key extends "operations" | "messages">(list: readonly Each[], key: Key): Merged<Each, Key> {
-  return Object.assign({}, ...list.map((module) => module[key]));
+function merge<All extends Record<string, object>, Key extends string>(modules: All, key: Key): Merged<All[keyof All], Key> {
+  return Object.assign({}, ...Object.values(modules).map((module) => Reflect.get(module, key)));
 }

@@ -47,7 +47,7 @@ export interface Transports {
 
 export async function createTransports(core: Core, modules: Modules, listener: HttpListener): Promise<Transports> {
   const { config, version, tracing, metrics, log, now, storage, cluster } = core;
-  const { broadcaster, directory, list, activity, owners, history, sessions, streams } = modules.sessions;
+  const { broadcaster, directory, owners, history, sessions, streams } = modules.sessions;
   const { access, authenticator, members } = modules.people;
   const { configuration, configStore } = modules.settings;
   const { rooms } = modules.rooms;
@@ -115,9 +115,9 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   });
   let relay: Relay | undefined;
   let acpRelay: AcpRelay | undefined;
-  if (cluster !== null) {
+  if (cluster !== null && modules.clusterSessions !== null) {
     const [{ Relay }, { AcpRelay }] = await Promise.all([import("../cluster/relay/relay.ts"), import("../cluster/acp/acp-relay.ts")]);
-    const served = { admission, heartbeat, members, streams, broadcaster, directory, list, activity };
+    const served = { admission, heartbeat, members, streams, sessions: modules.clusterSessions };
     const loadGateway = (ofPeerPort: Lifecycle) => loadAcp({ lifecycle: ofPeerPort });
     relay = new Relay({ cluster, messages, operations: pipeline, ...served });
     acpRelay = new AcpRelay({

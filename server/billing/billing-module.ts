@@ -1,24 +1,35 @@
 import type { Module, ModuleContext } from "../core/modules/module.ts";
-import type { OperatorAuthority } from "../core/platform/operator-authority.ts";
+import type { Membership } from "../core/request/membership.ts";
 import { BillingOperations, type BillingOptions } from "./billing-operations.ts";
+import { BudgetStore } from "./budget-store.ts";
+import { CreditLedger } from "./credit-ledger.ts";
 
-export function billingModule(
-  { storage, config, gateways, now }: ModuleContext,
-  { budgets, catalogue, outdateAgents }: Pick<BillingOptions, "budgets" | "catalogue" | "outdateAgents">,
-  { operators, members }: { operators: OperatorAuthority; members: { list(tenantId: string): Promise<readonly { user_id: string }[]> } },
-) {
+/** Calls to modules of higher layers. */
+export interface BillingHooks extends Pick<BillingOptions, "outdateAgents" | "memberIds"> {
+  readonly isOperator: (membership: Membership) => Promise<boolean>;
+}
+
+interface Needs extends Pick<BillingOptions, "catalogue"> {
+  readonly hooks: BillingHooks;
+}
+
+/** Keeps the credits and budgets of tenants. */
+export function billingModule({ storage, config, gateways, now }: ModuleContext, { catalogue, hooks }: Needs) {
+  const budgets = new BudgetStore(storage);
   return {
+    budgets,
+    credits: new CreditLedger(storage, budgets, now),
     operations: {
       billing: new BillingOperations({
         storage,
         budgets,
         changes: gateways.queue("budgets"),
-        mayGrant: async (membership) => config.creditGrants === "tenant" || operators.includes(membership),
+        mayGrant: async (membership) => config.creditGrants === "tenant" || hooks.isOperator(membership),
         catalogue,
-        outdateAgents,
-        memberIds: async (tenantId) => (await members.list(tenantId)).map(({ user_id }) => user_id),
+        outdateAgents: hooks.outdateAgents,
+        memberIds: hooks.memberIds,
         now,
       }),
     },
-  } satisfies Module;
+  } satisfies Module & { budgets: BudgetStore; credits: CreditLedger };
 }

@@ -8,7 +8,6 @@ import type { SqlValue } from "../core/storage/requests.ts";
 import { openTestStorage, registerSession } from "../core/storage/testing/test-storage.ts";
 import { SerialQueue } from "../core/util/serial-queue.ts";
 import { billingModule } from "./billing-module.ts";
-import { BudgetStore } from "./budget-store.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
@@ -24,8 +23,14 @@ async function start() {
   const outdated: string[] = [];
   const { billing } = billingModule(
     stub({ storage, config: settings, gateways: { queue: () => new SerialQueue() }, now: () => Date.parse(NOW) }),
-    { budgets: new BudgetStore(storage), catalogue, outdateAgents: async ({ agentTypes }) => void outdated.push(...agentTypes) },
-    stub({ operators: { includes: async () => settings.isOperator } }),
+    {
+      catalogue,
+      hooks: {
+        outdateAgents: async ({ agentTypes }) => void outdated.push(...agentTypes),
+        isOperator: async () => settings.isOperator,
+        memberIds: async () => [],
+      },
+    },
   ).operations;
   const insert = (into: string, rows: SqlValue[][]) =>
     storage.transact(

@@ -1,5 +1,6 @@
-import type { ModuleContext } from "../core/modules/module.ts";
+import type { ModuleContext, PurgeStep } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
+import type { Peer } from "../core/util/gateways.ts";
 import { Drain } from "../features/gateways/drain.ts";
 import { ANSWER_MS, type GatewaySetup } from "../features/gateways/gateways-module.ts";
 import { countRunningTurns } from "../features/gateways/lone-gateway.ts";
@@ -8,12 +9,22 @@ import type { SharedRooms } from "../features/rooms/room-directory.ts";
 import type { Indexes } from "../features/search/index/indexes.ts";
 import type { ConnectStore } from "../features/settings/store-connection.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
+import type { SessionParts } from "../sessions/session-parts.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterDrain, type GatewayConnections } from "./drain/cluster-drain.ts";
 import { ClusterHealth } from "./operators/cluster-health.ts";
 import { ClusterRegister } from "./operators/cluster-register.ts";
+import { ClusterSessions } from "./relay/cluster-sessions.ts";
+import { OwnerSearch } from "./relay/owner-search.ts";
 import { sharedIndexes } from "./search/shared-indexes.ts";
+import { SESSION } from "./sessions/session-ownership.ts";
 import { joinTenants } from "./tenants/join-tenants.ts";
+import { TenantRemains } from "./tenants/tenant-remains.ts";
+
+/** Parameters: tenant, this gateway. */
+const OWNERS = `
+  SELECT id, address FROM gateways
+  WHERE NOT gone AND id <> $2 AND EXISTS (SELECT FROM claims WHERE tenant_id = $1 AND owner = id AND key LIKE '${SESSION}/%')`;
 
 /** The parts that modules use in a cluster in place of local ones. */
 export interface ModuleParts {
@@ -22,6 +33,8 @@ export interface ModuleParts {
   readonly searchIndexes: (context: ModuleContext) => Indexes;
   readonly rooms: SharedRooms;
   readonly gateway: (context: ModuleContext, directory: SessionDirectory, name: string) => GatewaySetup;
+  readonly sessions: (parts: SessionParts) => ClusterSessions;
+  readonly lastPurgeStep: PurgeStep;
   readonly joinTenants: typeof joinTenants;
 }
 
@@ -35,6 +48,12 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
     new (await import("./rooms/room-table.ts")).RoomTable(cluster.database.query, cluster.id, tenantId);
   return {
     joinTenants,
+    lastPurgeStep: new TenantRemains(cluster),
+    sessions({ directory, list, activity, broadcaster }) {
+      const peers = { gateways: cluster, search: new OwnerSearch(cluster, cluster.config.takeoverMs) };
+      const ownersOf = (tenantId: string) => cluster.database.query<Peer>(OWNERS, [tenantId, cluster.id]);
+      return new ClusterSessions({ peers, ownersOf, directory, list, feed: activity, broadcaster });
+    },
     configStore: async () =>
       (await import("./configuration/database-store.ts")).databaseStore({ database: cluster.database, gateways: cluster, log: logger }),
     sessionStore: async () =>

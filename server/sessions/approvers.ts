@@ -48,20 +48,29 @@ export function modeChoices({ modeId, options = {} }: SettingValues = {}, report
   return modeId === undefined || modeId === reported?.modes?.currentModeId ? chosen : [["", modeId], ...chosen];
 }
 
+/** The settings and members of tenants, which are in higher layers. */
+export interface ApproverSources {
+  /** Returns null if the tenant has no restriction. @throws GatewayError CONFIG_UNAVAILABLE */
+  readonly approversOf: (tenantId: string) => Promise<ApproverList | null>;
+  /** Returns the name of a member's current role. */
+  readonly roleOf: (tenantId: string, userId: string) => Promise<string | undefined>;
+}
+
 /** Enforces the tenant's choice of who approves. An API key counts as its owner. */
 export class Approvers {
-  /** Returns null if the tenant has no restriction. Set by the module of settings. @throws GatewayError CONFIG_UNAVAILABLE */
-  listOf: (tenantId: string) => Promise<ApproverList | null> = async () => null;
-  /** Returns the name of a member's current role. Set by the module of sessions. */
-  roleOf: (tenantId: string, userId: string) => Promise<string | undefined> = async () => undefined;
+  readonly #sources: ApproverSources;
+
+  constructor(sources: ApproverSources) {
+    this.#sources = sources;
+  }
 
   /** @throws GatewayError FORBIDDEN, CONFIG_UNAVAILABLE */
   async admit({ tenantId, userId, creator, starter, action }: Approval): Promise<void> {
-    const list = await this.listOf(tenantId);
+    const list = await this.#sources.approversOf(tenantId);
     if (list === null) return;
     if (list.includes("session_creator") && userId === creator) return;
     if (list.includes("turn_starter") && userId === (starter ?? creator)) return;
-    const role = await this.roleOf(tenantId, userId);
+    const role = await this.#sources.roleOf(tenantId, userId);
     if (role !== undefined && list.includes(`role:${role}`)) return;
     throw new GatewayError("FORBIDDEN", `In this tenant, only these can ${action} of an agent: ${list.map(described).join(", ")}.`);
   }

@@ -7,7 +7,7 @@ import { SessionLog } from "./log/session-log.ts";
 import { SessionList } from "./session-list.ts";
 import { newRecord } from "./session-record.ts";
 import { insertSession } from "./session-store.ts";
-import { openTestSessions } from "./testing/test-sessions.ts";
+import { NO_HOOKS, openTestSessions } from "./testing/test-sessions.ts";
 
 const TENANT = "crashed";
 const IDLE: DurableEventBody[] = [
@@ -36,7 +36,7 @@ async function afterCrash() {
   };
   const [working, first, second, third] = [await leave(IN_TURN), await leave(IDLE), await leave(IDLE), await leave(IDLE)];
   const list = async () =>
-    (await new SessionList(storage, directory).page({ tenantId: TENANT, userId: "ada" }, { limit: 10, includeArchived: false })).sessions;
+    (await new SessionList(storage, directory, NO_HOOKS).page({ tenantId: TENANT, userId: "ada" }, { limit: 10, includeArchived: false })).sessions;
   const loaded = async () => (await directory.ofTenant(TENANT)).map(({ record }) => record.id);
   return { storage, directory, working, first, second, third, list, loaded };
 }

@@ -25,7 +25,6 @@ export class SessionDirectory {
   readonly #builder: SessionBuilder;
   readonly #loader: SessionLoader;
   readonly #memory: SessionMemory;
-  #onOpened: ((tenantId: string) => Promise<void>) | undefined;
 
   constructor(services: SessionServices) {
     this.#services = services;
@@ -37,31 +36,6 @@ export class SessionDirectory {
       loader: this.#loader,
       load: (tenantId, sessionId) => this.#load(tenantId, sessionId),
     });
-  }
-
-  /** Sets the function that receives the titles that agents report. */
-  onTitle(listener: SessionBuilder["onTitle"]): void {
-    this.#builder.onTitle = listener;
-  }
-
-  /** Sets the function that starts the commands which agents run in the background. */
-  onBackgroundCommand(listener: SessionBuilder["onBackgroundCommand"]): void {
-    this.#builder.onBackgroundCommand = listener;
-  }
-
-  /** Sets the function that completes the loading of a session. It must not look up that session. */
-  onLoaded(listener: SessionLoader["onLoaded"]): void {
-    this.#loader.onLoaded = listener;
-  }
-
-  /** Sets the function that completes the opening of a tenant, before any request is served for it. It must not find sessions. */
-  onOpened(listener: (tenantId: string) => Promise<void>): void {
-    this.#onOpened = listener;
-  }
-
-  /** See `SessionLoader.permitsProject`. */
-  permitProjects(permits: SessionLoader["permitsProject"]): void {
-    this.#loader.permitsProject = permits;
   }
 
   /** Resumes the turns that were queued when the gateway exited, and the agents that have outlived it. */
@@ -296,7 +270,7 @@ export class SessionDirectory {
 
   async #open(tenantId: string): Promise<void> {
     await this.#services.storage.transact({ kind: "registry", tenantId }, []);
-    await this.#onOpened?.(tenantId);
+    await this.#services.hooks.onTenantOpened(tenantId);
     await this.recovery.openTenant(tenantId);
   }
 }

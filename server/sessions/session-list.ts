@@ -5,9 +5,9 @@ import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
 import type { Person } from "../core/request/membership.ts";
 import { maySee } from "../core/request/session-access.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import type { RemoteSessions } from "./remote-sessions.ts";
 import { hasIdleAgent } from "./restart-recovery.ts";
 import type { SessionDirectory } from "./session-directory.ts";
+import type { SessionHooks } from "./session-hooks.ts";
 import { type SessionRecord, toSession } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { listSessions } from "./session-store.ts";
@@ -20,14 +20,14 @@ type Position = [updatedAt: number, id: string];
 
 /** Lists the sessions of a tenant: those in memory with their current state, the others as stored. */
 export class SessionList {
-  /** Null if the gateway is alone. */
-  remote: RemoteSessions | null = null;
   readonly #storage: Storage;
   readonly #sessions: SessionDirectory;
+  readonly #hooks: SessionHooks;
 
-  constructor(storage: Storage, sessions: SessionDirectory) {
+  constructor(storage: Storage, sessions: SessionDirectory, hooks: SessionHooks) {
     this.#storage = storage;
     this.#sessions = sessions;
+    this.#hooks = hooks;
   }
 
   /** Returns a page of the sessions that a caller can see, most recently updated first. */
@@ -72,11 +72,12 @@ export class SessionList {
         return toSession(ended.has(row.id) ? { ...row, status: "inactive" } : row);
       }),
     );
-    if (this.remote === null) return sessions;
+    const remote = this.#hooks.remoteSessions();
+    if (remote === null) return sessions;
     const isInDoubt = (session: Session) => (isChanging(session) || ended.has(session.id)) && !this.#sessions.loaded(tenantId, session.id);
     const ids = sessions.filter(isInDoubt).map(({ id }) => id);
     if (ids.length === 0) return sessions;
-    const current = new Map((await this.remote.current(tenantId, ids)).map((session) => [session.id, session]));
+    const current = new Map((await remote.current(tenantId, ids)).map((session) => [session.id, session]));
     return sessions.map((session) => current.get(session.id) ?? session);
   }
 }

@@ -18,10 +18,6 @@ import type { OpenTurn } from "./state/open-turn.ts";
 export class SessionLoader {
   readonly #services: SessionServices;
   readonly #builder: SessionBuilder;
-  /** Completes what an earlier process has begun for a session, before any request or turn uses it. */
-  onLoaded: ((tenantId: string, session: SessionRuntime) => Promise<void>) | undefined;
-  /** Whether a tenant may use a folder of the machine. */
-  permitsProject: (tenantId: string, folder: string) => Promise<boolean> = async () => false;
 
   constructor(services: SessionServices, builder: SessionBuilder) {
     this.#services = services;
@@ -51,7 +47,7 @@ export class SessionLoader {
     if (owners !== undefined) await this.#settleClaimed(tenantId, row, hydrated.row.lastSeq);
     const { running } = hydrated;
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
-    const isDenied = row.inPlaceFolder !== null && !(await this.permitsProject(tenantId, row.inPlaceFolder));
+    const isDenied = row.inPlaceFolder !== null && !(await this.#services.hooks.permitsProject(tenantId, row.inPlaceFolder));
     const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch, ...(isDenied && { isProjectDenied: true }) };
     const runtime = this.#builder.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
@@ -72,7 +68,7 @@ export class SessionLoader {
     } else {
       runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)));
     }
-    await this.onLoaded?.(tenantId, runtime);
+    await this.#services.hooks.onLoaded(tenantId, runtime);
     runtime.resume();
     return runtime;
   }

@@ -45,34 +45,37 @@ export interface Sessions extends SessionParts {
   readonly streams: EventStreams;
   readonly background: BackgroundSessions;
   readonly accessChanges: AccessChanges;
+  readonly attemptAccess: AttemptAccess;
+  readonly rewinds: RewindService;
 }
 
 /** The services that sessions need from modules of higher layers. */
-export interface SessionsModuleOptions {
+interface Needs {
+  readonly parts: SessionParts;
   /** See `SessionHomesOptions`. */
   readonly developerTenant: string | null;
   readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null>; readonly members: MemberNames };
   readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility" | "configuration">;
-  readonly integrations: Pick<SessionsServiceOptions, "repositories">;
+  readonly repositories: Pick<SessionsServiceOptions, "repositories">;
   readonly credentials: {
+    readonly store: {
     find(tenantId: string, name: string): Promise<string | null>;
     /** Resolves with null if the tenant has no such credential. */
     read(tenantId: string, name: string): Promise<object | null>;
+    };
+    readonly personal: PersonalLookup;
+    readonly signIns: SignInKeeper & { list(owner: null): Promise<{ readonly agentType: string; readonly folder: string }[]> };
   };
-  readonly agentWriter: AgentWriter;
-  readonly personal: PersonalLookup;
-  readonly signInKeeper: SignInKeeper & { list(owner: null): Promise<{ readonly agentType: string; readonly folder: string }[]> };
+  readonly agents: { readonly tenantAgents: AgentWriter };
 }
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
-export function sessionsModule(
-  { storage, gateways, config, log, now }: ModuleContext,
-  parts: SessionParts,
-  { developerTenant, people, settings, integrations, credentials, agentWriter, personal, signInKeeper }: SessionsModuleOptions,
-) {
+export function sessionsModule({ storage, gateways, config, log, now }: ModuleContext, needs: Needs) {
+  const { parts, developerTenant, people, settings } = needs;
+  const { repositories } = needs.repositories;
+  const { store: credentials, personal, signIns: signInKeeper } = needs.credentials;
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
-  parts.approvers.roleOf = async (tenantId, userId) => (await people.memberOf(tenantId, userId))?.grant.name;
   const checks = new AgentChecks({
     catalogue,
     provisions,
@@ -110,7 +113,6 @@ export function sessionsModule(
   const accessChanges = new AccessChanges(broadcaster, activity);
   const queue = gateways.queue("session-access");
   const attemptAccess = new AttemptAccess({ storage, queue, directory, list, broadcaster, accessChanges, log });
-  directory.onOpened((tenantId) => attemptAccess.settle(tenantId));
   const { defaultVisibility } = settings;
   const sessions = new SessionsService({
     storage,
@@ -127,7 +129,7 @@ export function sessionsModule(
     },
     scopeOf,
     approvers: parts.approvers,
-    repositories: integrations.repositories,
+    repositories,
     mcpServers,
     defaultsOf: settings.defaultsOf,
     defaultVisibility,
@@ -140,13 +142,11 @@ export function sessionsModule(
     now,
     logger: log,
   });
-  directory.onTitle((...reported) => void sessions.takeTitle(...reported));
   const turns = new TurnsService(sessions);
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage);
   const rewinds = new RewindService({ storage, checkpoints: parts.git.checkpoints, copies, logger: log });
-  directory.onLoaded((tenantId, session) => rewinds.repositories.resume(tenantId, session));
   const restoring = new RestoreService({ storage, files, rewinds, logger: log });
   const { approvers, git } = parts;
   const forker = new SessionForker({
@@ -163,7 +163,7 @@ export function sessionsModule(
     defaultVisibility,
     attemptAccess,
     git,
-    repositories: integrations.repositories,
+    repositories,
   });
   const sharing = { storage, directory, records: parts.records, sessions, members: people.members };
   const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, log };
@@ -183,6 +183,8 @@ export function sessionsModule(
     streams,
     forker,
     accessChanges,
+    attemptAccess,
+    rewinds,
     background: backgroundSessions({ owners, turns, broadcaster, memberOf: people.memberOf, log }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
@@ -200,7 +202,7 @@ export function sessionsModule(
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),
       agents: new AgentsOperations({
         catalogue,
-        writer: agentWriter,
+        writer: needs.agents.tenantAgents,
         offered,
         sandboxPolicy: parts.sandboxPolicy,
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),

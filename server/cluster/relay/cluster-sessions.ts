@@ -15,7 +15,7 @@ import type { PeerAccess } from "./peer-access.ts";
 import { WatchedTenants } from "./watched-tenants.ts";
 
 export interface ClusterSessionsOptions {
-  readonly peers: PeerAccess;
+  readonly peers: Pick<PeerAccess, "gateways" | "search">;
   /** Returns the other gateways that own sessions of a tenant. */
   readonly ownersOf: (tenantId: string) => Promise<readonly Peer[]>;
   readonly directory: Pick<SessionDirectory, "ofTenant">;

@@ -1,10 +1,5 @@
 import type { Socket } from "node:net";
-import type { Peer } from "../../core/util/gateways.ts";
-import type { ActivityFeed } from "../../sessions/activity/activity-feed.ts";
 import type { EventStreams } from "../../sessions/event-streams.ts";
-import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
-import type { SessionList } from "../../sessions/session-list.ts";
 import { Lifecycle } from "../../transports/pipeline/lifecycle.ts";
 import type { MessagePipelineOptions } from "../../transports/pipeline/message-pipeline.ts";
 import type { OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
@@ -12,8 +7,7 @@ import type { Admission } from "../../transports/websocket/admission.ts";
 import type { ClientConnection } from "../../transports/websocket/client-connection.ts";
 import type { Heartbeat } from "../../transports/websocket/heartbeat.ts";
 import type { Cluster } from "../cluster.ts";
-import { SESSION } from "../sessions/session-ownership.ts";
-import { ClusterSessions } from "./cluster-sessions.ts";
+import type { ClusterSessions } from "./cluster-sessions.ts";
 import { LINK_PATH } from "./link-protocol.ts";
 import { LinkServer } from "./link-server.ts";
 import { MessageRelay } from "./message-relay.ts";
@@ -33,16 +27,8 @@ export interface RelayOptions {
   readonly heartbeat: Heartbeat;
   readonly members: Members;
   readonly streams: EventStreams;
-  readonly broadcaster: Broadcaster;
-  readonly directory: SessionDirectory;
-  readonly list: SessionList;
-  readonly activity: ActivityFeed;
+  readonly sessions: ClusterSessions;
 }
-
-/** Parameters: tenant, this gateway. */
-const OWNERS = `
-  SELECT id, address FROM gateways
-  WHERE NOT gone AND id <> $2 AND EXISTS (SELECT FROM claims WHERE tenant_id = $1 AND owner = id AND key LIKE '${SESSION}/%')`;
 
 /** Both ends of the relay on one gateway: it passes on what its clients send, and serves the clients of other gateways. */
 export class Relay {
@@ -53,20 +39,15 @@ export class Relay {
   readonly lifecycle = new Lifecycle();
   readonly #options: RelayOptions;
   readonly #links: LinkServer;
-  readonly #sessions: ClusterSessions;
 
   constructor(options: RelayOptions) {
-    const { cluster, messages, operations, admission, heartbeat, members, streams, broadcaster, directory, list, activity } = options;
+    const { cluster, messages, operations, admission, heartbeat, members, streams } = options;
     const peers = { gateways: cluster, search: new OwnerSearch(cluster, cluster.config.takeoverMs), headers: cluster.peerServer.headers };
-    const ownersOf = (tenantId: string) => cluster.database.query<Peer>(OWNERS, [tenantId, cluster.id]);
     this.#options = options;
     this.peers = peers;
     this.messages = new MessageRelay(peers);
     this.requests = new RequestRelay({ peers, pipeline: operations, streams });
     this.#links = new LinkServer({ peers, messages: { ...messages, lifecycle: this.lifecycle }, admission, heartbeat, members });
-    this.#sessions = new ClusterSessions({ peers, ownersOf, directory, list, feed: activity, broadcaster });
-    activity.remote = this.#sessions;
-    list.remote = this.#sessions;
   }
 
   /** Serves other gateways from now on. */
@@ -75,7 +56,7 @@ export class Relay {
     const requests = new RequestServer({ gateways: cluster, pipeline: operations, lifecycle: this.lifecycle, members, log: messages.log });
     cluster.peerServer.relay(REQUEST_PATH, { request: (request, response) => void requests.serve(request, response) });
     cluster.peerServer.relay(LINK_PATH, { upgrade: (request, socket, head) => this.#links.upgrade(request, socket as Socket, head) });
-    return this.#sessions.start();
+    return this.#options.sessions.start();
   }
 
   /** Closes the relayed connections that have joined a session. Their clients resume at its next owner. */
@@ -86,7 +67,7 @@ export class Relay {
   /** Declines new work, which waits for the next owner, and sends `server_shutdown` to the clients of other gateways. */
   announceShutdown(reason: string): void {
     this.lifecycle.end();
-    this.#sessions.stop();
+    this.#options.sessions.stop();
     this.#links.announceShutdown(reason);
   }
 

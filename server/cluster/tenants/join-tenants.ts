@@ -1,19 +1,17 @@
 import { LeftClusterError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import type { PurgeStep } from "../../core/modules/module.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Registries } from "../registries/registries.ts";
 import { AccessFollower, type AccessFollowerOptions } from "./access-follower.ts";
 import { PlatformFollower, type PlatformFollowerOptions } from "./platform-follower.ts";
-import { TenantRemains } from "./tenant-remains.ts";
 
 /**
  * Keeps what this gateway has of tenants and their people up to date with the changes of other gateways. Call it before anything runs in
- * a tenant. Returns the last step of purges.
+ * a tenant.
  */
 export async function joinTenants(
   cluster: Cluster,
   parts: Omit<AccessFollowerOptions & PlatformFollowerOptions, "read">,
-): Promise<PurgeStep> {
+): Promise<void> {
   const { changes, storage } = cluster;
   // A follower that fails ends the gateway, so it waits for as long as PostgreSQL is away.
   const read: Registries["read"] = (...query) =>
@@ -34,5 +32,4 @@ export async function joinTenants(
       }
     });
   });
-  return new TenantRemains(cluster);
 }

@@ -10,9 +10,13 @@ export interface Jobs {
   readonly journalReaders: JournalReaders;
 }
 
-/** @param hasClients whether clients of a tenant are connected to this gateway */
-export function jobsModule({ storage, gate, gateways, metrics, log, now }: ModuleContext, hasClients: (tenantId: string) => boolean) {
+interface Needs {
+  readonly parts: { readonly broadcaster: { members(tenantId: string): { readonly size: number } } };
+}
+
+export function jobsModule({ storage, gate, gateways, metrics, log, now }: ModuleContext, { parts }: Needs) {
   const isActive = (tenantId: string) => gate.isActive(tenantId);
+  const hasClients = (tenantId: string) => parts.broadcaster.members(tenantId).size > 0;
   const onAttempt = (type: string, delayMs: number | null) => {
     const begin = performance.now();
     metrics.runningJobs.inc();

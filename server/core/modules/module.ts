@@ -43,8 +43,8 @@ export interface ModuleContext {
 }
 
 /**
- * Declarations by which a feature takes part in the gateway. A module is a function that returns `{ … } satisfies Module`, beside the
- * services that other modules take as arguments. Hooks run in the order of `app/modules.ts`.
+ * Declarations by which a feature takes part in the gateway. A module is a function of its context and of one object with the modules
+ * that it needs. It returns `{ … } satisfies Module`, beside its services for other modules. Hooks run in the order of `app/modules.ts`.
  */
 export interface Module {
   /** Handlers of groups of REST endpoints. `app/modules.ts` checks that every group has one, and the type of their calls. */
@@ -95,7 +95,7 @@ export interface Module {
 }
 
 /** A module as `app/modules.ts` lists it. */
-export interface NamedModule extends Module {
+export interface NamedModule extends Omit<Module, "operations" | "messages"> {
   /** Identifies the module in the log and in errors. */
   readonly name: string;
 }

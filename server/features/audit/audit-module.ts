@@ -7,7 +7,14 @@ import { JournalReader } from "./journal-reader.ts";
 import { JournalStreams } from "./journal-streams.ts";
 import { Retention } from "./retention.ts";
 
-export function auditModule({ storage, gateways, modules, log, now }: ModuleContext, { streams }: Sessions, { configStore }: Settings) {
+interface Needs {
+  readonly sessions: Sessions;
+  readonly settings: Settings;
+}
+
+export function auditModule({ storage, gateways, modules, log, now }: ModuleContext, needs: Needs) {
+  const { streams } = needs.sessions;
+  const { configStore } = needs.settings;
   const journal = new JournalReader(storage, () => modules.flatMap(({ auditNames = [] }) => auditNames));
   const journalStreams = new JournalStreams(journal, storage, streams, gateways);
   const readerNames = () => modules.flatMap(({ readers = [] }) => readers.map(({ name }) => name));

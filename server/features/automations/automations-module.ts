@@ -20,12 +20,16 @@ import { StepStore } from "./steps/step-store.ts";
 import { stopJob, withStops } from "./stop-job.ts";
 import { SealedWebhooks } from "./webhook-secrets.ts";
 
-export function automationsModule(
-  { storage, gateways, secrets, log, now }: ModuleContext,
-  { directory, broadcaster, catalogue, owners, sessions, turns, background, sandboxPolicy }: Sessions,
-  { memberOf }: People,
-  { defaultAgent, hasProject }: Settings,
-) {
+interface Needs {
+  readonly sessions: Sessions;
+  readonly people: People;
+  readonly settings: Settings;
+}
+
+export function automationsModule({ storage, gateways, secrets, log, now }: ModuleContext, needs: Needs) {
+  const { directory, broadcaster, catalogue, owners, sessions, turns, background, sandboxPolicy } = needs.sessions;
+  const { memberOf } = needs.people;
+  const { defaultAgent, hasProject } = needs.settings;
   const agents = new AgentTurns({
     owners,
     turns,

@@ -7,11 +7,10 @@ import { callFor } from "./comparison-parts.ts";
 import { ComparisonsOperations } from "./comparisons-operations.ts";
 
 /** Returns the operations on a comparison whose attempt has ended. Only owners approve requests. */
-async function prepared(permissions: "ask" | "allow") {
+async function prepared(permissions: "ask" | "allow", role = "member") {
   const { session, storage } = await openTestSessions();
   const sessionId = session.record.id;
-  const approvers = new Approvers();
-  approvers.listOf = async () => ["role:owner"];
+  const approvers = new Approvers({ approversOf: async () => ["role:owner"], roleOf: async () => role });
   const progress = { keptSessionId: null, attempts: [{ sessionId, fork: "done", step: null }] };
   const operations = new ComparisonsOperations(
     stub({
@@ -25,7 +24,6 @@ async function prepared(permissions: "ask" | "allow") {
   const [input, body] = [stub({ comparisonId: "comparison", body: { sessionId } }), { permissions, attempts: [{ agentType: "echo" }] }];
   return {
     session,
-    approvers,
     create: (membership: Member) => operations.create(stub({ sessionId, body }), stub({ membership, session })),
     feedback: (membership: Member) => operations.feedback(input, stub({ membership })),
     keep: (membership: Member) => operations.keep(input, stub({ membership })),
@@ -45,8 +43,8 @@ test.each(["create", "feedback"] as const)("only approvers start turns whose req
   const [asking, allowing] = [await prepared("ask"), await prepared("allow")];
   expect(await outcomeOf(() => asking[name](memberWithout()))).toBe("passed");
   expect(await outcomeOf(() => allowing[name](memberWithout()))).toMatch(/^FORBIDDEN: .*only these can approve requests/);
-  allowing.approvers.roleOf = async () => "owner";
-  expect(await outcomeOf(() => allowing[name](memberWithout()))).toBe("passed");
+  const ofOwner = await prepared("allow", "owner");
+  expect(await outcomeOf(() => ofOwner[name](memberWithout()))).toBe("passed");
 });
 
 test("only its creator sends feedback to an attempt that uses a personal key", async () => {

@@ -20,13 +20,17 @@ import { SignedInAgentsOperations } from "./signed-in-agents-operations.ts";
 import { StoredSignIns } from "./stored-sign-ins.ts";
 import { TenantsRotation } from "./tenants-rotation.ts";
 
+interface Needs {
+  readonly parts: SessionParts;
+  readonly people: People;
+  readonly settings: Settings;
+}
+
 /** Stores the credentials of tenants and members and the sign-ins of agents, and gives them to agents that start. */
-export function credentialsModule(
-  { storage, platform, gateways, secrets, modules, log, now }: ModuleContext,
-  { directory, catalogue, provisions, mcpStore, outdateAgents }: SessionParts,
-  { operators, memberOf }: People,
-  { configStore }: Settings,
-) {
+export function credentialsModule({ storage, platform, gateways, secrets, modules, log, now }: ModuleContext, needs: Needs) {
+  const { directory, catalogue, provisions, mcpStore, outdateAgents } = needs.parts;
+  const { operators, memberOf } = needs.people;
+  const { configStore } = needs.settings;
   const credentials = new Credentials({ store: configStore, secrets, now, log });
   const personal = new PersonalCredentials({ storage, secrets, now, log });
   const signInStore = new SignInStore(storage.layout, now);

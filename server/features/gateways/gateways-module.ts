@@ -17,7 +17,9 @@ export interface GatewaySetup extends Pick<Module, "start"> {
   readonly dependencies: readonly Dependency[];
 }
 
-export interface GatewaysModuleOptions {
+interface Needs {
+  readonly parts: SessionParts;
+  readonly jobs: Jobs;
   /** The public port of this gateway. */
   readonly port: number;
   /** Creates the parts for a cluster; null without one. */
@@ -27,11 +29,11 @@ export interface GatewaysModuleOptions {
 /** Time in which the answer to the request for a drain is sent, in ms. */
 export const ANSWER_MS = 100;
 
-export function gatewaysModule(context: ModuleContext, { directory }: SessionParts, { runner }: Jobs, options: GatewaysModuleOptions) {
+export function gatewaysModule(context: ModuleContext, { parts, jobs, port, inCluster }: Needs) {
   const { platform, metrics, now } = context;
-  const name = `${hostname()}:${options.port}`;
+  const name = `${hostname()}:${port}`;
   const { register, drain, dependencies, ...hooks } =
-    options.inCluster?.(context, directory, name) ?? alone(context, directory, runner, name);
+    inCluster?.(context, parts.directory, name) ?? alone(context, parts.directory, jobs.runner, name);
   metrics.addGauge("diminuendo_draining", "1 while the gateway is being drained.", () => Number(drain.hasBegun));
   const admission = { name: "admission", required: true, check: () => drain.check() };
   return {

@@ -1,4 +1,5 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
@@ -14,23 +15,29 @@ import { TransferJobs } from "./transfer-jobs.ts";
 import type { TransferServices } from "./transfer-services.ts";
 import { ExportsOperations, ImportsOperations } from "./transfers-operations.ts";
 
-/** @param sharedStore loads the store of the cluster's sessions; null without a cluster */
-export function transfersModule(
-  { storage, gateways, now }: ModuleContext,
-  { uploads, directory, broadcaster, catalogue, git, owners, approvers }: SessionParts,
-  { members, roles }: People,
-  { configStore, defaultVisibility }: Settings,
-  { automations }: { automations: Automations },
-  { rooms }: { rooms: RoomDirectory },
-  { skills }: { skills: SkillsService },
-  { registry, repositories: clones }: { registry: RepositoryRegistry; repositories: SessionRepositories },
-  sharedStore: (() => Promise<SessionStore>) | null,
-) {
+interface Needs {
+  readonly parts: SessionParts;
+  readonly files: { readonly uploads: Uploads };
+  readonly people: People;
+  readonly settings: Settings;
+  readonly automations: { readonly automations: Automations };
+  readonly rooms: { readonly rooms: RoomDirectory };
+  readonly skills: { readonly skills: SkillsService };
+  readonly repositories: { readonly registry: RepositoryRegistry; readonly repositories: SessionRepositories };
+  /** Loads the store of the cluster's sessions; null without a cluster. */
+  readonly sharedStore: (() => Promise<SessionStore>) | null;
+}
+
+export function transfersModule({ storage, gateways, now }: ModuleContext, needs: Needs) {
+  const { directory, broadcaster, catalogue, git, owners, approvers } = needs.parts;
+  const { members, roles } = needs.people;
+  const { configStore, defaultVisibility } = needs.settings;
+  const { registry, repositories: clones } = needs.repositories;
   const services: TransferServices = {
     storage,
     gateways,
-    sessionStore: sharedStore ?? (async () => new (await import("./session-store.ts")).LocalSessionStore(storage)),
-    uploads,
+    sessionStore: needs.sharedStore ?? (async () => new (await import("./session-store.ts")).LocalSessionStore(storage)),
+    uploads: needs.files.uploads,
     catalogue,
     directory,
     git,
@@ -43,11 +50,11 @@ export function transfersModule(
     approvers,
     members,
     roles,
-    rooms: new RoomTransfer(gateways, rooms),
-    skills,
+    rooms: new RoomTransfer(gateways, needs.rooms.rooms),
+    skills: needs.skills.skills,
     repositories: registry,
     clones,
-    automations: automations.stores,
+    automations: needs.automations.automations.stores,
     now,
   };
   const transfers = new TransferJobs(services);

@@ -5,18 +5,23 @@ import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { isInSharedThread } from "./conversations/conversation-store.ts";
 import { SettingsCheck } from "./conversations/settings-check.ts";
-import type { IntegrationsService } from "./integrations-service.ts";
+import type { Integrations } from "./integrations-module.ts";
 import { LinearIntegration } from "./linear/linear-integration.ts";
 import { SlackIntegration } from "./slack/slack-integration.ts";
 
+interface Needs {
+  readonly sessions: Sessions;
+  readonly people: People;
+  readonly settings: Settings;
+  readonly integrations: Integrations;
+}
+
 /** Adds the services in which people talk to agents. */
-export function conversationsModule(
-  { storage, platform, config, log, now }: ModuleContext,
-  { owners, broadcaster, catalogue, sessions, background, accessChanges }: Sessions,
-  { members }: People,
-  { defaultAgent }: Settings,
-  integrations: IntegrationsService,
-): Module {
+export function conversationsModule({ storage, platform, config, log, now }: ModuleContext, needs: Needs): Module {
+  const { owners, broadcaster, catalogue, sessions, background, accessChanges } = needs.sessions;
+  const { members } = needs.people;
+  const { defaultAgent } = needs.settings;
+  const { service: integrations } = needs.integrations;
   const { publicUrl, integrationNetworks } = config;
   const parts = { defaultAgent, storage, members, owners, broadcaster, sessions, background, catalogue, integrations, publicUrl, log, now };
   const check = new SettingsCheck({ catalogue, members, platform, storage });

@@ -23,12 +23,16 @@ const KEPT_MS = 90 * 24 * 60 * 60 * 1000;
 /** Time for which the owner of a session may delay the notifications of a tenant, in ms. */
 const OWNER_MS = 5000;
 
-export function notificationsModule(
-  { storage, platform, config, gateways, encryptionKeys, log, now }: ModuleContext,
-  { broadcaster, directory, background: sessions, accessChanges }: Sessions,
-  { members }: People,
-  { configStore }: Settings,
-) {
+interface Needs {
+  readonly sessions: Sessions;
+  readonly people: People;
+  readonly settings: Settings;
+}
+
+export function notificationsModule({ storage, platform, config, gateways, encryptionKeys, log, now }: ModuleContext, needs: Needs) {
+  const { broadcaster, directory, background: sessions, accessChanges } = needs.sessions;
+  const { members } = needs.people;
+  const { configStore } = needs.settings;
   const { publicUrl, webhookNetworks, reminderMs } = config;
   const inbox = new InboxStore(storage);
   accessChanges.beforeRestriction(async ({ sessionId, readers }) => [removeHiddenItems(sessionId, readers)]);

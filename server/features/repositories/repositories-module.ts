@@ -18,13 +18,18 @@ import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 
+/** Calls to the module of credentials, which is created later. */
+export type RepositoriesHooks = Pick<OriginsOptions, "credential">;
+
+interface Needs {
+  readonly parts: SessionParts;
+  readonly integrations: Integrations;
+  readonly hooks: RepositoriesHooks;
+}
+
 /** Serves the repositories of tenants, the clones of sessions, and the way back of their work. */
-export function repositoriesModule(
-  context: ModuleContext,
-  parts: SessionParts,
-  integrations: Integrations,
-  credential: OriginsOptions["credential"],
-) {
+export function repositoriesModule(context: ModuleContext, { parts, integrations, hooks }: Needs) {
+  const { credential } = hooks;
   const { config, now } = context;
   const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credential);
   const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors, config.devMode ? unpushedCommits : null));

@@ -18,8 +18,7 @@ async function open(quotaBytes: number) {
   await registerSession(storage);
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
-  const quota = new Quota(storage, Date.now);
-  quota.limitOf = async () => quotaBytes;
+  const quota = new Quota(storage, Date.now, async () => quotaBytes);
   const rooms: Rooms = new Rooms({ storage: logs, admitStored: (...event) => history.admit(...event) });
   const restart = () => new HistoryQuota({ tenantId: "acme", quota, rooms, logs, log: testLog() });
   const history = restart();

@@ -1,7 +1,9 @@
 import type { RoomsFile } from "../../../generated/gateway/types.ts";
+import { LogBroadcaster } from "../../../packages/event-log/log-broadcaster.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import type { Quota } from "../../files/uploads/quota.ts";
+import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import type { SessionHooks } from "../../sessions/session-hooks.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { AgentTurns } from "../automations/agent-turns.ts";
 import type { Settings } from "../settings/settings-module.ts";
@@ -14,29 +16,31 @@ import { GUEST } from "./room-user.ts";
 import { RoomsOperations } from "./rooms-operations.ts";
 import { RoomsService } from "./rooms-service.ts";
 
-export interface RoomsModuleOptions {
+interface Needs {
+  readonly sessions: Sessions;
+  readonly files: { readonly uploads: Uploads };
+  readonly people: People;
+  readonly settings: Settings;
+  readonly automations: { readonly agentTurns: AgentTurns };
   /** Content of `ROOMS_FILE`. */
   readonly predefined: RoomsFile;
   /** Null without a cluster. */
   readonly shared: SharedRooms | null;
-  readonly quota: Quota;
 }
 
-export function roomsModule(
-  { storage, gate, gateways, config, metrics, unlessFenced, log, now }: ModuleContext,
-  { eventLog, roomBroadcaster, owners, streams, catalogue }: Sessions,
-  { members, access }: People,
-  { configStore }: Settings,
-  { agentTurns }: { agentTurns: AgentTurns },
-  { predefined, shared, quota }: RoomsModuleOptions,
-) {
+export function roomsModule({ storage, gate, gateways, config, metrics, unlessFenced, log, now }: ModuleContext, needs: Needs) {
+  const { eventLog, owners, streams, catalogue } = needs.sessions;
+  const { members, access } = needs.people;
+  const { configStore } = needs.settings;
+  const { predefined, shared } = needs;
+  const broadcaster = new LogBroadcaster();
   const rooms = new RoomDirectory({
     storage,
     eventLog,
-    broadcaster: roomBroadcaster,
+    broadcaster,
     store: configStore,
     predefined,
-    quota,
+    quota: needs.files.uploads.quota,
     gate,
     gateways,
     shared,
@@ -50,7 +54,7 @@ export function roomsModule(
   const agents = new RoomAgents({ directory: rooms, gateways, sessions: owners, store, log, now });
   const answering = answerJob({
     store,
-    turns: agentTurns,
+    turns: needs.automations.agentTurns,
     agents,
     async ownerOf(tenantId, { agentsSetBy }) {
       // No user has added the agents of a predefined room.
@@ -61,6 +65,12 @@ export function roomsModule(
   });
   return {
     rooms,
+    onCommitted(committed) {
+      const ofRooms = committed.filter(({ logId }) => broadcaster.participants(logId).size > 0);
+      if (ofRooms.length === 0) return;
+      for (const { firstSeq, lastSeq } of ofRooms) metrics.roomEvents.inc(lastSeq - firstSeq + 1);
+      broadcaster.publish(ofRooms);
+    },
     operations: { rooms: new RoomsOperations({ directory: rooms, agents, streams, access, catalogue }) },
     messages: { rooms: new RoomsService(rooms, access) },
     jobs: [answering],
@@ -69,5 +79,5 @@ export function roomsModule(
     sweep: (tenantIds) => rooms.sweep(tenantIds),
     closeTenant: (tenantId) => rooms.stop(tenantId),
     close: () => unlessFenced(rooms.close()),
-  } satisfies Module & { rooms: RoomDirectory };
+  } satisfies Module & Pick<SessionHooks, "onCommitted"> & { rooms: RoomDirectory };
 }

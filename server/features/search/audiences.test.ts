@@ -46,7 +46,7 @@ test("a file is indexed for its uploader and the readers of its sessions, and a 
   const { storage, files } = await tenant();
   const sources = new Sources({
     storage,
-    uploads: new Uploads({ storage, log: testLog(), now: Date.now }),
+    uploads: new Uploads({ storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, log: testLog(), now: Date.now }),
     store: stub({}),
     log: testLog(),
   });

@@ -1,5 +1,5 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import type { Indexes } from "./index/indexes.ts";
 import { SearchOperations } from "./search-operations.ts";
@@ -7,17 +7,17 @@ import { SearchService } from "./search-service.ts";
 import { sqliteIndexes } from "./sqlite/indexes.ts";
 
 interface Needs {
-  readonly parts: SessionParts;
+  readonly files: { readonly uploads: Uploads };
   readonly settings: Settings;
   /** Returns the indexes of a cluster; null on a single gateway. */
   readonly sharedIndexes: ((context: ModuleContext) => Indexes) | null;
 }
 
-export function searchModule(context: ModuleContext, { parts, settings, sharedIndexes }: Needs) {
+export function searchModule(context: ModuleContext, { files, settings, sharedIndexes }: Needs) {
   const { storage, gate, config, onFault, log } = context;
   const search = new SearchService({
     storage,
-    uploads: parts.uploads,
+    uploads: files.uploads,
     store: settings.configStore,
     gate,
     embedding: config.embedding,

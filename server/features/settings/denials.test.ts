@@ -89,8 +89,7 @@ test("a restriction ends only the subscriptions to its session, of those who los
 });
 
 test("the mode of a project holds for others, so the creators of sessions may not choose it", async () => {
-  const approvers = new Approvers();
-  approvers.listOf = async () => ["session_creator", "turn_starter"];
+  const approvers = new Approvers({ approversOf: async () => ["session_creator", "turn_starter"], roleOf: async () => undefined });
   const projects = new ProjectsOperations(stub({ store: { tenant: async () => ({}) }, approvers, now: Date.now }));
   const call = stub({ membership: memberWithout(), resourceId: async () => ID });
   expect(await outcomeOf(() => projects.create(stub({ body: { name: "Fast", settings: { modeId: "auto" } } }), call))).toMatch(

@@ -2,6 +2,8 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Project, SessionVisibility } from "../../../generated/gateway/types.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { UploadsOptions } from "../../files/uploads/uploads.ts";
+import type { ApproverSources } from "../../sessions/approvers.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { ChangeRecorder } from "./change-recorder.ts";
 import { ConfigStore } from "./config-store.ts";
@@ -18,7 +20,7 @@ import { fileQuotas } from "./values/file-quotas.ts";
 import { TenantSettingsOperations } from "./values/settings-operations.ts";
 
 /** Services of the configuration store that other modules use. */
-export interface Settings {
+export interface Settings extends Pick<ApproverSources, "approversOf">, Pick<UploadsOptions, "quotaOf"> {
   readonly configStore: ConfigStore;
   readonly configuration: ConfigurationService;
   /** Returns the defaults of a project for its sessions. @throws GatewayError CONFIG_UNAVAILABLE */
@@ -29,21 +31,24 @@ export interface Settings {
   readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
 }
 
+interface Needs {
+  readonly parts: SessionParts;
+  readonly recorder: ChangeRecorder;
+  /** Loads the store of the cluster; null without one. */
+  readonly clusterStore: (() => Promise<ConnectStore>) | null;
+}
+
 /** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
-export function settingsModule(
-  { storage, config, gateways, log, now }: ModuleContext,
-  { records, catalogue, uploads, approvers, broadcaster }: SessionParts,
-  recorder: ChangeRecorder,
-  clusterStore: (() => Promise<ConnectStore>) | null,
-) {
+export function settingsModule({ storage, config, gateways, log, now }: ModuleContext, { parts, recorder, clusterStore }: Needs) {
+  const { records, catalogue, approvers, broadcaster } = parts;
   const store = new ConfigStore({ config, gateways, clusterStore, now, log, recorder });
-  approvers.listOf = approverLists(store);
-  uploads.quota.limitOf = fileQuotas(store, config.maxFileQuota);
   const configuration = new ConfigurationService({ store, sessions: records, log });
   broadcaster.onRestriction((restriction) => configuration.restrict(restriction));
   return {
     configStore: store,
     configuration,
+    approversOf: approverLists(store),
+    quotaOf: fileQuotas(store, config.maxFileQuota),
     defaultVisibility: defaultVisibilities(store),
     defaultsOf: (tenantId, projectId) => projectDefaults(store, tenantId, projectId),
     defaultAgent: async (tenantId, projectId) => (await projectDefaults(store, tenantId, projectId)).agentType,

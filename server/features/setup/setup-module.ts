@@ -1,9 +1,15 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { Credentials } from "../credentials/credentials.ts";
 import { AgentProgramsOperations } from "./agent-programs-operations.ts";
-import { ModelListsOperations, type ModelListsOptions } from "./model-lists-operations.ts";
+import { ModelListsOperations } from "./model-lists-operations.ts";
+
+interface Needs {
+  readonly credentials: { readonly store: Credentials };
+}
 
 /** Serves the choices for a new agent: agent programs, and the models of providers. */
-export function setupModule({ config }: ModuleContext, { credential }: Pick<ModelListsOptions, "credential">) {
+export function setupModule({ config }: ModuleContext, { credentials }: Needs) {
+  const credential = (tenantId: string, name: string) => credentials.store.find(tenantId, name);
   return {
     operations: {
       agentPrograms: new AgentProgramsOperations(),

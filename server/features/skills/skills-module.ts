@@ -5,11 +5,14 @@ import { SkillsOperations } from "./skills-operations.ts";
 import { skillsProvision } from "./skills-provision.ts";
 import { SkillsService } from "./skills-service.ts";
 
-export function skillsModule(
-  { storage: { layout }, gateways, log, now }: ModuleContext,
-  { records, catalogue, provisions }: SessionParts,
-  { configStore, hasProject }: Settings,
-) {
+interface Needs {
+  readonly parts: SessionParts;
+  readonly settings: Settings;
+}
+
+export function skillsModule({ storage: { layout }, gateways, log, now }: ModuleContext, needs: Needs) {
+  const { records, catalogue, provisions } = needs.parts;
+  const { configStore, hasProject } = needs.settings;
   const skills = new SkillsService({ store: configStore, changes: gateways.queue("skills"), layout, log, now });
   provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogue.skillsFolder(agentType), log }));
   return {

@@ -13,24 +13,26 @@ import { TenantLifecycle, type TenantPart } from "./tenant-lifecycle.ts";
 import { TenantStore } from "./tenant-store.ts";
 import { TenantsOperations } from "./tenants-operations.ts";
 
-export interface TenantsModuleOptions {
+interface Needs {
+  readonly parts: SessionParts;
+  readonly people: People;
+  readonly jobs: Jobs;
   /** The built-in identity provider; null if people sign in elsewhere. */
   readonly identity: BuiltinIdentity | null;
   /** Null for a single gateway. */
   readonly cluster: { dropTenant(tenantId: string): Promise<unknown> } | null;
+  /** Step of a purge that follows all others; null for a single gateway. */
+  readonly lastStep: PurgeStep | null;
 }
 
 /** Services with which a cluster follows the changes of tenants. */
 export interface Tenants {
   readonly lifecycle: TenantLifecycle;
   readonly purges: Purges;
-  /** Steps of a purge that follow all others. */
-  readonly lastSteps: PurgeStep[];
 }
 
-interface Parts extends ModuleContext, TenantsModuleOptions, Jobs {
+interface Parts extends ModuleContext, Omit<Needs, "parts" | "jobs">, Jobs {
   readonly sessions: SessionParts;
-  readonly people: People;
   readonly data: TenantData;
 }
 
@@ -38,13 +40,7 @@ interface Parts extends ModuleContext, TenantsModuleOptions, Jobs {
 const REQUESTS_MS = 30_000;
 
 /** Lets operators manage tenants and flags. Calls the tenant hooks and purge steps of all modules. */
-export function tenantsModule(
-  context: ModuleContext,
-  sessions: SessionParts,
-  people: People,
-  { runner, journalReaders }: Jobs,
-  options: TenantsModuleOptions,
-) {
+export function tenantsModule(context: ModuleContext, { parts: sessions, people, jobs: { runner, journalReaders }, ...options }: Needs) {
   const { storage, platform, gate, gateways, config, log, now } = context;
   const { directory, broadcaster } = sessions;
   const { operators, invitations, members, memberships: index } = people;
@@ -61,15 +57,13 @@ export function tenantsModule(
     data: new TenantData({ storage, platform, index, isMember }),
   };
   const lifecycle = new TenantLifecycle({ platform, gateways, store, gate, parts: () => tenantParts(parts), now, log });
-  const lastSteps: PurgeStep[] = [];
-  const steps = purgeSteps(parts, lastSteps);
+  const steps = purgeSteps(parts);
   const purges = new Purges({ platform, gateways, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, log });
   const flags = new FlagStore(platform);
   const hasAccounts = config.builtinIdentity !== null;
   return {
     lifecycle,
     purges,
-    lastSteps,
     operations: {
       tenants: new TenantsOperations({
         platform,
@@ -131,8 +125,7 @@ function tenantParts({ gate, modules, identity, runner, journalReaders, sessions
 
 /** Returns a function that lists the steps of a purge. The registry is removed late, because earlier steps read from it what there is. */
 function purgeSteps(
-  { gateways, config, modules, identity, cluster, sessions, people, data }: Parts,
-  last: readonly PurgeStep[],
+  { gateways, config, modules, identity, cluster, lastStep, sessions, people, data }: Parts,
 ): () => PurgeStep[] {
   const removeCommits = onAllGateways(gateways, "purge.journal", (tenantId: string) => data.removeCommits(tenantId));
   const forget = onAllGateways(gateways, "purge.memory", async (tenantId: string) => {
@@ -171,6 +164,6 @@ function purgeSteps(
       },
     },
     { name: "platform", run: (tenantId) => data.removePlatformRows(tenantId) },
-    ...last,
+    ...(lastStep === null ? [] : [lastStep]),
   ];
 }

@@ -5,8 +5,13 @@ import { OutputChecker } from "./output/output-checker.ts";
 import { RunningCalls } from "./running-calls.ts";
 import { TurnsOperations } from "./turns-operations.ts";
 
+interface Needs {
+  readonly sessions: Sessions;
+  readonly people: People;
+}
+
 /** Serves a turn as a function call: one request runs it to its end. */
-export function turnCallsModule({ storage, now }: ModuleContext, needs: { readonly sessions: Sessions; readonly people: People }) {
+export function turnCallsModule({ storage, now }: ModuleContext, needs: Needs) {
   const { sessions, turns, directory, broadcaster, owners } = needs.sessions;
   const checker = new OutputChecker();
   const calls = new RunningCalls(owners, needs.people.access);

@@ -12,20 +12,23 @@ import { isPresent } from "./file-rows.ts";
 export class Quota {
   readonly #storage: Storage;
   readonly #now: () => number;
-  /** Returns the quota of a tenant in bytes. Set while the services are created, as the settings are in a higher layer. */
-  limitOf: (tenantId: string) => Promise<number> = async () => Number.MAX_SAFE_INTEGER;
+  readonly #limitOf: (tenantId: string) => Promise<number>;
 
-  /** @param now returns Unix milliseconds */
-  constructor(storage: Storage, now: () => number) {
+  /**
+   * @param now returns Unix milliseconds
+   * @param limitOf returns the quota of a tenant in bytes
+   */
+  constructor(storage: Storage, now: () => number, limitOf: (tenantId: string) => Promise<number>) {
     this.#storage = storage;
     this.#now = now;
+    this.#limitOf = limitOf;
   }
 
   async usage(tenantId: string): Promise<Required<FileUsage>> {
     const { sql, params } = usageQuery(this.#now());
     const [[used], quotaBytes] = await Promise.all([
       this.#storage.query<Omit<Required<FileUsage>, "quotaBytes">>({ kind: "registry", tenantId }, sql, params),
-      this.limitOf(tenantId),
+      this.#limitOf(tenantId),
     ]);
     return {
       quotaBytes,

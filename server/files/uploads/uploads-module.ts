@@ -6,19 +6,28 @@ import { AUDITED_FILE_NAME } from "./file-rows.ts";
 import { FileSweep } from "./file-sweep.ts";
 import { FilesOperations } from "./files-operations.ts";
 import { ResumableUploads } from "./resumable-uploads.ts";
-import type { Uploads } from "./uploads.ts";
+import { Uploads, type UploadsOptions } from "./uploads.ts";
 import { UploadsOperations } from "./uploads-operations.ts";
 
-/** @param permissionsOf returns the current permissions of the member or API key that has signed a link */
-export function uploadsModule(
-  { storage, config, gate, gateways, encryptionKeys, log, now }: ModuleContext,
-  uploads: Uploads,
-  permissionsOf: (signer: Signer) => Promise<readonly Permission[]>,
-) {
+/** Calls to modules of higher layers. */
+export interface UploadsHooks extends Pick<UploadsOptions, "quotaOf"> {
+  /** Returns the current permissions of the member or API key that has signed a link. */
+  readonly permissionsOf: (signer: Signer) => Promise<readonly Permission[]>;
+}
+
+interface Needs {
+  readonly hooks: UploadsHooks;
+}
+
+/** Stores the files that members upload, and serves links to them. */
+export function uploadsModule({ storage, config, gate, gateways, encryptionKeys, log, now }: ModuleContext, { hooks }: Needs) {
+  const { quotaOf, permissionsOf } = hooks;
+  const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, quotaOf, log, now });
   const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, gateways, permissionsOf });
   const resumable = new ResumableUploads(storage, uploads, now, gateways);
   const sweep = new FileSweep({ storage, uploads, resumable, gate, log, now });
   return {
+    uploads,
     operations: { files: new FilesOperations(uploads, fileLinks), fileLinks, uploads: new UploadsOperations(resumable) },
     auditNames: [{ prefix: "files/", table: "files", id: "id", name: AUDITED_FILE_NAME }],
     purge: { name: "files", run: async (tenantId) => void (await uploads.removeTenant(tenantId)) },
@@ -30,5 +39,5 @@ export function uploadsModule(
       sweep.close();
       return uploads.objects.close();
     },
-  } satisfies Module;
+  } satisfies Module & { uploads: Uploads };
 }

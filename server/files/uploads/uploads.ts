@@ -49,6 +49,8 @@ export interface UploadsOptions {
   bucket?: BucketConfig | null;
   gate?: TenantGate;
   gateways?: Gateways;
+  /** Returns the quota of a tenant in bytes. */
+  quotaOf: (tenantId: string) => Promise<number>;
   log: Logger;
   /** Unix milliseconds. */
   now: () => number;
@@ -64,10 +66,10 @@ export class Uploads {
   readonly #storage: Storage;
   readonly #now: () => number;
 
-  constructor({ storage, bucket = null, gate = new TenantGate(), gateways = ALONE, log, now }: UploadsOptions) {
+  constructor({ storage, bucket = null, gate = new TenantGate(), gateways = ALONE, quotaOf, log, now }: UploadsOptions) {
     this.#storage = storage;
     this.#now = now;
-    this.quota = new Quota(storage, now);
+    this.quota = new Quota(storage, now, quotaOf);
     const isUsed = async (tenantId: string, hash: string) => (await this.rows(tenantId, ["hash = ?", hash], 1)).length > 0;
     this.objects = new Objects({ layout: storage.layout, bucket, gate, gateways, isUsed, log });
   }

@@ -74,13 +74,15 @@ export const PROVIDER_SECRETS: EncryptedColumn = {
   names: "name",
 };
 
-/** @param identity the built-in identity provider; null if people sign in elsewhere */
-export function peopleModule(
-  { storage, platform, gate, gateways, config, secrets, modules, log, now }: ModuleContext,
-  { directory: sessions, broadcaster }: SessionParts,
-  verifier: TokenVerifier,
-  identity: (AccountNames & ErasableAccounts & DirectoryAccounts & { companiesChanged(): void }) | null,
-) {
+interface Needs {
+  readonly parts: SessionParts;
+  readonly verifier: TokenVerifier;
+  /** The built-in identity provider; null if people sign in elsewhere. */
+  readonly identity: (AccountNames & ErasableAccounts & DirectoryAccounts & { companiesChanged(): void }) | null;
+}
+
+export function peopleModule({ storage, platform, gate, gateways, config, secrets, modules, log, now }: ModuleContext, { parts, verifier, identity }: Needs) {
+  const { directory: sessions, broadcaster } = parts;
   const hasAccounts = config.builtinIdentity !== null;
   const access = new OpenAccess(now, gate);
   const index = new MembershipIndex({ database: platform, storage, tenants: () => sessions.storedTenants(), log });

@@ -71,6 +71,7 @@ test("sessions that change or are deleted while a reader receives the state are 
   const loaded = new Map<string, ActiveSession>();
   const find = (_tenantId: string, id: string) => (loaded.has(id) ? Promise.resolve(loaded.get(id)) : undefined);
   const feed = new ActivityFeed({
+    hooks: { remoteSessions: () => null },
     broadcaster,
     directory: stub({ ofTenant: async () => [], loaded: find }),
     list: stub({ page: async () => ({ sessions: Array.from({ length: 53 }, (_, index) => sessionOf(`${index}`)) }) }),
@@ -91,6 +92,7 @@ test("sessions that change or are deleted while a reader receives the state are 
 test("a session that is renamed while the commit of another one is awaited is reported with its new name", async () => {
   const broadcaster = new Broadcaster();
   const feed = new ActivityFeed({
+    hooks: { remoteSessions: () => null },
     broadcaster,
     directory: { ofTenant: async () => [], loaded: () => undefined },
     list: stub({}),

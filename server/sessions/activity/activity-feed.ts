@@ -5,8 +5,9 @@ import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { isReader, readersOf } from "../../core/request/session-access.ts";
 import { type ActivityReader, type Broadcaster, userOf } from "../log/broadcaster.ts";
-import type { ActivityReport, RemoteSessions } from "../remote-sessions.ts";
+import type { ActivityReport } from "../remote-sessions.ts";
 import type { SessionDirectory } from "../session-directory.ts";
+import type { SessionHooks } from "../session-hooks.ts";
 import type { SessionList } from "../session-list.ts";
 import { type ActiveSession, type ActivityQuery, committed, queryActivities } from "./activity-query.ts";
 import { type Activity, idleActivity, isAtWork } from "./session-activity.ts";
@@ -15,6 +16,7 @@ export interface ActivityFeedOptions {
   broadcaster: Broadcaster;
   directory: Pick<SessionDirectory, "ofTenant" | "loaded">;
   list: Pick<SessionList, "page">;
+  hooks: Pick<SessionHooks, "remoteSessions">;
 }
 
 /** A session in memory, as another gateway has reported it, or as stored. Null stands for `activity_synced`. */
@@ -33,8 +35,6 @@ const PACE_MS = 25;
  * a whole, so that later reports replace earlier ones. A slow reader receives only the latest one of each session.
  */
 export class ActivityFeed {
-  /** Null if the gateway is alone. */
-  remote: RemoteSessions | null = null;
   readonly #options: ActivityFeedOptions;
   /** Changed sessions by tenant, while they are being reported. */
   readonly #changed = new Map<string, Set<ActiveSession>>();
@@ -52,7 +52,7 @@ export class ActivityFeed {
     const due = this.#changed.get(tenantId);
     if (due !== undefined) {
       due.add(session);
-    } else if (this.#options.broadcaster.watchers(tenantId).size > 0 || this.remote?.isWatched(tenantId)) {
+    } else if (this.#options.broadcaster.watchers(tenantId).size > 0 || this.#options.hooks.remoteSessions()?.isWatched(tenantId)) {
       const changed = new Set([session]);
       this.#changed.set(tenantId, changed);
       void this.#report(tenantId, changed);
@@ -62,7 +62,7 @@ export class ActivityFeed {
   /** Call before the deletion of a session is announced. No report of it follows. */
   deleted(tenantId: string, sessionId: string): void {
     this.deletedElsewhere(sessionId);
-    this.remote?.deleted(tenantId, sessionId);
+    this.#options.hooks.remoteSessions()?.deleted(tenantId, sessionId);
   }
 
   /** Like `deleted`, for a session of another gateway. */
@@ -77,7 +77,7 @@ export class ActivityFeed {
 
   /** Returns the selected activities of a tenant on all gateways, sorted by ID. @throws GatewayError OWNER_UNAVAILABLE */
   async query(tenantId: string, query: ActivityQuery): Promise<Activity[]> {
-    const elsewhere = (await this.remote?.activities(tenantId, query)) ?? [];
+    const elsewhere = (await this.#options.hooks.remoteSessions()?.activities(tenantId, query)) ?? [];
     const here = await queryActivities(await this.#options.directory.ofTenant(tenantId), query);
     // A session that moves may be in both.
     const byId = new Map([...elsewhere, ...here].map((activity) => [activity.session.id, activity]));
@@ -114,10 +114,11 @@ export class ActivityFeed {
   /** Returns the sessions that wait, then the others at work, then the recent ones. A session may occur again. */
   async #current(caller: Person, recent: number): Promise<[string, Entry][]> {
     const { tenantId, userId } = caller;
-    const { directory, list } = this.#options;
-    await this.remote?.watch(tenantId);
+    const { directory, list, hooks } = this.#options;
+    const remote = hooks.remoteSessions();
+    await remote?.watch(tenantId);
     const stored = recent === 0 ? [] : (await list.page(caller, { limit: recent, includeArchived: false })).sessions;
-    const elsewhere = (await this.remote?.activities(tenantId, { userId, including: stored.map(({ id }) => id) })) ?? [];
+    const elsewhere = (await remote?.activities(tenantId, { userId, including: stored.map(({ id }) => id) })) ?? [];
     const reports = new Map(elsewhere.map((activity) => [activity.session.id, reportOf(activity)]));
     const atWork = [
       ...(await directory.ofTenant(tenantId)).map((session) => ({ activity: session.activity(), entry: session })),
@@ -171,7 +172,7 @@ export class ActivityFeed {
       const encoded = await encodeTogether(sessions, encode);
       const reports = sessions.flatMap(({ state }, index) => (state.closing === "deleted" ? [] : (encoded[index] ?? [])));
       this.#deliver(tenantId, reports, sessions);
-      this.remote?.report(tenantId, reports);
+      this.#options.hooks.remoteSessions()?.report(tenantId, reports);
       await setTimeout(PACE_MS);
     }
     this.#changed.delete(tenantId);

@@ -152,6 +152,7 @@ test("a kept host of an earlier version gets no new agent, and its agents are re
   const warnings: string[] = [];
   const hosts = new AgentHosts(
     dataDir,
+    () => undefined,
     null,
     undefined,
     testLog(({ msg }) => warnings.push(msg)),

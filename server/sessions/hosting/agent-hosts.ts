@@ -50,11 +50,13 @@ export class AgentHosts {
   readonly #log: Logger | undefined;
   /** By the name of the socket. */
   readonly #links = new Map<string, HostLink>();
+  readonly #onProcesses: ProcessListener;
   readonly #version = ownVersion();
   #own: Promise<HostLink> | null = null;
-  #processListener: ProcessListener | undefined;
 
-  constructor(dataDir: string, podium: Podium | null = null, keeper?: HostKeeper, log?: Logger) {
+  /** @param onProcesses receives everything that agent hosts report about processes */
+  constructor(dataDir: string, onProcesses: ProcessListener, podium: Podium | null = null, keeper?: HostKeeper, log?: Logger) {
+    this.#onProcesses = onProcesses;
     this.#log = log;
     this.podium = podium;
     this.#dataDir = resolve(dataDir);
@@ -134,12 +136,6 @@ export class AgentHosts {
     return null;
   }
 
-  /** Sets the receiver of everything that agent hosts report about processes. */
-  onProcesses(listener: ProcessListener): void {
-    this.#processListener = listener;
-    for (const { processes } of this.#links.values()) processes.listener = listener;
-  }
-
   /** Returns the connection to the processes of a session; undefined if it has none. */
   processesOf(sessionId: string): ProcessLink | undefined {
     return this.#withProcesses(sessionId)?.processes;
@@ -206,7 +202,10 @@ export class AgentHosts {
 
   async #open(name: string): Promise<HostLink | null> {
     const link = await this.#sockets.open(name);
-    if (link !== null) this.#add(name, link);
+    if (link === null) return null;
+    this.#add(name, link);
+    // The host has named these in its greeting.
+    for (const hosted of link.processes.sessions.values()) this.#onProcesses(hosted);
     return link;
   }
 
@@ -245,9 +244,7 @@ export class AgentHosts {
 
   #add(name: string, link: HostLink): void {
     this.#links.set(name, link);
-    link.processes.listener = this.#processListener;
-    // The host has named these in its greeting.
-    for (const hosted of link.processes.sessions.values()) this.#processListener?.(hosted);
+    link.processes.listener = this.#onProcesses;
     void link.closed.then(() => this.#links.delete(name));
   }
 }

@@ -11,6 +11,10 @@ import type { SessionRuntime } from "../session-runtime.ts";
 import { hasLeft, userOfTurn } from "./has-left.ts";
 import { openTurnsOf, stopTurns } from "./stop-turns.ts";
 
+interface Needs {
+  readonly parts: SessionParts;
+}
+
 interface Leaver {
   readonly userId: string;
 }
@@ -23,7 +27,7 @@ const LIST_CALL = "member.holdings";
  * Stops the turns of removed members. Each gateway does so at once in the sessions that it has in memory. A job follows for the rest, such
  * as the turns that have outlived a gateway. `ProcessReaper` ends terminals.
  */
-export function leaversModule({ storage, gateways, log, now }: ModuleContext, { parts }: { parts: SessionParts }) {
+export function leaversModule({ storage, gateways, log, now }: ModuleContext, { parts }: Needs) {
   const { directory, owners, hosts } = parts;
   const stopOnOwner = owners.define<Leaver, null>("session.stop-turns-of", (session, { userId }) => stopTurnsOf(session, userId));
   const listHere = async ({ tenantId, userId }: Leaver & { tenantId: string }): Promise<Holding[]> => [

@@ -75,8 +75,7 @@ test("a restriction ends the links of those whom it leaves out, and the gateway'
   const parts = { broadcaster: { onRestriction: (listener: (restriction: object) => void) => listeners.push(listener) } };
   const { grants, stop } = previewsModule(
     stub(context),
-    stub(parts),
-    stub({ access: { hold: () => undefined, release: () => undefined } }),
+    stub({ parts, people: { access: { hold: () => undefined, release: () => undefined } } }),
   );
   const ended: string[] = [];
   for (const grant of [grantOf("ada"), grantOf("bob"), grantOf("eve", "acme", "other")]) {

@@ -6,10 +6,13 @@ import { PreviewHosts } from "./preview-hosts.ts";
 import { PreviewTargets, type PreviewTargetsOptions } from "./preview-targets.ts";
 import { SessionPreviewsOperations } from "./previews-operations.ts";
 
-type People = Pick<PreviewTargetsOptions, "permissionsOf"> & { readonly access: GrantAccess };
+interface Needs {
+  readonly parts: SessionParts;
+  readonly people: Pick<PreviewTargetsOptions, "permissionsOf"> & { readonly access: GrantAccess };
+}
 
 /** Serves the ports of sessions, and the links to their previews. */
-export function previewsModule({ storage: { layout }, config, gateways, now }: ModuleContext, parts: SessionParts, people: People) {
+export function previewsModule({ storage: { layout }, config, gateways, now }: ModuleContext, { parts, people }: Needs) {
   const hosts = new PreviewHosts({ ...config, isCluster: gateways.isCluster });
   const grants = new PreviewGrants(people.access, now);
   parts.broadcaster.onRestriction((restriction) => grants.restrict(restriction));

@@ -3,6 +3,7 @@ import type { Member } from "../../core/request/membership.ts";
 import { nullIfDeleted } from "../owners/background-sessions.ts";
 import type { PortWatcher } from "../previews/port-watcher.ts";
 import type { PreviewTargets } from "../previews/preview-targets.ts";
+import type { SessionHooks } from "../session-hooks.ts";
 import type { SessionParts } from "../session-parts.ts";
 import { startInBackground } from "./background-commands.ts";
 import { ProcessReaper } from "./process-reaper.ts";
@@ -10,14 +11,14 @@ import { ProcessStarter } from "./process-starter.ts";
 import { SessionProcessesOperations } from "./processes-operations.ts";
 import { ProcessesService } from "./processes-service.ts";
 
-interface ProcessesModuleOptions {
+interface Needs {
   readonly parts: SessionParts;
   readonly previews: { readonly ports: PortWatcher; readonly targets: PreviewTargets };
   readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null> };
 }
 
 /** Serves the terminals of sessions. */
-export function processesModule({ storage, config, gate, log, now }: ModuleContext, { parts, people, previews }: ProcessesModuleOptions) {
+export function processesModule({ storage, config, gate, log, now }: ModuleContext, { parts, people, previews }: Needs) {
   const { hosts, directory, records, broadcaster } = parts;
   const service = new ProcessesService(hosts, broadcaster);
   const starter = new ProcessStarter({ ...parts, storage, isDevelopment: config.devMode });
@@ -35,15 +36,15 @@ export function processesModule({ storage, config, gate, log, now }: ModuleConte
     now,
     log,
   });
-  hosts.onProcesses((message) => {
-    service.receive(message);
-    if (message.type === "processes") reaper.schedule();
-  });
-  directory.onBackgroundCommand((...command) => startInBackground({ hosts, starter, service, now }, ...command));
   // The agent hosts are disconnected before a cluster releases the sessions that the next gateway does not need.
   const leftAtStop = new Set<string>();
   directory.keepWhile((sessionId) => hosts.processesOf(sessionId) !== undefined || leftAtStop.has(sessionId));
   return {
+    onProcesses(message) {
+      service.receive(message);
+      if (message.type === "processes") reaper.schedule();
+    },
+    startInBackground: (...command) => startInBackground({ hosts, starter, service, now }, ...command),
     operations: { sessionProcesses: new SessionProcessesOperations({ storage, hosts, starter, service, ports: previews.ports, now }) },
     messages: { processes: service },
     start: async () => reaper.start(),
@@ -54,5 +55,5 @@ export function processesModule({ storage, config, gate, log, now }: ModuleConte
     async stopTenant(tenantId) {
       await Promise.all(hosts.processes.filter((one) => one.tenantId === tenantId).map(({ sessionId }) => hosts.endProcesses(sessionId)));
     },
-  } satisfies Module;
+  } satisfies Module & Pick<SessionHooks, "onProcesses" | "startInBackground">;
 }

@@ -13,10 +13,25 @@ import { Approvers } from "../approvers.ts";
 import { AgentHosts } from "../hosting/agent-hosts.ts";
 import { Broadcaster } from "../log/broadcaster.ts";
 import { SessionDirectory } from "../session-directory.ts";
+import type { SessionHooks } from "../session-hooks.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import type { TurnAcceptance } from "../turn-intake.ts";
 
 const FREE: TurnCredits = { step: 0, reserve: async () => null, cost: () => ({ total: 0 }), release: async () => undefined };
+
+/** Hooks of sessions without other modules. */
+export const NO_HOOKS: SessionHooks = {
+  approversOf: async () => null,
+  roleOf: async () => undefined,
+  onTenantOpened: async () => undefined,
+  onLoaded: async () => undefined,
+  onTitle: () => undefined,
+  onProcesses: () => undefined,
+  onCommitted: () => undefined,
+  startInBackground: () => Promise.reject(new Error("These sessions have no terminals.")),
+  permitsProject: async () => false,
+  remoteSessions: () => null,
+};
 
 export interface TestSessions extends TestStorage {
   uploads: Uploads;
@@ -37,10 +52,11 @@ export interface TestSessions extends TestStorage {
 export async function openTestSessions(): Promise<TestSessions> {
   const stored = await openTestStorage();
   const agents = new ScriptedAgents();
-  const uploads = new Uploads({ storage: stored.storage, log: testLog(), now: Date.now });
+  const uploads = new Uploads({ storage: stored.storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, log: testLog(), now: Date.now });
   const provisions = new Provisions();
   const directory = new SessionDirectory({
-    approvers: new Approvers(),
+    hooks: NO_HOOKS,
+    approvers: new Approvers(NO_HOOKS),
     gate: new TenantGate(),
     storage: stored.storage,
     uploads,
@@ -50,7 +66,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     catalogue: agents.catalogue,
     provisions,
     checkpoints: { beforeTurn: () => null, afterTurn: async () => undefined, stop: async () => undefined },
-    hosts: new AgentHosts(stored.storage.layout.root),
+    hosts: new AgentHosts(stored.storage.layout.root, NO_HOOKS.onProcesses),
     credits: { forSession: () => FREE, releaseOrphans: async () => undefined },
     metrics: new Metrics(),
     tracing: NO_TRACING,

@@ -32,7 +32,7 @@ export async function openUploads(bucket: BucketConfig | null) {
   const warnings: string[] = [];
   const log = testLog(({ msg }) => warnings.push(msg));
   const options = { storage, bucket, gate: new TenantGate(), log, now: () => clock.now };
-  const uploads = new Uploads(options);
+  const uploads = new Uploads({ ...options, quotaOf: async () => Number.MAX_SAFE_INTEGER });
   const sweeper = new FileSweep({ ...options, uploads, resumable: new ResumableUploads(storage, uploads, options.now) });
   onTestFinished(async () => void (await Promise.all([uploads.objects.close(), storage.close()])));
   for (const tenantId of [TENANT, "acme2"]) await uploads.transact(tenantId, []);

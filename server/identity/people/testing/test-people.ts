@@ -59,9 +59,11 @@ export async function openPeople(hasAccounts = false) {
   const config = { builtinIdentity, autoJoinRole: "member", operators: ["olga"], mail: null };
   const people = peopleModule(
     stub({ storage, platform, gate, gateways: ALONE, config, secrets: TEST_SECRETS, modules, log: testLog(), now: () => clock.now }),
-    stub({ directory, broadcaster: { announce: () => undefined, announceToEach: () => undefined } }),
-    { verify: async (token) => JSON.parse(token) as Claims },
-    hasAccounts ? accounts : null,
+    {
+    parts: stub({ directory, broadcaster: { announce: () => undefined, announceToEach: () => undefined } }),
+    verifier: { verify: async (token) => JSON.parse(token) as Claims },
+    identity: hasAccounts ? accounts : null,
+},
   );
   modules.push(people);
   const registry = { kind: "registry", tenantId: "acme" } as const;

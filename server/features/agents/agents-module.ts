@@ -1,0 +1,31 @@
+import type { SetPrice } from "../../billing/billing-operations.ts";
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
+import { CredentialUsers } from "../credentials/credential-users.ts";
+import type { Credentials } from "../credentials/credentials.ts";
+import { AgentStore } from "./agent-store.ts";
+import { TenantAgents } from "./tenant-agents.ts";
+
+interface Needs {
+  readonly parts: SessionParts;
+  readonly credentials: { readonly store: Credentials };
+  readonly billing: { readonly operations: { readonly billing: { readonly setPrice: SetPrice } } };
+}
+
+/** Stores the agents that tenants add to the catalogue. */
+export function agentsModule({ storage, config, now }: ModuleContext, { parts, credentials, billing }: Needs) {
+  const { catalogue, sandboxPolicy, mcpStore, outdateAgents } = parts;
+  const tenantAgents = new TenantAgents({
+    store: new AgentStore(storage),
+    catalogue,
+    credentials: credentials.store,
+    setPrice: billing.operations.billing.setPrice,
+    credentialUsers: new CredentialUsers({ catalogue, mcpStore, outdateAgents }),
+    limits: { networks: config.integrationNetworks, mountsPaths: config.devMode },
+    mayRun: (agentType) => config.devMode || sandboxPolicy.isolationOf(agentType) !== undefined,
+    outdateAgents,
+    now,
+  });
+  catalogue.readTenantAgents(tenantAgents.read);
+  return { tenantAgents } satisfies Module & { tenantAgents: TenantAgents };
+}
