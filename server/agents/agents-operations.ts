@@ -7,6 +7,7 @@ import type { Membership } from "../core/request/membership.ts";
 import { listed, pageByKey } from "../core/request/paging.ts";
 import { created, type Preconditions, versioned } from "../core/request/resource.ts";
 import type { AgentCatalogue } from "./catalogue.ts";
+import type { Catalogues } from "./catalogues.ts";
 import { startsPrograms } from "./entry-sandbox.ts";
 import { hasProxiedKey, type PersonalKeys } from "./sandbox/keys/key-plan.ts";
 import type { SandboxPolicy } from "./sandbox/policy/sandbox-policy.ts";
@@ -32,7 +33,7 @@ interface AgentOffers {
 }
 
 export interface AgentsOperationsOptions {
-  readonly catalogue: AgentCatalogue;
+  readonly catalogues: Catalogues;
   readonly writer: AgentWriter;
   readonly offered: AgentOffers;
   readonly sandboxPolicy: Pick<SandboxPolicy, "stateOf">;
@@ -56,7 +57,7 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
 
   async list(request: rest.AgentsListInput, { membership }: AgentsCall) {
     const sandboxes = await this.#options.sandboxes();
-    const catalogue = await this.#options.catalogue.of(membership.tenantId);
+    const catalogue = await this.#options.catalogues.of(membership.tenantId);
     const agents = catalogue.list().map((agent): Agent => {
       const sandbox = sandboxes.get(agent.agentType);
       return sandbox === undefined ? agent : { ...agent, sandbox };
@@ -66,7 +67,7 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async read({ agentType }: rest.AgentsReadInput, { membership }: AgentsCall) {
-    const catalogue = await this.#options.catalogue.of(membership.tenantId);
+    const catalogue = await this.#options.catalogues.of(membership.tenantId);
     const entry = catalogue.entries.get(agentType);
     if (entry === undefined) throw new GatewayError("AGENT_NOT_FOUND", "The agent catalogue has no such agent type.");
     const sandbox = (await this.#options.sandboxes()).get(agentType);
@@ -77,7 +78,7 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   async write({ agentType, body, ...preconditions }: rest.AgentsWriteInput, call: AgentsCall) {
     const { agent, isNew } = await this.#options.writer.write(call, agentType, body, preconditions);
     // Another request may have changed it since.
-    const catalogue = (await this.#options.catalogue.of(call.membership.tenantId)).with(new Map([[agentType, agent]]));
+    const catalogue = (await this.#options.catalogues.of(call.membership.tenantId)).with(new Map([[agentType, agent]]));
     const entry = catalogue.entries.get(agentType) ?? agent.entry;
     const view = await this.#view(catalogue.describe(agentType, entry), call.membership, catalogue);
     const version = `${agent.revision}.${hashVersion(view)}`;
@@ -115,8 +116,8 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async #withMetering(agent: Agent, caller: Membership): Promise<Agent> {
-    const { catalogue, personalKeys, prefersSignIn } = this.#options;
-    const entry = catalogue.entries.get(agent.agentType);
+    const { catalogues, personalKeys, prefersSignIn } = this.#options;
+    const entry = catalogues.operator.entries.get(agent.agentType);
     if (entry?.runtime !== "acp") return agent;
     if (agent.sandbox?.state !== "active") return { ...agent, meteredByProxy: false };
     const personal = await personalKeys(caller, agent.agentType);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "./catalogue.ts";
+import { Catalogues } from "./catalogues.ts";
 
 const entry = (fields: Partial<AgentConfig> = {}): AgentConfig => ({ runtime: "demo", script: "echo", ...fields }) as AgentConfig;
 
@@ -42,8 +43,8 @@ test("agents of the operator take precedence over those of a tenant, whose model
   const model = { runtime: "ensemble", api: "openai", url: "http://127.0.0.1:1/v1", model: "m", apiKey: "PATH" } as const;
   const added = { definition: {}, revision: "1", entry: model, limits: { networks: [], mountsPaths: false }, problem: null };
   const catalogue = new AgentCatalogue();
-  catalogue.readTenantAgents(async () => new Map(["echo", "mine"].map((agentType) => [agentType, added])));
-  const ofTenant = await catalogue.of("acme");
+  const agentsOf = async () => new Map(["echo", "mine"].map((agentType) => [agentType, added]));
+  const ofTenant = await new Catalogues(catalogue, { agentsOf, pricesOf: async () => ({}) }).of("acme");
   expect(ofTenant.list().flatMap(({ agentType, editable }) => (editable ? agentType : []))).toEqual(["mine"]);
   expect([ofTenant.defaultType(), catalogue.defaultType()]).toEqual(["mine", "coding-agent"]);
   expect(await ofTenant.titleFor("mine", { prompt: "Hello", answer: "Hi" }, async () => null, AbortSignal.abort())).toBeNull();

@@ -11,7 +11,7 @@ import { personalCredentialNames } from "./personal-credential-names.ts";
 import type { Podium } from "./podium/podium.ts";
 import { secretNames, secretVariables } from "./secret-variables.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
-import type { TenantAgent, TenantAgentSource } from "./tenant-agent.ts";
+import type { TenantAgent } from "./tenant-agent.ts";
 
 /** Agents available without configuration. */
 const BUILT_IN = {
@@ -27,7 +27,7 @@ const BUILT_IN = {
 const DEFAULT_TYPE: keyof typeof BUILT_IN = "coding-agent";
 
 /** Prices that a tenant has set, by agent type. */
-type TenantPrices = Readonly<Record<string, AgentPricing>>;
+export type TenantPrices = Readonly<Record<string, AgentPricing>>;
 
 /** The endpoint of a model. */
 export interface ModelEndpointState {
@@ -38,13 +38,11 @@ export interface ModelEndpointState {
   readonly isAvailable: () => boolean;
 }
 
-/** Catalogue of the agent types that sessions can use. It has those of the operator; `of` returns it with those of a tenant. */
+/** Catalogue of the agent types that sessions can use. It has those of the operator; `Catalogues.of` adds those of a tenant. */
 export class AgentCatalogue {
   #entries: ReadonlyMap<string, AgentConfig> = new Map();
   #tenantAgents: ReadonlyMap<string, TenantAgent> = new Map();
-  #source: TenantAgentSource = async () => new Map();
   #tenantPrices: TenantPrices = {};
-  #priceSource: (tenantId: string) => Promise<TenantPrices> = async () => ({});
   #models = new ModelClient();
   readonly #podium: Podium | null;
   readonly #isProduction: boolean;
@@ -63,26 +61,6 @@ export class AgentCatalogue {
   /** Adds entries. They replace existing ones of the same name. */
   add(entries: Readonly<Record<string, AgentConfig>>): void {
     this.#entries = new Map([...this.#entries, ...Object.entries(entries)]);
-  }
-
-  /** Sets where `of` finds the agents of tenants. */
-  readTenantAgents(source: TenantAgentSource): void {
-    this.#source = source;
-  }
-
-  /** Sets where `of` finds the prices of tenants. */
-  readTenantPrices(source: (tenantId: string) => Promise<TenantPrices>): void {
-    this.#priceSource = source;
-  }
-
-  /**
-   * Returns the catalogue with the agents and prices that a tenant has at present.
-   *
-   * @param agentType the only type that the caller needs. No agents are read if it is one of the operator
-   */
-  async of(tenantId: string, agentType?: string): Promise<AgentCatalogue> {
-    const agents = agentType !== undefined && this.#entries.has(agentType) ? new Map<string, TenantAgent>() : this.#source(tenantId);
-    return this.with(...(await Promise.all([agents, this.#priceSource(tenantId)])));
   }
 
   /** Returns the catalogue with further agents of its tenant. Entries and prices of the operator take precedence. */

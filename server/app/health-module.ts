@@ -32,12 +32,12 @@ const OK = { status: 200, body: { status: "ok" } } as const;
  * configuration store.
  */
 export function healthModule({ storage, metrics, modules, log }: ModuleContext, { parts, settings, verifier, cluster, identity }: Needs) {
-  const { catalogue, podium, hosts, eventLog } = parts;
+  const { catalogues, podium, hosts, eventLog } = parts;
   const checkIssuer = verifier.check?.bind(verifier);
   const dependencies = (): Dependency[] => [
     { name: "storage", required: true, check: () => storage.check(eventLog.stalled) },
     { name: "configuration store", required: false, check: () => settings.configStore.check() },
-    ...catalogue
+    ...catalogues.operator
       .modelEndpoints()
       .map(({ agentType, url, isAvailable }) => endpoint(`model of ${agentType}`, url, () => isAvailable() && !hosts.isUnavailable(url))),
     ...(podium ? [endpoint("podium", "PODIUM_URL", () => podium.client.isAvailable && !hosts.isUnavailable(podium.client.url))] : []),

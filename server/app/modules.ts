@@ -1,5 +1,6 @@
 import type { Handlers } from "../../generated/gateway/handlers.ts";
 import type { Operations } from "../../generated/gateway/operations.ts";
+import { type CatalogueHooks, Catalogues } from "../agents/catalogues.ts";
 import { type BillingHooks, billingModule } from "../billing/billing-module.ts";
 import type { GatewayConnections } from "../cluster/drain/cluster-drain.ts";
 import { jobsModule } from "../core/modules/jobs-module.ts";
@@ -65,7 +66,8 @@ export async function createModules(core: Core, port: number, connections: () =>
   const contextOf = (name: string): ModuleContext => ({ ...core, modules: all, log: log.child({ module: name }) });
 
   // Calls to modules that are created after their callers. No module may call one while it is being created.
-  const hooks: BillingHooks & UploadsHooks & SessionHooks & RepositoriesHooks = {
+  const hooks: CatalogueHooks & BillingHooks & UploadsHooks & SessionHooks & RepositoriesHooks = {
+    pricesOf: async (tenantId) => (await billing.budgets.read(tenantId)).budget.prices ?? {},
     outdateAgents: (outdated) => parts.outdateAgents(outdated),
     remoteSessions: () => clusterSessions,
     isOperator: (membership) => people.operators.includes(membership),
@@ -76,6 +78,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     quotaOf: (tenantId) => settings.quotaOf(tenantId),
     permitsProject: (tenantId, folder) => repositories.folders.permits(tenantId, folder),
     credential: (tenantId, name) => credentials.store.find(tenantId, name),
+    agentsOf: (tenantId) => agents.tenantAgents.read(tenantId),
     onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
     onLoaded: (tenantId, session) => sessions.rewinds.repositories.resume(tenantId, session),
     onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
@@ -83,16 +86,16 @@ export async function createModules(core: Core, port: number, connections: () =>
     onProcesses: (message) => modules.processes.onProcesses(message),
     startInBackground: (session, processId, command) => modules.processes.startInBackground(session, processId, command),
   };
+  const catalogues = new Catalogues(catalogue, hooks);
 
   // Modules that others need.
-  const billing = billingModule(contextOf("billing"), { catalogue, hooks });
-  catalogue.readTenantPrices(async (tenantId) => (await billing.budgets.read(tenantId)).budget.prices ?? {});
+  const billing = billingModule(contextOf("billing"), { catalogues, hooks });
   const files = uploadsModule(contextOf("files"), { hooks });
-  const parts = createSessionParts(contextOf("sessions"), { catalogue, podium, sandboxPolicy, billing, files, cluster, hooks });
+  const parts = createSessionParts(contextOf("sessions"), { catalogues, podium, sandboxPolicy, billing, files, cluster, hooks });
   const clusterSessions = shared?.sessions(parts) ?? null;
   const editorProjects = new EditorProjects({
     layout: storage.layout,
-    catalogue,
+    catalogues,
     isPermitted: hooks.permitsProject,
     hiddenPaths: () => hiddenPaths(config),
   });
@@ -113,7 +116,15 @@ export async function createModules(core: Core, port: number, connections: () =>
   const audit = auditModule(contextOf("audit"), { sessions, settings });
   const notifications = notificationsModule(contextOf("notifications"), { sessions, people, settings });
   const automations = automationsModule(contextOf("automations"), { sessions, people, settings });
-  const rooms = roomsModule(contextOf("rooms"), { sessions, files, people, settings, automations, predefined, shared: shared?.rooms ?? null });
+  const rooms = roomsModule(contextOf("rooms"), {
+    sessions,
+    files,
+    people,
+    settings,
+    automations,
+    predefined,
+    shared: shared?.rooms ?? null,
+  });
   const lastStep = shared?.lastPurgeStep ?? null;
   const tenants = tenantsModule(contextOf("tenants"), { parts, people, jobs, identity, cluster, lastStep });
   const gateways = gatewaysModule(contextOf("gateways"), { parts, jobs, port, inCluster: shared?.gateway ?? null });
@@ -136,7 +147,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     automations,
     previews,
     agUi: agUiModule(contextOf("agUi"), { sessions }),
-    comparisons: comparisonsModule(contextOf("comparisons"), { sessions, people, settings, repositories }),
+    comparisons: comparisonsModule(contextOf("comparisons"), { sessions, files, people, settings, repositories }),
     githubResults: githubResultsModule(contextOf("githubResults"), { people, integrations, automations, repositories }),
     leavers: leaversModule(contextOf("leavers"), { parts }),
     processes: processesModule(contextOf("processes"), { parts, people, previews }),

@@ -69,7 +69,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     return new AcpGateway({
       sessions,
       directory,
-      catalogue: core.catalogue,
+      catalogues: modules.sessions.catalogues,
       projects: modules.editorProjects,
       mcpNetworks: config.webhookNetworks,
       broadcaster,

@@ -9,12 +9,12 @@ export interface BillingHooks extends Pick<BillingOptions, "outdateAgents" | "me
   readonly isOperator: (membership: Membership) => Promise<boolean>;
 }
 
-interface Needs extends Pick<BillingOptions, "catalogue"> {
+interface Needs extends Pick<BillingOptions, "catalogues"> {
   readonly hooks: BillingHooks;
 }
 
 /** Keeps the credits and budgets of tenants. */
-export function billingModule({ storage, config, gateways, now }: ModuleContext, { catalogue, hooks }: Needs) {
+export function billingModule({ storage, config, gateways, now }: ModuleContext, { catalogues, hooks }: Needs) {
   const budgets = new BudgetStore(storage);
   return {
     budgets,
@@ -25,7 +25,7 @@ export function billingModule({ storage, config, gateways, now }: ModuleContext,
         budgets,
         changes: gateways.queue("budgets"),
         mayGrant: async (membership) => config.creditGrants === "tenant" || hooks.isOperator(membership),
-        catalogue,
+        catalogues,
         outdateAgents: hooks.outdateAgents,
         memberIds: hooks.memberIds,
         now,

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { BillingLedgerInput, BillingUsageInput } from "../../generated/gateway/operations.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
+import { testCatalogues } from "../agents/testing/test-catalogues.ts";
 import type { Call } from "../core/request/call.ts";
 import { memberWithout, outcomeOf, stub } from "../core/request/testing/access-checks.ts";
 import { byUser } from "../core/storage/journal-entry.ts";
@@ -24,7 +25,7 @@ async function start() {
   const { billing } = billingModule(
     stub({ storage, config: settings, gateways: { queue: () => new SerialQueue() }, now: () => Date.parse(NOW) }),
     {
-      catalogue,
+      catalogues: testCatalogues(catalogue),
       hooks: {
         outdateAgents: async ({ agentTypes }) => void outdated.push(...agentTypes),
         isOperator: async () => settings.isOperator,

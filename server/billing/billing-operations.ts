@@ -17,10 +17,9 @@ import { grantCredits } from "./grant.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 import { readUsage } from "./usage-report.ts";
 
-/** The part of `AgentCatalogue` that budgets need. */
+/** The part of `Catalogues` that budgets need. */
 interface PricedAgents {
-  /** Returns the operator's price. */
-  pricing(agentType: string): AgentPricing | undefined;
+  readonly operator: { pricing(agentType: string): AgentPricing | undefined };
   /** Returns the agents of a tenant, with its prices. */
   of(tenantId: string): Promise<{ readonly entries: ReadonlyMap<string, AgentConfig> }>;
 }
@@ -35,7 +34,7 @@ export interface BillingOptions {
   readonly changes: Queue;
   /** Whether a member with the permission `billing:write` may grant credits to the tenant. */
   readonly mayGrant: (membership: Membership) => Promise<boolean>;
-  readonly catalogue: PricedAgents;
+  readonly catalogues: PricedAgents;
   /** Restarts agents after their turns, because their key proxies reserve credits by the price with which they have started. */
   readonly outdateAgents: (agents: { tenantId: string; agentTypes: readonly string[] }) => Promise<void>;
   /** Returns the user IDs of a tenant's members. */
@@ -98,13 +97,13 @@ export class BillingOperations implements rest.BillingOperations<Call> {
   }
 
   async writeBudget({ body, ...preconditions }: rest.BillingWriteBudgetInput, { membership: { tenantId }, actor }: Call) {
-    const { budgets, catalogue, outdateAgents, memberIds } = this.#options;
+    const { budgets, catalogues, outdateAgents, memberIds } = this.#options;
     return this.#changeBudget(tenantId, async ({ budget: stored, version }) => {
       checkPreconditions(preconditions, version, "budget");
       const budget: Budget = { prices: stored.prices ?? {}, ...body };
       const members = new Set(body.members === undefined ? [] : await memberIds(tenantId));
-      const { entries } = await catalogue.of(tenantId);
-      const agents = new Map([...entries.keys()].map((agentType) => [agentType, catalogue.pricing(agentType)]));
+      const { entries } = await catalogues.of(tenantId);
+      const agents = new Map([...entries.keys()].map((agentType) => [agentType, catalogues.operator.pricing(agentType)]));
       checkBudget(budget, stored, { agents, isMember: (userId) => members.has(userId) });
       const written = await budgets.write(tenantId, budget, actor);
       const agentTypes = [...agents.keys()].filter((one) => !isDeepStrictEqual(stored.prices?.[one], budget.prices?.[one]));
@@ -132,7 +131,7 @@ export class BillingOperations implements rest.BillingOperations<Call> {
   }
 
   async #respondWith(tenantId: string, { budget, version }: StoredBudget) {
-    const uncovered = uncoveredAgents((await this.#options.catalogue.of(tenantId)).entries);
+    const uncovered = uncoveredAgents((await this.#options.catalogues.of(tenantId)).entries);
     if (uncovered.length === 0) return versioned(version, budget);
     return versioned(`${version}.${hashVersion(uncovered)}`, { ...budget, uncoveredAgents: uncovered });
   }

@@ -151,13 +151,19 @@ test.each<[string[], Partial<Approval>, boolean]>([
   [["role:admins"], {}, false],
   [["role:undefined"], { userId: "gone" }, false],
 ])("with %j, the administrator Bob approves %j: %s", async (list, approval, isAdmitted) => {
-  const approvers = new Approvers({ approversOf: async () => list, roleOf: async (_tenantId, userId) => (userId === "bob" ? "admin" : undefined) });
+  const approvers = new Approvers({
+    approversOf: async () => list,
+    roleOf: async (_tenantId, userId) => (userId === "bob" ? "admin" : undefined),
+  });
   const admit = () => approvers.admit({ tenantId: "acme", userId: "bob", creator: "ada", action: "approve requests", ...approval });
   expect(await outcomeOf(admit)).toMatch(isAdmitted ? /^passed/ : /^FORBIDDEN/);
 });
 
 test("a denial names all who can approve", async () => {
-  const approvers = new Approvers({ approversOf: async () => ["session_creator", "turn_starter", "role:admin"], roleOf: async () => undefined });
+  const approvers = new Approvers({
+    approversOf: async () => ["session_creator", "turn_starter", "role:admin"],
+    roleOf: async () => undefined,
+  });
   await expect(approvers.admit({ tenantId: "acme", userId: "bob", creator: null, action: "choose the mode" })).rejects.toThrow(
     "can choose the mode of an agent: the creator of the session, whoever started the turn, the role admin.",
   );

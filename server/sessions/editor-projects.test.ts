@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import { NO_PROVISIONS } from "../agents/runtime/agent-runtime.ts";
+import { testCatalogues } from "../agents/testing/test-catalogues.ts";
 import { Layout } from "../core/storage/layout.ts";
 import { EditorProjects } from "./editor-projects.ts";
 import { newRecord } from "./session-record.ts";
@@ -22,7 +23,7 @@ function setUp() {
   for (const folder of [project, join(data, "sessions")]) mkdirSync(folder, { recursive: true });
   const projects = new EditorProjects({
     layout: new Layout(data),
-    catalogue: new AgentCatalogue({ claude: { runtime: "acp", command: "claude-agent-acp" } }),
+    catalogues: testCatalogues(new AgentCatalogue({ claude: { runtime: "acp", command: "claude-agent-acp" } })),
     isPermitted: async (tenantId) => tenantId === "acme",
     hiddenPaths: async () => [data],
   });

@@ -3,7 +3,7 @@ import { realpath, stat } from "node:fs/promises";
 import { homedir, hostname } from "node:os";
 import { isAbsolute, resolve } from "node:path";
 import { readBootId } from "../../packages/event-log/boot-id.ts";
-import type { AgentCatalogue } from "../agents/catalogue.ts";
+import type { Catalogues } from "../agents/catalogues.ts";
 import { knownAgentOf } from "../agents/known-agents.ts";
 import { AgentError } from "../agents/runtime/agent-runtime.ts";
 import type { Layout } from "../core/storage/layout.ts";
@@ -23,7 +23,7 @@ const OWN_WORKSPACE = "This session has its own workspace. Start a new session t
 
 export interface EditorProjectsOptions {
   readonly layout: Layout;
-  readonly catalogue: Pick<AgentCatalogue, "of">;
+  readonly catalogues: Catalogues;
   /** Whether a tenant may use a folder, given as a real path. */
   readonly isPermitted: (tenantId: string, folder: string) => Promise<boolean>;
   /** Returns the paths of the gateway's data and secrets. */
@@ -48,7 +48,7 @@ export class EditorProjects {
 
   /** @param folderId see `AcpNewSessionMeta` */
   async decide(tenantId: string, agentType: string, cwd: string, folderId: string | undefined): Promise<ProjectDecision> {
-    const entry = (await this.#options.catalogue.of(tenantId, agentType)).entries.get(agentType);
+    const entry = (await this.#options.catalogues.of(tenantId, agentType)).entries.get(agentType);
     // Other runtimes use the editor's files and terminals, or none.
     if (entry?.runtime !== "acp") return { folder: null, notice: null };
     if (folderId === undefined) return { folder: null, notice: knownAgentOf(entry) !== undefined ? noticeOf(UNPROVEN) : null };
@@ -60,7 +60,7 @@ export class EditorProjects {
 
   /** Returns the notice for an editor that loads a session which does not work in place. */
   async noticeOnLoad(tenantId: string, agentType: string): Promise<string | null> {
-    const entry = (await this.#options.catalogue.of(tenantId, agentType)).entries.get(agentType);
+    const entry = (await this.#options.catalogues.of(tenantId, agentType)).entries.get(agentType);
     return entry !== undefined && knownAgentOf(entry) !== undefined ? noticeOf(OWN_WORKSPACE) : null;
   }
 

@@ -36,7 +36,8 @@ async function afterCrash() {
   };
   const [working, first, second, third] = [await leave(IN_TURN), await leave(IDLE), await leave(IDLE), await leave(IDLE)];
   const list = async () =>
-    (await new SessionList(storage, directory, NO_HOOKS).page({ tenantId: TENANT, userId: "ada" }, { limit: 10, includeArchived: false })).sessions;
+    (await new SessionList(storage, directory, NO_HOOKS).page({ tenantId: TENANT, userId: "ada" }, { limit: 10, includeArchived: false }))
+      .sessions;
   const loaded = async () => (await directory.ofTenant(TENANT)).map(({ record }) => record.id);
   return { storage, directory, working, first, second, third, list, loaded };
 }

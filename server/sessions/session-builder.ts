@@ -19,12 +19,7 @@ export class SessionBuilder {
 
   /** @param isNew whether its log is empty */
   build(record: SessionRecord, log: SessionLog, openTurns: SessionRuntimeOptions["openTurns"], isNew: boolean): SessionRuntime {
-    const runtime = new SessionRuntime({      services: this.#services,
-      record,
-      log,
-      openTurns,
-      isNew,
-    });
+    const runtime = new SessionRuntime({ services: this.#services, record, log, openTurns, isNew });
     if (this.#isDraining) runtime.drain();
     return runtime;
   }

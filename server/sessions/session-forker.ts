@@ -47,7 +47,7 @@ import { workspaceOf } from "./workspace-of.ts";
 
 export interface SessionForkerOptions
   extends Pick<ModuleContext, "storage">,
-    Pick<SessionsServiceOptions, "catalogue" | "defaultsOf" | "logger"> {
+    Pick<SessionsServiceOptions, "catalogues" | "defaultsOf" | "logger"> {
   directory: SessionDirectory;
   sessions: SessionsService;
   history: HistoryService;
@@ -184,12 +184,12 @@ export class SessionForker {
   }
 
   async #prepare(call: SessionCall, { settings, mcpServerNames, agentType: wanted }: Fork): ReturnType<McpServers["forFork"]> {
-    const { catalogue, approvers, mcpServers } = this.#options;
+    const { catalogues, approvers, mcpServers } = this.#options;
     const { tenantId, userId } = call.membership;
     const { id: sessionId, agentType: original } = call.session.record;
     const agentType = wanted ?? original;
     checkSettingFields(settings);
-    if (wanted !== undefined) (await catalogue.of(tenantId, wanted)).check(wanted);
+    if (wanted !== undefined) (await catalogues.of(tenantId, wanted)).check(wanted);
     if (modeChoices(settings).length > 0) await approvers.admit({ tenantId, userId, creator: userId, action: "choose the mode" });
     return mcpServers.forFork(call, { agentType, sessionId }, mcpServerNames, agentType !== original);
   }

@@ -36,10 +36,10 @@ export class SessionLoader {
    * @throws GatewayError SESSION_NOT_FOUND; OwnedElsewhereError
    */
   async load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
-    const { storage, eventLog, catalogue, sandboxPolicy, hosts, owners } = this.#services;
+    const { storage, eventLog, catalogues, sandboxPolicy, hosts, owners } = this.#services;
     const stored = await readSession(storage, tenantId, sessionId);
     if (stored === null) throw sessionNotFound(sessionId);
-    const entry = (await catalogue.of(tenantId, stored.agentType)).outliving(stored.agentType);
+    const entry = (await catalogues.of(tenantId, stored.agentType)).outliving(stored.agentType);
     const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
     if (hydrated !== null) await this.#finishRestore(tenantId, stored);
     const row = await readSession(storage, tenantId, sessionId);

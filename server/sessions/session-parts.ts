@@ -1,7 +1,7 @@
 import { serializeError } from "../../generated/gateway/serializers.ts";
 import { EventLog } from "../../packages/event-log/event-log.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
-import type { AgentCatalogue } from "../agents/catalogue.ts";
+import type { Catalogues } from "../agents/catalogues.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
@@ -27,7 +27,7 @@ import { SessionRecords } from "./session-records.ts";
 
 /** The sessions of all tenants, with what their turns write to and are charged by. */
 export interface SessionParts {
-  catalogue: AgentCatalogue;
+  catalogues: Catalogues;
   /** Null if no agents run on Podium. */
   podium: Podium | null;
   sandboxPolicy: SandboxPolicy;
@@ -54,7 +54,7 @@ const DISK_FULL = {
   message: "The gateway's disk is full. New events are delayed until space is available.",
 } as const;
 
-interface Needs extends Pick<SessionParts, "catalogue" | "podium" | "sandboxPolicy"> {
+interface Needs extends Pick<SessionParts, "catalogues" | "podium" | "sandboxPolicy"> {
   readonly billing: Pick<SessionParts, "credits">;
   readonly files: { readonly uploads: Uploads };
   /** Null for a single gateway. */
@@ -63,7 +63,7 @@ interface Needs extends Pick<SessionParts, "catalogue" | "podium" | "sandboxPoli
 }
 
 export function createSessionParts(context: ModuleContext, needs: Needs): SessionParts {
-  const { catalogue, podium, sandboxPolicy, cluster, hooks } = needs;
+  const { catalogues, podium, sandboxPolicy, cluster, hooks } = needs;
   const { credits } = needs.billing;
   const { uploads } = needs.files;
   const { storage, config, gate, gateways, metrics, log, now } = context;
@@ -83,7 +83,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     },
     now,
   });
-  const provisions = new Provisions(catalogue);
+  const provisions = new Provisions(catalogues);
   // The first source, because the others depend on it.
   provisions.add(isolationSource(sandboxPolicy));
   provisions.add(async () => ({ networks: config.webhookNetworks }));
@@ -99,7 +99,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     uploads,
     eventLog,
     broadcaster,
-    catalogue,
+    catalogues,
     provisions,
     checkpoints,
     hosts,
@@ -118,7 +118,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const records = new SessionRecords(storage, directory);
   const activity = new ActivityFeed({ broadcaster, directory, list, hooks });
   return {
-    catalogue,
+    catalogues,
     podium,
     sandboxPolicy,
     broadcaster,

@@ -21,7 +21,7 @@ import { CredentialScopeGuard } from "./credential-scope.ts";
 import { EffectRunner } from "./effect-runner.ts";
 import type { FormerAgent } from "./hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "./hosting/continue-session.ts";
-import { RemoteDriver, type RemoteDriverOptions } from "./hosting/remote-driver.ts";
+import { RemoteDriver } from "./hosting/remote-driver.ts";
 import type { Subscriber } from "./log/broadcaster.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import { sessionArchived } from "./session-archived.ts";
@@ -45,7 +45,7 @@ import { TurnControl } from "./turn-control.ts";
 import { type AcceptTerms, type TurnAcceptance, TurnIntake } from "./turn-intake.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
-export interface SessionRuntimeOptions extends Pick<RemoteDriverOptions, "startInBackground"> {
+export interface SessionRuntimeOptions {
   readonly services: SessionServices;
   readonly record: SessionRecord;
   readonly log: SessionLog;
@@ -53,8 +53,6 @@ export interface SessionRuntimeOptions extends Pick<RemoteDriverOptions, "startI
   readonly openTurns: Pick<OpenTurns, "queued" | "withdrawn" | "hadTurns" | "hasRunTurns">;
   /** Whether the session was created with an empty log, instead of being loaded. */
   readonly isNew: boolean;
-  /** Called when the agent reports a title. */
-  readonly onTitle: (title: string) => void;
 }
 
 /** A session in memory: connects its parts, and leads it from loading or recovery to closing. */
@@ -93,8 +91,8 @@ export class SessionRuntime {
   /** Resolves when a change between two turns is complete; null if there is none. */
   #change: Promise<void> | null = null;
 
-  constructor({ services, record, log, openTurns, isNew, onTitle, startInBackground }: SessionRuntimeOptions) {
-    const { storage, catalogue, broadcaster, approvers, now } = services;
+  constructor({ services, record, log, openTurns, isNew }: SessionRuntimeOptions) {
+    const { storage, catalogues, broadcaster, approvers, hooks, now } = services;
     const { tenantId, id: sessionId } = log;
     const { agentType } = record;
     const { queued, withdrawn, hadTurns, hasRunTurns } = openTurns;
@@ -104,7 +102,10 @@ export class SessionRuntime {
     this.#services = services;
     this.#logger = logger;
     // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
-    this.#localAgent = catalogue.entries.has(agentType) && catalogue.outliving(agentType) === null ? catalogue.driven(agentType) : null;
+    this.#localAgent =
+      catalogues.operator.entries.has(agentType) && catalogues.operator.outliving(agentType) === null
+        ? catalogues.operator.driven(agentType)
+        : null;
     this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record });
     this.#telemetry = new SessionTelemetry(services, tenantId, record);
     this.#projection = new SessionProjection(record);
@@ -138,12 +139,14 @@ export class SessionRuntime {
     this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change: () => this.#change });
     const workspace = new SessionWorkspace({ services, session: this, files: this.#files, lastSettings: this.lastSettings, logger });
     const mcpServers = () => this.#mcpServers;
+    const startInBackground = (processId: string, command: string) => hooks.startInBackground(this, processId, command);
     const driver =
       this.#localAgent === null
         ? new RemoteDriver({ services, agentType, loop, log, workspace, charges, turnHosts: hosts, logger, mcpServers, startInBackground })
         : this.#localDriver(this.#localAgent, workspace);
     this.#driver = driver;
     this.agent = new AgentControl({ record, loop, log, driver, approvers });
+    const onTitle = (title: string) => hooks.onTitle(title, this, log.tenantId);
     this.#effects = new EffectRunner({ storage, loop, log, driver, charges, hosts, workspace, access: record, onTitle, logger });
   }
 
@@ -167,9 +170,9 @@ export class SessionRuntime {
 
   /** Returns the credits of the session with the current price of its agent. */
   async #credits(): Promise<TurnCredits> {
-    const { catalogue, credits } = this.#services;
+    const { catalogues, credits } = this.#services;
     const { id, agentType } = this.record;
-    const agents = await catalogue.of(this.log.tenantId, agentType);
+    const agents = await catalogues.of(this.log.tenantId, agentType);
     // The key proxy reserves credits by the price in this entry. An agent host receives it when the agent starts.
     if (this.#localAgent !== null) this.#localAgent.entry = agents.entries.get(agentType);
     const uncovered = uncoveredAgents(agents.entries).find((one) => one === agentType);

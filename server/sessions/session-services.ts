@@ -1,5 +1,5 @@
 import type { EventLog } from "../../packages/event-log/event-log.ts";
-import type { AgentCatalogue } from "../agents/catalogue.ts";
+import type { Catalogues } from "../agents/catalogues.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
@@ -19,7 +19,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly logger: Logger;
   readonly eventLog: EventLog;
   readonly broadcaster: Broadcaster;
-  readonly catalogue: AgentCatalogue;
+  readonly catalogues: Catalogues;
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly provisions: Provisions;
   readonly hosts: AgentHosts;

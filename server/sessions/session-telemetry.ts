@@ -58,11 +58,11 @@ export class SessionTelemetry {
     if (this.#running === undefined) return;
     const { turnId, span } = this.#running;
     this.#running = undefined;
-    const { metrics, catalogue, logger } = this.#services;
+    const { metrics, catalogues, logger } = this.#services;
     const { id: sessionId, agentType } = this.#record;
     metrics.runningTurns.dec();
     // Tenants choose the names of their agents, so these would make any number of series.
-    metrics.turns.inc({ agent_type: catalogue.entries.has(agentType) ? agentType : "(tenant)", outcome });
+    metrics.turns.inc({ agent_type: catalogues.operator.entries.has(agentType) ? agentType : "(tenant)", outcome });
     logger.info({ tenantId: this.#tenantId, sessionId, turnId, agentType, outcome }, "turn ended");
     span.end(outcome === "ok" || outcome === "stopped" ? undefined : outcome);
   }

@@ -95,6 +95,6 @@ export class SessionWorkspace {
     await lastSettings.load();
     const until = { epoch: record.epoch, seq: log.committedSeq };
     const choices = lastSettings.mayBeLogged ? await readChoices(services.storage, record.id, until, logger) : NO_CHOICES;
-    return wantedSettings(choices, (await services.catalogue.of(log.tenantId, record.agentType)).settings(record.agentType));
+    return wantedSettings(choices, (await services.catalogues.of(log.tenantId, record.agentType)).settings(record.agentType));
   }
 }

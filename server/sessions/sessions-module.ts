@@ -59,9 +59,9 @@ interface Needs {
   readonly repositories: Pick<SessionsServiceOptions, "repositories">;
   readonly credentials: {
     readonly store: {
-    find(tenantId: string, name: string): Promise<string | null>;
-    /** Resolves with null if the tenant has no such credential. */
-    read(tenantId: string, name: string): Promise<object | null>;
+      find(tenantId: string, name: string): Promise<string | null>;
+      /** Resolves with null if the tenant has no such credential. */
+      read(tenantId: string, name: string): Promise<object | null>;
     };
     readonly personal: PersonalLookup;
     readonly signIns: SignInKeeper & { list(owner: null): Promise<{ readonly agentType: string; readonly folder: string }[]> };
@@ -74,10 +74,11 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
   const { parts, developerTenant, people, settings } = needs;
   const { repositories } = needs.repositories;
   const { store: credentials, personal, signIns: signInKeeper } = needs.credentials;
-  const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
+  const { catalogues, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
+  const catalogue = catalogues.operator;
   const checks = new AgentChecks({
-    catalogue,
+    catalogues,
     provisions,
     ledger: credits,
     layout,
@@ -102,7 +103,7 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     credential: (tenantId, name) => credentials.find(tenantId, name),
     permitsCommands: config.devMode || parts.sandboxPolicy.support.launcher !== null,
   });
-  const mcpServers = new McpServers({ ...forMcp, ofTenant: tenantServers, catalogue });
+  const mcpServers = new McpServers({ ...forMcp, ofTenant: tenantServers, catalogues });
   provisions.add(mcpServers.provide);
   provisions.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
   provisions.add(homes.provide);
@@ -118,11 +119,11 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     storage,
     sessions: directory,
     list,
-    catalogue,
+    catalogues,
     broadcaster,
     activity,
     titleFor: async (tenantId, { agentType, createdBy: userId, credentialScope }, turn, signal) => {
-      const agents = await catalogue.of(tenantId, agentType);
+      const agents = await catalogues.of(tenantId, agentType);
       const isShared = credentialScope === "shared" || agents.tenantAgent(agentType) !== undefined;
       const ofCreator = async (name: string) => (isShared ? null : personal.find({ tenantId, userId }, name));
       return agents.titleFor(agentType, turn, async (name) => (await ofCreator(name)) ?? credentials.find(tenantId, name), signal);
@@ -150,7 +151,7 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
   const restoring = new RestoreService({ storage, files, rewinds, logger: log });
   const { approvers, git } = parts;
   const forker = new SessionForker({
-    catalogue,
+    catalogues,
     defaultsOf: settings.defaultsOf,
     logger: log,
     storage,
@@ -169,7 +170,7 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
   const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, log };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
   const offered = new OfferedSettings({
-    catalogue,
+    catalogues,
     checks,
     summaryFor,
     podium,
@@ -194,14 +195,14 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
       sessionQueue: new SessionQueueOperations(turns),
       sessionSettings: new SessionSettingsOperations(storage, approvers),
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
-      agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
+      agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogues),
       mcpServers: new TenantMcpServersOperations(tenantServers),
       sessionRewinds: new RewindsOperations(rewinds),
       sessionFiles: new SessionFilesOperations(files, new FileSaver(layout)),
       agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),
       agents: new AgentsOperations({
-        catalogue,
+        catalogues,
         writer: needs.agents.tenantAgents,
         offered,
         sandboxPolicy: parts.sandboxPolicy,

@@ -19,7 +19,7 @@ import {
 import type { Session, SessionVisibility } from "../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../packages/event-log/storage-error.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
-import type { AgentCatalogue } from "../agents/catalogue.ts";
+import type { Catalogues } from "../agents/catalogues.ts";
 import type { FirstTurn } from "../agents/model/session-title.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
@@ -63,7 +63,7 @@ const TITLE_MS = 10_000;
 export interface SessionsServiceOptions extends Pick<SessionServices, "storage" | "logger" | "now"> {
   sessions: SessionDirectory;
   list: SessionList;
-  catalogue: AgentCatalogue;
+  catalogues: Catalogues;
   broadcaster: Broadcaster;
   activity: Pick<ActivityFeed, "changed" | "deleted">;
   /** Asks a model to name a session after its first turn. Returns null if there is no model. */
@@ -119,12 +119,12 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   ) {
     checkSettingFields(settings);
     const { tenantId, userId } = call.membership;
-    const { catalogue, repositories, defaultsOf, approvers } = this.#options;
+    const { catalogues, repositories, defaultsOf, approvers } = this.#options;
     if (modeChoices(settings).length > 0) await approvers.admit({ tenantId, userId, creator: userId, action: "choose the mode" });
     const defaults = projectId === undefined ? {} : await defaultsOf(tenantId, projectId);
     const agentType = given.agentType ?? defaults.agentType;
     if (agentType === undefined) throw invalidField("/agentType", "is required");
-    (await catalogue.of(tenantId, agentType)).check(agentType);
+    (await catalogues.of(tenantId, agentType)).check(agentType);
     const id = preset?.id ?? randomUUID();
     const wanted = chosenRepository(given, defaults);
     const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
@@ -150,9 +150,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
 
   /** Returns the agent of a session that the gateway creates for somebody who has named none: that of the project, or the default one. */
   async defaultAgent(tenantId: string, projectId: string | undefined): Promise<string> {
-    const { catalogue, defaultsOf } = this.#options;
+    const { catalogues, defaultsOf } = this.#options;
     const defaults = projectId === undefined ? {} : await defaultsOf(tenantId, projectId);
-    return defaults.agentType ?? (await catalogue.of(tenantId)).defaultType();
+    return defaults.agentType ?? (await catalogues.of(tenantId)).defaultType();
   }
 
   /** Creates a session together with the first events of its log and its uncommitted files, so that a crash cannot leave it without them. */

@@ -8,10 +8,7 @@ import { PlatformFollower, type PlatformFollowerOptions } from "./platform-follo
  * Keeps what this gateway has of tenants and their people up to date with the changes of other gateways. Call it before anything runs in
  * a tenant.
  */
-export async function joinTenants(
-  cluster: Cluster,
-  parts: Omit<AccessFollowerOptions & PlatformFollowerOptions, "read">,
-): Promise<void> {
+export async function joinTenants(cluster: Cluster, parts: Omit<AccessFollowerOptions & PlatformFollowerOptions, "read">): Promise<void> {
   const { changes, storage } = cluster;
   // A follower that fails ends the gateway, so it waits for as long as PostgreSQL is away.
   const read: Registries["read"] = (...query) =>

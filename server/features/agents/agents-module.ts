@@ -14,18 +14,17 @@ interface Needs {
 
 /** Stores the agents that tenants add to the catalogue. */
 export function agentsModule({ storage, config, now }: ModuleContext, { parts, credentials, billing }: Needs) {
-  const { catalogue, sandboxPolicy, mcpStore, outdateAgents } = parts;
+  const { catalogues, sandboxPolicy, mcpStore, outdateAgents } = parts;
   const tenantAgents = new TenantAgents({
     store: new AgentStore(storage),
-    catalogue,
+    catalogue: catalogues.operator,
     credentials: credentials.store,
     setPrice: billing.operations.billing.setPrice,
-    credentialUsers: new CredentialUsers({ catalogue, mcpStore, outdateAgents }),
+    credentialUsers: new CredentialUsers({ catalogues, mcpStore, outdateAgents }),
     limits: { networks: config.integrationNetworks, mountsPaths: config.devMode },
     mayRun: (agentType) => config.devMode || sandboxPolicy.isolationOf(agentType) !== undefined,
     outdateAgents,
     now,
   });
-  catalogue.readTenantAgents(tenantAgents.read);
   return { tenantAgents } satisfies Module & { tenantAgents: TenantAgents };
 }

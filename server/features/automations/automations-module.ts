@@ -27,7 +27,7 @@ interface Needs {
 }
 
 export function automationsModule({ storage, gateways, secrets, log, now }: ModuleContext, needs: Needs) {
-  const { directory, broadcaster, catalogue, owners, sessions, turns, background, sandboxPolicy } = needs.sessions;
+  const { directory, broadcaster, catalogues, owners, sessions, turns, background, sandboxPolicy } = needs.sessions;
   const { memberOf } = needs.people;
   const { defaultAgent, hasProject } = needs.settings;
   const agents = new AgentTurns({
@@ -55,12 +55,12 @@ export function automationsModule({ storage, gateways, secrets, log, now }: Modu
   };
   const automations = new Automations({ ...stores, directory });
   const reader = withReleases(entryReader({ ...stores, broadcaster, memberOf, presentEntry: toEntry }), stores);
-  const checkAgent = async (agentType: string, tenantId: string) => (await catalogue.of(tenantId, agentType)).check(agentType);
+  const checkAgent = async (agentType: string, tenantId: string) => (await catalogues.of(tenantId, agentType)).check(agentType);
   return {
     automations,
     agentTurns: agents,
     operations: {
-      automations: new AutomationsOperations({ ...stores, checkAgent, catalogue, sandboxPolicy, defaultAgent, hasProject }),
+      automations: new AutomationsOperations({ ...stores, checkAgent, catalogues, sandboxPolicy, defaultAgent, hasProject }),
       automationRuns: new AutomationRunsOperations(stores),
       automationRunSteps: new AutomationRunStepsOperations(stores),
     },

@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import type { Definition } from "./automation.ts";
 import { checkCostLimit } from "./check-cost-limit.ts";
 
 const ECHO = { runtime: "demo", script: "echo" } as const;
 const catalogue = new AgentCatalogue({ default: { ...ECHO, default: true }, priced: ECHO, free: { ...ECHO, pricing: { reserve: "0" } } });
-catalogue.readTenantPrices(async () => ({ priced: { reserve: "0", cost: { USD: "1" } } }));
-const CHECKS = { catalogue, defaultAgent: async () => "priced" };
+const catalogues = testCatalogues(catalogue, { priced: { reserve: "0", cost: { USD: "1" } } });
+const CHECKS = { catalogues, defaultAgent: async () => "priced" };
 
 const stepsOf = (...agents: (string | undefined)[]) => agents.map((agentType, at) => ({ type: "agent", name: `s${at}`, agentType }));
 

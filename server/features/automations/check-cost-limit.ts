@@ -1,4 +1,4 @@
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import { costsCredits } from "../../billing/credits.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Definition } from "./automation.ts";
@@ -6,7 +6,7 @@ import { agentOf } from "./step-agent.ts";
 
 /** Knowledge of the gateway that the check of `maxCost` needs. */
 export interface CostLimitChecks {
-  readonly catalogue: Pick<AgentCatalogue, "of">;
+  readonly catalogues: Catalogues;
   /** Returns the agent of a project's new sessions; undefined if it has none. */
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
 }
@@ -42,16 +42,16 @@ export async function checkCostLimit(
  */
 export async function unlimitedAgents(definition: Definition, tenantId: string, checks: CostLimitChecks): Promise<string[]> {
   if (COST_LIMITS.every((name) => definition[name] === undefined)) return [];
-  const catalogue = await checks.catalogue.of(tenantId);
+  const catalogue = await checks.catalogues.of(tenantId);
   const agents = await agentsOf(definition, tenantId, checks);
   const hasCost = agents.some((one) => costsCredits(catalogue.pricing(one)));
   return hasCost ? agents.filter((one) => catalogue.pricing(one) === undefined) : agents;
 }
 
 /** Returns the agents that work in the runs of an automation. */
-export async function agentsOf(definition: Definition, tenantId: string, { catalogue, defaultAgent }: CostLimitChecks): Promise<string[]> {
+export async function agentsOf(definition: Definition, tenantId: string, { catalogues, defaultAgent }: CostLimitChecks): Promise<string[]> {
   const { steps, agentType, projectId } = definition;
   const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(tenantId, projectId));
-  const fallback = agentType ?? (await ofProject()) ?? (await catalogue.of(tenantId)).defaultType();
+  const fallback = agentType ?? (await ofProject()) ?? (await catalogues.of(tenantId)).defaultType();
   return steps?.flatMap((step) => (step.type === "agent" ? [agentOf(step, steps) ?? fallback] : [])) ?? [fallback];
 }

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { ComparisonEstimateRequest } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import { memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
 import { ComparisonTerms } from "./comparison-terms.ts";
@@ -19,7 +20,7 @@ function prepared() {
   const terms = new ComparisonTerms(
     stub({
       sessions: {
-        catalogue,
+        catalogues: testCatalogues(catalogue),
         credits: { checkCover: check, checkUncovered: check },
         records: { findFor: async (_: unknown, id: string) => ({ record: id === "s" ? { source: { repositoryId: "of-session" } } : {} }) },
       },

@@ -14,7 +14,7 @@ test.each([
   const isolationOf = vi.fn((agentType: string, _hosts: string[]) => (agentType === "sandboxed" ? {} : undefined));
   const sessions = {
     records: { find: async () => ({ record: { agentType: original, restrictions } }) },
-    catalogue: { of: async () => ({ runsCommands: (agentType: string) => agentType !== "chat" }) },
+    catalogues: { of: async () => ({ runsCommands: (agentType: string) => agentType !== "chat" }) },
     sandboxPolicy: { isolationOf },
   };
   const files = new ComparisonFiles({ sessions, runner: { run } } as unknown as ComparisonFilesOptions);

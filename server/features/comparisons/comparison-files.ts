@@ -23,7 +23,7 @@ import { describeTestChanges, judgeFailure, writeFeedback } from "./verdicts/ver
 export interface ComparisonFilesOptions {
   readonly layout: Layout;
   readonly store: Pick<ComparisonStore, "output">;
-  readonly sessions: Pick<SessionParts, "git" | "records" | "catalogue" | "sandboxPolicy">;
+  readonly sessions: Pick<SessionParts, "git" | "records" | "catalogues" | "sandboxPolicy">;
   readonly runner: TestRunner;
   /** Calls `Checkpoints.copyFromFork` on the owner of a session. */
   readonly copyFromFork: SessionOperation<{ readonly forkId: string; readonly id: string; readonly head: string | null }, null>;
@@ -153,14 +153,14 @@ export class ComparisonFiles {
 
   /** Returns the session whose rules apply to all runs. Without a sandbox, any of the agents must be able to run commands. */
   async #rulesForRuns(tenantId: string, sessionId: string, { attempts }: Progress): Promise<SessionRecord> {
-    const { records, catalogue, sandboxPolicy } = this.#options.sessions;
+    const { records, catalogues, sandboxPolicy } = this.#options.sessions;
     const { record } = await records.find(tenantId, sessionId);
     // Code that an agent has written in a sandbox must not run outside of one.
     const isolated = [record, ...attempts].find(
       (one) => sandboxPolicy.isolationOf(one.agentType, record.restrictions?.hosts) !== undefined,
     );
     if (isolated !== undefined) return { ...record, agentType: isolated.agentType };
-    const agents = await catalogue.of(tenantId);
+    const agents = await catalogues.of(tenantId);
     const { agentType } = [record, ...attempts].find((one) => agents.runsCommands(one.agentType)) ?? record;
     return { ...record, agentType };
   }

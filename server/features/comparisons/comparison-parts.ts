@@ -3,6 +3,7 @@ import { requirePermission } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
 import type { Member } from "../../core/request/membership.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import { requireMember } from "../../sessions/owners/background-sessions.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -18,6 +19,7 @@ export interface ComparisonParts {
   readonly store: ComparisonStore;
   readonly storage: Storage;
   readonly sessions: Sessions;
+  readonly uploads: Uploads;
   /** Loads the code that reads and tests files. */
   readonly files: () => Promise<ComparisonFiles>;
   readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;

@@ -13,7 +13,7 @@ import { commandOrHint } from "./present-comparison.ts";
 import type { TestSettings } from "./stored-comparison.ts";
 
 export interface ComparisonTermsOptions extends Pick<SessionsServiceOptions, "defaultsOf"> {
-  readonly sessions: Pick<SessionParts, "catalogue" | "credits" | "records">;
+  readonly sessions: Pick<SessionParts, "catalogues" | "credits" | "records">;
   readonly repositories: Pick<RepositoryStore, "read">;
 }
 
@@ -33,8 +33,8 @@ export class ComparisonTerms {
 
   /** @throws GatewayError BUDGET_EXCEEDED, INSUFFICIENT_CREDITS unless a turn of each attempt can start */
   async checkCredits({ tenantId, userId }: Person, sessionId: string, attempts: readonly NewAttempt[]): Promise<void> {
-    const { catalogue, credits } = this.#options.sessions;
-    const agents = await catalogue.of(tenantId);
+    const { catalogues, credits } = this.#options.sessions;
+    const agents = await catalogues.of(tenantId);
     const uncovered = uncoveredAgents(agents.entries).find((one) => attempts.some(({ agentType }) => agentType === one));
     if (uncovered !== undefined) await credits.checkUncovered({ tenantId, userId, sessionId }, uncovered);
     const amount = reservedBy(attempts, agents);
@@ -45,7 +45,7 @@ export class ComparisonTerms {
   async estimate(person: Person, request: ComparisonEstimateRequest): Promise<ComparisonEstimate> {
     const { attempts } = request;
     const repositoryId = await this.#repositoryOf(person, request);
-    const agents = await this.#options.sessions.catalogue.of(person.tenantId);
+    const agents = await this.#options.sessions.catalogues.of(person.tenantId);
     for (const { agentType, settings } of attempts) {
       checkSettingFields(settings);
       agents.check(agentType);

@@ -1,4 +1,5 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { repositoriesModule } from "../repositories/repositories-module.ts";
@@ -14,13 +15,14 @@ import { testJob } from "./test-job.ts";
 
 interface Needs {
   readonly sessions: Sessions;
+  readonly files: { readonly uploads: Uploads };
   readonly people: People;
   readonly settings: Pick<ComparisonTermsOptions, "defaultsOf">;
   readonly repositories: ReturnType<typeof repositoriesModule>;
 }
 
 /** Serves comparisons: forks of a session that get one prompt, and test each other. */
-export function comparisonsModule(context: ModuleContext, { sessions, people, settings, repositories }: Needs) {
+export function comparisonsModule(context: ModuleContext, { sessions, files: { uploads }, people, settings, repositories }: Needs) {
   const { storage, log, now } = context;
   const store = new ComparisonStore(storage, now);
   const copyFromFork: ComparisonFilesOptions["copyFromFork"] = sessions.owners.define("comparison.base", async ({ record }, request) => {
@@ -38,7 +40,7 @@ export function comparisonsModule(context: ModuleContext, { sessions, people, se
     );
     return loaded;
   };
-  const parts = { store, storage, sessions, files, memberOf: people.memberOf, log, now };
+  const parts = { store, storage, sessions, uploads, files, memberOf: people.memberOf, log, now };
   const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, defaultsOf: settings.defaultsOf });
   const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
   return {

@@ -52,7 +52,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
   async create({ sessionId, body }: rest.ComparisonsCreateInput, call: SessionCall) {
     const { store, sessions, terms, forkAttempt, now } = this.#options;
     const { tenantId } = call.membership;
-    await checkNewComparison(sessions, call, body);
+    await checkNewComparison(this.#options, call, body);
     await terms.checkCredits(call.membership, sessionId, body.attempts);
     const comparison = newComparison(call, body, await terms.testSettings(tenantId, call.session.record.source?.repositoryId), now());
     const view = presentComparison(comparison);

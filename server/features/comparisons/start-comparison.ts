@@ -5,8 +5,8 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import type { Membership } from "../../core/request/membership.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { titleOf } from "../../sessions/session-title.ts";
-import type { Sessions } from "../../sessions/sessions-module.ts";
 import { attemptName } from "./attempt-names.ts";
+import type { ComparisonParts } from "./comparison-parts.ts";
 import type { Requester, StoredAttempt, StoredComparison, TestSettings } from "./stored-comparison.ts";
 
 export function requesterOf({ userId, key }: Membership): Requester {
@@ -14,7 +14,11 @@ export function requesterOf({ userId, key }: Membership): Requester {
 }
 
 /** Rejects a request for which a fork or its turn would be rejected, before anything is created. @throws GatewayError */
-export async function checkNewComparison({ forker, approvers, uploads }: Sessions, call: SessionCall, body: NewComparison): Promise<void> {
+export async function checkNewComparison(
+  { sessions: { forker, approvers }, uploads }: ComparisonParts,
+  call: SessionCall,
+  body: NewComparison,
+): Promise<void> {
   const { membership, session } = call;
   const { tenantId, userId } = membership;
   requirePermission(membership, "session:write");

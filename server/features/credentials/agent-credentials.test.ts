@@ -89,8 +89,8 @@ test("a changed credential concerns only the agents and MCP servers that use it"
     { name: "db", summary: { credentials: { TOKEN: "OTHER" } } },
     { name: "plain", summary: {} },
   ];
-  const catalogue = { of: async () => ({ usersOf: (name: string) => (name === "TOKEN" ? ["coder"] : []) }) };
-  const users = new CredentialUsers(stub({ catalogue, mcpStore: { list: async () => servers }, outdateAgents }));
+  const catalogues = { of: async () => ({ usersOf: (name: string) => (name === "TOKEN" ? ["coder"] : []) }) };
+  const users = new CredentialUsers(stub({ catalogues, mcpStore: { list: async () => servers }, outdateAgents }));
   expect((await users.pathsIn("acme"))("TOKEN")).toEqual(["agents/coder", "mcp-servers/git"]);
   await users.changed("acme", ["TOKEN"]);
   expect(outdateAgents.mock.calls).toEqual([[{ tenantId: "acme", agentTypes: ["coder"], mcpServers: ["git"] }]]);

@@ -3,9 +3,9 @@ import type { SessionParts } from "../../sessions/session-parts.ts";
 
 /** Knows which agents and MCP servers of a tenant use its credentials. */
 export class CredentialUsers {
-  readonly #parts: Pick<SessionParts, "catalogue" | "mcpStore" | "outdateAgents">;
+  readonly #parts: Pick<SessionParts, "catalogues" | "mcpStore" | "outdateAgents">;
 
-  constructor(parts: Pick<SessionParts, "catalogue" | "mcpStore" | "outdateAgents">) {
+  constructor(parts: Pick<SessionParts, "catalogues" | "mcpStore" | "outdateAgents">) {
     this.#parts = parts;
   }
 
@@ -24,7 +24,7 @@ export class CredentialUsers {
   }
 
   async #read(tenantId: string) {
-    const [agents, servers] = await Promise.all([this.#parts.catalogue.of(tenantId), this.#parts.mcpStore.list(tenantId, TENANT)]);
+    const [agents, servers] = await Promise.all([this.#parts.catalogues.of(tenantId), this.#parts.mcpStore.list(tenantId, TENANT)]);
     return (names: readonly string[]) => ({
       agentTypes: names.flatMap((name) => agents.usersOf(name)),
       mcpServers: servers

@@ -28,9 +28,10 @@ interface Needs {
 
 /** Stores the credentials of tenants and members and the sign-ins of agents, and gives them to agents that start. */
 export function credentialsModule({ storage, platform, gateways, secrets, modules, log, now }: ModuleContext, needs: Needs) {
-  const { directory, catalogue, provisions, mcpStore, outdateAgents } = needs.parts;
+  const { directory, catalogues, provisions, mcpStore, outdateAgents } = needs.parts;
   const { operators, memberOf } = needs.people;
   const { configStore } = needs.settings;
+  const catalogue = catalogues.operator;
   const credentials = new Credentials({ store: configStore, secrets, now, log });
   const personal = new PersonalCredentials({ storage, secrets, now, log });
   const signInStore = new SignInStore(storage.layout, now);
@@ -58,7 +59,7 @@ export function credentialsModule({ storage, platform, gateways, secrets, module
     operations: {
       credentials: new CredentialsOperations({
         credentials,
-        users: new CredentialUsers({ catalogue, mcpStore, outdateAgents }),
+        users: new CredentialUsers({ catalogues, mcpStore, outdateAgents }),
         rotation: new TenantsRotation({ rotation, storage, operators, sessions: directory, gateways }),
       }),
       personalCredentials: new PersonalCredentialsOperations({

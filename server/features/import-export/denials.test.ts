@@ -1,7 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Import, Permission } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { Catalogues } from "../../agents/catalogues.ts";
+import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import type { Member } from "../../core/request/membership.ts";
 import { expectNeeds, expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
@@ -21,7 +23,7 @@ async function importItem(name: string, item: object, membership: Member): Promi
   const none = async () => [];
   const context = {
     ...{ membership, tenantId: "acme", folder: "unused", knownEntries: [], sessions: new Map([[ID, ID]]), authorOf: () => "bob" },
-    catalogue: new AgentCatalogue(),
+    catalogues: testCatalogues(new AgentCatalogue()),
     call: async (method: string) => (method === "roomEvents" ? ["{}"] : pass()),
     configStore: { mayHaveEntries: async () => false, tenant: async () => ({ readNow: pass }) },
     uploads: { usage: async () => ({ quotaBytes: 100, totalBytes: 0 }), rows: pass },
@@ -82,10 +84,10 @@ test.each([
   const catalogue = new AgentCatalogue();
   const tenant = await AccessTenant.open({ catalogue });
   // An import looks up the agent after it has stored its first sessions.
-  catalogue.of = async (_tenantId, agentType) => {
+  vi.spyOn(Catalogues.prototype, "of").mockImplementation(async (_tenantId, agentType) => {
     if (agentType === "echo") await tenant.limitBob("session:create");
     return catalogue;
-  };
+  });
   const bob = new TransferClient(tenant.gateway, "acme~bob");
   const { id } = await bob.call("POST", "imports", { fileId: await bob.upload(await archiveOf(await tenantOf(count))) });
   expect(await bob.ended<Import>(`imports/${id}`)).toMatchObject({ state: "failed", error: expect.stringContaining("session:create") });

@@ -44,10 +44,10 @@ export class LoggedSessions {
 
   async #completed(record: SessionRecord, log: LogOrigin): Promise<SessionRecord> {
     const { tenantId, by, isAgentChosen, visibility = "private" } = this.#context;
-    const catalogue = await this.#context.catalogue.of(tenantId);
+    const catalogue = await this.#context.catalogues.of(tenantId);
     const agentType = isAgentChosen ? record.agentType : this.#agentOf(log, catalogue);
     // Unlike an archive, a log puts no programs into the workspace.
-    const mayBePersonal = by.key === null && takesPersonalCredentials(this.#context.catalogue.driven(agentType).entry);
+    const mayBePersonal = by.key === null && takesPersonalCredentials(this.#context.catalogues.operator.driven(agentType).entry);
     const found = await this.#sourceOf(log);
     // With `cloning`, the gateway would clone the repository for every session of a history.
     const source = found && { ...found, branch: sessionBranch(record.name, record.id), state: "ready" as const, message: NOT_CLONED };

@@ -1,4 +1,4 @@
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import type { JobContext } from "../../core/jobs/job.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";
@@ -30,7 +30,7 @@ export interface TransferServices {
   /** Loads its code on first use. */
   readonly sessionStore: () => Promise<SessionStore>;
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage" | "quota">;
-  readonly catalogue: Pick<AgentCatalogue, "of" | "driven">;
+  readonly catalogues: Catalogues;
   readonly directory: Pick<SessionDirectory, "find" | "findFor" | "openTenant" | "recovery">;
   readonly git: SessionGit;
   /** Takes a checkpoint on the gateway that owns a session. */

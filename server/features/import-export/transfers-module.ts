@@ -29,7 +29,7 @@ interface Needs {
 }
 
 export function transfersModule({ storage, gateways, now }: ModuleContext, needs: Needs) {
-  const { directory, broadcaster, catalogue, git, owners, approvers } = needs.parts;
+  const { directory, broadcaster, catalogues, git, owners, approvers } = needs.parts;
   const { members, roles } = needs.people;
   const { configStore, defaultVisibility } = needs.settings;
   const { registry, repositories: clones } = needs.repositories;
@@ -38,7 +38,7 @@ export function transfersModule({ storage, gateways, now }: ModuleContext, needs
     gateways,
     sessionStore: needs.sharedStore ?? (async () => new (await import("./session-store.ts")).LocalSessionStore(storage)),
     uploads: needs.files.uploads,
-    catalogue,
+    catalogues,
     directory,
     git,
     takeCheckpoint: owners.define("exports.checkpoint", (session, { tenantId }, signal) =>

@@ -13,7 +13,7 @@ import { importReader, requesterOf, requireExporting, requireImporting } from ".
 import type { TransferServices } from "./transfer-services.ts";
 import { addTransfer, type Direction, type ExportInput, type ImportInput, TransferStore, toTransfer } from "./transfer-store.ts";
 
-type Options = Pick<TransferServices, "storage" | "uploads" | "catalogue" | "directory" | "now">;
+type Options = Pick<TransferServices, "storage" | "uploads" | "catalogues" | "directory" | "now">;
 
 /** The operations that exports and imports share. */
 class TransfersOperations<View extends Export | Import> {
@@ -97,7 +97,7 @@ export class ImportsOperations extends TransfersOperations<Import> implements re
   async create({ body }: rest.ImportsCreateInput, call: Call) {
     const { uploads } = this.options;
     const { tenantId } = call.membership;
-    const catalogue = await this.options.catalogue.of(tenantId);
+    const catalogue = await this.options.catalogues.of(tenantId);
     const { dryRun, copyExisting, agentType = catalogue.defaultType() } = body;
     if (body.agentType !== undefined) catalogue.check(agentType);
     const file = await uploads.find(tenantId, body.fileId, importReader(call.membership));

@@ -18,13 +18,26 @@ interface Needs {
 
 /** Adds the services in which people talk to agents. */
 export function conversationsModule({ storage, platform, config, log, now }: ModuleContext, needs: Needs): Module {
-  const { owners, broadcaster, catalogue, sessions, background, accessChanges } = needs.sessions;
+  const { owners, broadcaster, catalogues, sessions, background, accessChanges } = needs.sessions;
   const { members } = needs.people;
   const { defaultAgent } = needs.settings;
   const { service: integrations } = needs.integrations;
   const { publicUrl, integrationNetworks } = config;
-  const parts = { defaultAgent, storage, members, owners, broadcaster, sessions, background, catalogue, integrations, publicUrl, log, now };
-  const check = new SettingsCheck({ catalogue, members, platform, storage });
+  const parts = {
+    defaultAgent,
+    storage,
+    members,
+    owners,
+    broadcaster,
+    sessions,
+    background,
+    catalogues,
+    integrations,
+    publicUrl,
+    log,
+    now,
+  };
+  const check = new SettingsCheck({ catalogues, members, platform, storage });
   integrations.add(new SlackIntegration(parts, check, integrationNetworks));
   integrations.add(new LinearIntegration(parts, check, integrationNetworks));
   accessChanges.beforeRestriction(async ({ tenantId, sessionId }) => {

@@ -29,7 +29,7 @@ interface Needs {
 }
 
 export function roomsModule({ storage, gate, gateways, config, metrics, unlessFenced, log, now }: ModuleContext, needs: Needs) {
-  const { eventLog, owners, streams, catalogue } = needs.sessions;
+  const { eventLog, owners, streams, catalogues } = needs.sessions;
   const { members, access } = needs.people;
   const { configStore } = needs.settings;
   const { predefined, shared } = needs;
@@ -71,7 +71,7 @@ export function roomsModule({ storage, gate, gateways, config, metrics, unlessFe
       for (const { firstSeq, lastSeq } of ofRooms) metrics.roomEvents.inc(lastSeq - firstSeq + 1);
       broadcaster.publish(ofRooms);
     },
-    operations: { rooms: new RoomsOperations({ directory: rooms, agents, streams, access, catalogue }) },
+    operations: { rooms: new RoomsOperations({ directory: rooms, agents, streams, access, catalogues }) },
     messages: { rooms: new RoomsService(rooms, access) },
     jobs: [answering],
     holdingsOf: async (...member) => ((await members.current(...member)) === null ? [] : roomHoldings(configStore, ...member)),

@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { listed, pageByKey } from "../../core/request/paging.ts";
@@ -23,7 +23,7 @@ export interface RoomsOperationsOptions {
   readonly agents: Pick<RoomAgents, "states">;
   readonly streams: EventStreams;
   readonly access: OpenAccess;
-  readonly catalogue: Pick<AgentCatalogue, "of">;
+  readonly catalogues: Catalogues;
 }
 
 /** `/api/v1/rooms` */
@@ -115,7 +115,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
     return this.#in(call, async (tenant) => {
       // Loaded on demand, like the rooms themselves.
       const { RoomChanges } = await import("./room-changes.ts");
-      return run(new RoomChanges(tenant, call.membership, await this.#options.catalogue.of(call.membership.tenantId)));
+      return run(new RoomChanges(tenant, call.membership, await this.#options.catalogues.of(call.membership.tenantId)));
     });
   }
 }

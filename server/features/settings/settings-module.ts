@@ -40,7 +40,7 @@ interface Needs {
 
 /** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
 export function settingsModule({ storage, config, gateways, log, now }: ModuleContext, { parts, recorder, clusterStore }: Needs) {
-  const { records, catalogue, approvers, broadcaster } = parts;
+  const { records, catalogues, approvers, broadcaster } = parts;
   const store = new ConfigStore({ config, gateways, clusterStore, now, log, recorder });
   const configuration = new ConfigurationService({ store, sessions: records, log });
   broadcaster.onRestriction((restriction) => configuration.restrict(restriction));
@@ -56,7 +56,7 @@ export function settingsModule({ storage, config, gateways, log, now }: ModuleCo
     operations: {
       me: new MeOperations({ store, now }),
       tenantSettings: new TenantSettingsOperations(store),
-      projects: new ProjectsOperations({ store, catalogue, approvers, now }),
+      projects: new ProjectsOperations({ store, catalogues, approvers, now }),
     },
     onMemberErasure: (tenantId, userId) => eraseUser(store, tenantId, userId).then(() => []),
     purge: {

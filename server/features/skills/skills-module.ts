@@ -11,10 +11,10 @@ interface Needs {
 }
 
 export function skillsModule({ storage: { layout }, gateways, log, now }: ModuleContext, needs: Needs) {
-  const { records, catalogue, provisions } = needs.parts;
+  const { records, catalogues, provisions } = needs.parts;
   const { configStore, hasProject } = needs.settings;
   const skills = new SkillsService({ store: configStore, changes: gateways.queue("skills"), layout, log, now });
-  provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogue.skillsFolder(agentType), log }));
+  provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogues.operator.skillsFolder(agentType), log }));
   return {
     skills,
     operations: { skills: new SkillsOperations({ skills, sessions: records, hasProject }) },

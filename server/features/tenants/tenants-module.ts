@@ -124,9 +124,7 @@ function tenantParts({ gate, modules, identity, runner, journalReaders, sessions
 }
 
 /** Returns a function that lists the steps of a purge. The registry is removed late, because earlier steps read from it what there is. */
-function purgeSteps(
-  { gateways, config, modules, identity, cluster, lastStep, sessions, people, data }: Parts,
-): () => PurgeStep[] {
+function purgeSteps({ gateways, config, modules, identity, cluster, lastStep, sessions, people, data }: Parts): () => PurgeStep[] {
   const removeCommits = onAllGateways(gateways, "purge.journal", (tenantId: string) => data.removeCommits(tenantId));
   const forget = onAllGateways(gateways, "purge.memory", async (tenantId: string) => {
     people.companies.changed(tenantId);

@@ -81,7 +81,10 @@ interface Needs {
   readonly identity: (AccountNames & ErasableAccounts & DirectoryAccounts & { companiesChanged(): void }) | null;
 }
 
-export function peopleModule({ storage, platform, gate, gateways, config, secrets, modules, log, now }: ModuleContext, { parts, verifier, identity }: Needs) {
+export function peopleModule(
+  { storage, platform, gate, gateways, config, secrets, modules, log, now }: ModuleContext,
+  { parts, verifier, identity }: Needs,
+) {
   const { directory: sessions, broadcaster } = parts;
   const hasAccounts = config.builtinIdentity !== null;
   const access = new OpenAccess(now, gate);

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startModelEndpoint } from "../../agents/model/testing/model-endpoint.ts";
+import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
@@ -48,7 +49,7 @@ test.each([
   const catalogue = new AgentCatalogue({ model: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m" } });
   onTestFinished(async () => void (await Promise.all([catalogue.close(), endpoint.close()])));
   const checks = new AgentChecks({
-    catalogue,
+    catalogues: testCatalogues(catalogue),
     provisions: new Provisions(),
     layout: new Layout(await temporaryFolder()),
     now: Date.now,
@@ -64,7 +65,14 @@ test("an agent that hangs is reported after the timeout", async () => {
   const catalogue = new AgentCatalogue({
     hangs: { runtime: "acp", command: process.execPath, args: ["-e", "setInterval(() => {}, 1000)"] },
   });
-  const checks = new AgentChecks({ catalogue, provisions: new Provisions(), layout, now: Date.now, log: testLog(), timeoutMs: 500 });
+  const checks = new AgentChecks({
+    catalogues: testCatalogues(catalogue),
+    provisions: new Provisions(),
+    layout,
+    now: Date.now,
+    log: testLog(),
+    timeoutMs: 500,
+  });
   expect(await checks.check("hangs", { tenantId: "acme", userId: "ada" })).toMatchObject({
     ready: false,
     code: "UPSTREAM_TIMEOUT",

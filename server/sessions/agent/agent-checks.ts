@@ -2,7 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { bulkhead } from "cockatiel";
 import type { AgentCheck } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import { checkServers } from "../../agents/mcp/probe-servers.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { type AgentContext, AgentError, NO_TRANSCRIPTS } from "../../agents/runtime/agent-runtime.ts";
@@ -28,7 +28,7 @@ const CHECK_MS = 25_000;
 const CHECKS_AT_ONCE = 4;
 
 export interface AgentChecksOptions extends Pick<ModuleContext, "log" | "now"> {
-  readonly catalogue: Pick<AgentCatalogue, "of">;
+  readonly catalogues: Catalogues;
   readonly provisions: Pick<Provisions, "collect">;
   /** Without it, the key proxy rejects the requests of a check. */
   readonly ledger?: CheckLedger;
@@ -55,12 +55,12 @@ export class AgentChecks {
    * @throws GatewayError AGENT_NOT_FOUND
    */
   async check(agentType: string, caller: Caller, test = checkWithServers): Promise<AgentCheck> {
-    (await this.#options.catalogue.of(caller.tenantId, agentType)).check(agentType);
+    (await this.#options.catalogues.of(caller.tenantId, agentType)).check(agentType);
     return this.#queue.execute(() => this.#check(agentType, caller, test));
   }
 
   async #check(agentType: string, { tenantId, userId, key, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
-    const { catalogue, provisions, ledger, layout, now, log, timeoutMs = CHECK_MS } = this.#options;
+    const { catalogues, provisions, ledger, layout, now, log, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
@@ -79,7 +79,7 @@ export class AgentChecks {
       await mkdir(workspace, { recursive: true });
       const provided = await provisions.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
-      const { runtime, entry } = (await catalogue.of(tenantId, agentType)).driven(agentType);
+      const { runtime, entry } = (await catalogues.of(tenantId, agentType)).driven(agentType);
       charges = ledger && checkCharges(ledger, { tenantId, userId }, session.id, entry?.pricing);
       sandbox = createSandbox({
         entry,

@@ -4,6 +4,7 @@ import { pino } from "pino";
 import { expect, onTestFinished, test } from "vitest";
 import { signInAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { ALONE } from "../../core/util/gateways.ts";
@@ -35,7 +36,13 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
     const reaches = (state: object) => expect.poll(() => signIns.handle({ signInId, owner, action: "read" })).toMatchObject(state);
     return { signInId, reaches, enter: (code: string) => signIns.handle({ signInId, owner, action: "code", code }) };
   };
-  const check = () => new AgentChecks({ ...options, provisions: new Provisions(), log: surroundings.log }).check("agent", ADA);
+  const check = () =>
+    new AgentChecks({
+      ...options,
+      catalogues: testCatalogues(options.catalogue),
+      provisions: new Provisions(),
+      log: surroundings.log,
+    }).check("agent", ADA);
   return { signIns, start, check, folder };
 }
 

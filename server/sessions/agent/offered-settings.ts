@@ -1,5 +1,6 @@
 import type { AgentCheck, AgentSettings, SettingValues } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
 import type { AgentContext, AgentRuntime } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
@@ -34,7 +35,7 @@ interface CachedOffer {
 }
 
 export interface OfferedSettingsOptions extends Pick<ModuleContext, "now"> {
-  readonly catalogue: Pick<AgentCatalogue, "of">;
+  readonly catalogues: Catalogues;
   readonly checks: Pick<AgentChecks, "check">;
   /** Returns null if the agent uses no key or sign-in of the caller. */
   readonly summaryFor: (caller: Caller, agentType: string) => Promise<PersonalSummary | null>;
@@ -54,7 +55,7 @@ export class OfferedSettings {
 
   /** Returns the settings of an agent in a new session. @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE */
   async read(agentType: string, caller: Caller): Promise<AgentSettings> {
-    const key = await this.#keyOf(agentType, caller, await this.#options.catalogue.of(caller.tenantId, agentType));
+    const key = await this.#keyOf(agentType, caller, await this.#options.catalogues.of(caller.tenantId, agentType));
     const now = this.#options.now();
     const cached = this.#cache.get(key);
     const entry: CachedOffer =
@@ -82,9 +83,9 @@ export class OfferedSettings {
 
   /** Tests an agent like `AgentChecks`, and whether it accepts the defaults of its entry. */
   async check(agentType: string, caller: Caller): Promise<AgentCheck> {
-    const { checks, catalogue } = this.#options;
+    const { checks, catalogues } = this.#options;
     const result = await checks.check(agentType, caller);
-    if (!result.ready || (await catalogue.of(caller.tenantId, agentType)).settings(agentType) === undefined) return result;
+    if (!result.ready || (await catalogues.of(caller.tenantId, agentType)).settings(agentType) === undefined) return result;
     const failure = await this.#ask(agentType, caller).then(
       (offer) => offer.failure,
       ({ code, message }: GatewayError) => ({ code, message }),
@@ -93,11 +94,11 @@ export class OfferedSettings {
   }
 
   async #ask(agentType: string, caller: Caller): Promise<Offer> {
-    const { checks, catalogue, podium } = this.#options;
+    const { checks, catalogues, podium } = this.#options;
     let offer: Offer | undefined;
     const { message = "" } = await checks.check(agentType, caller, async (runtime, context) => {
       try {
-        offer = await offerOf(runtime, context, (await catalogue.of(caller.tenantId, agentType)).settings(agentType));
+        offer = await offerOf(runtime, context, (await catalogues.of(caller.tenantId, agentType)).settings(agentType));
       } finally {
         await podium?.records.releaseSession(context.sessionId);
       }

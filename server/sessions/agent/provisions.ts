@@ -1,4 +1,5 @@
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import { AgentError, type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
@@ -37,11 +38,11 @@ export type ProvisionSource = (starting: StartingSession, earlier: AgentProvisio
 export class Provisions {
   readonly #sources: ProvisionSource[] = [];
   readonly #last: ProvisionSource[] = [];
-  readonly #catalogue: Pick<AgentCatalogue, "of"> | undefined;
+  readonly #catalogues: Catalogues | undefined;
 
-  /** @param catalogue without it, no agent counts as one of a tenant */
-  constructor(catalogue?: Pick<AgentCatalogue, "of">) {
-    this.#catalogue = catalogue;
+  /** @param catalogues without them, no agent counts as one of a tenant */
+  constructor(catalogues?: Catalogues) {
+    this.#catalogues = catalogues;
   }
 
   /** Adds a source. Sources run one after the other, in this order: later ones see what earlier ones did in the workspace. */
@@ -57,7 +58,7 @@ export class Provisions {
   /** @throws AgentError */
   async collect(given: StartingSession): Promise<AgentProvisions> {
     const { agentType } = given.session;
-    const catalogue = await this.#catalogue?.of(given.tenantId, agentType);
+    const catalogue = await this.#catalogues?.of(given.tenantId, agentType);
     if (catalogue?.entries.has(agentType) === false) throw new AgentError(MISSING_AGENT);
     const own = catalogue?.tenantAgent(agentType);
     if (own?.problem) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: own.problem }, { isSafe: true });

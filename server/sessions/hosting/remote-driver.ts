@@ -40,7 +40,7 @@ export interface RemoteDriverOptions extends Pick<AgentDriverOptions, "mcpServer
   readonly turnHosts: TurnHosts;
   readonly logger: Logger;
   /** See `AgentContext.startInBackground`. A repeated call has the same ID. */
-  readonly startInBackground: (processId: string, command: string) => Promise<BackgroundResult | undefined>;
+  readonly startInBackground: (processId: string, command: string) => Promise<BackgroundResult>;
 }
 
 /** Drives the agent of a session in an agent host, so that it outlives the gateway. */
@@ -69,7 +69,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
     let link: HostLink;
     let entry: AgentConfig | null;
     try {
-      entry = (await services.catalogue.of(log.tenantId, agentType)).outliving(agentType);
+      entry = (await services.catalogues.of(log.tenantId, agentType)).outliving(agentType);
       if (start !== this.#start) return;
       if (entry === null) return loop.dispatch({ kind: "activation_failed", ...MISSING_AGENT });
       link = await services.hosts.own({ sessionId: this.#sessionId, entry });

@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import type { Call } from "../../core/request/call.ts";
 import { pageByKey } from "../../core/request/paging.ts";
 import { created, versioned } from "../../core/request/resource.ts";
@@ -42,21 +42,21 @@ export class SessionMcpServersOperations implements rest.SessionMcpServersOperat
 /** `/api/v1/agents/{agentType}/mcp-servers` */
 export class AgentMcpServersOperations implements rest.AgentMcpServersOperations<Call> {
   readonly #servers: McpServers;
-  readonly #catalogue: Pick<AgentCatalogue, "of">;
+  readonly #catalogues: Catalogues;
 
-  constructor(servers: McpServers, catalogue: Pick<AgentCatalogue, "of">) {
+  constructor(servers: McpServers, catalogues: Catalogues) {
     this.#servers = servers;
-    this.#catalogue = catalogue;
+    this.#catalogues = catalogues;
   }
 
   async list({ agentType, ...request }: rest.AgentMcpServersListInput, { membership }: Call) {
-    (await this.#catalogue.of(membership.tenantId, agentType)).check(agentType);
+    (await this.#catalogues.of(membership.tenantId, agentType)).check(agentType);
     const servers = await this.#servers.list(membership.tenantId, { agentType });
     return { status: 200, body: pageByKey(request, servers, ({ name }) => name) } as const;
   }
 
   async write({ agentType, name, body }: rest.AgentMcpServersWriteInput, call: Call) {
-    (await this.#catalogue.of(call.membership.tenantId, agentType)).check(agentType);
+    (await this.#catalogues.of(call.membership.tenantId, agentType)).check(agentType);
     return { status: 200, body: await this.#servers.write(call, { agentType }, name, body) } as const;
   }
 

@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { McpServer, McpServerConfig, NewSession } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import { checkMcpUrls } from "../../agents/mcp/mcp-addresses.ts";
 import { type McpProblem, problemsOfServer, problemsOfServers, summaryOf, toAcpServer, transportOf } from "../../agents/mcp/mcp-config.ts";
 import { secretsOf } from "../../agents/mcp/mcp-secrets.ts";
@@ -21,7 +21,7 @@ import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 export interface McpServersOptions {
   readonly store: McpServerStore;
   readonly ofTenant: Pick<TenantMcpServers, "open">;
-  readonly catalogue: Pick<AgentCatalogue, "mcpServers" | "of">;
+  readonly catalogues: Catalogues;
   /** Private addresses and ranges in which servers may be. */
   readonly networks: readonly string[];
 }
@@ -121,7 +121,7 @@ export class McpServers {
     names?: readonly string[],
     isOtherAgent = false,
   ): Promise<StoreServers> {
-    const { store, catalogue } = this.#options;
+    const { store, catalogues } = this.#options;
     const { tenantId } = caller.membership;
     const copy = (server: SealedServer) =>
       store.open(tenantId, server).then(
@@ -133,7 +133,7 @@ export class McpServers {
     const own = servers.filter(({ summary }) => !summary.ofTenant);
     const inherited = names === undefined ? servers : own;
     for (const { name, summary } of isOtherAgent ? inherited : []) {
-      const rejection = (await catalogue.of(tenantId, agentType)).mcpRejection(agentType, summary.type);
+      const rejection = (await catalogues.of(tenantId, agentType)).mcpRejection(agentType, summary.type);
       if (rejection !== null) throw invalidField("/agentType", `cannot use the session's MCP server ${name}: ${rejection}`);
     }
     const chosen =
@@ -156,14 +156,14 @@ export class McpServers {
     problems: readonly McpProblem[],
     servers: readonly (readonly [path: string, config: McpServerConfig])[],
   ): Promise<void> {
-    const { catalogue, networks } = this.#options;
+    const { catalogues, networks } = this.#options;
     requirePermission(membership, "session:write", "Only those who may run turns can set MCP servers. ");
     const [problem] = problems;
     if (problem !== undefined) throw invalidField(at + problem.path, problem.message, "The configuration of an MCP server is invalid.");
     if (jsonBytes(servers) > LIMITS.mcpServersBytes) throw invalidField(at, `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
     for (const [path, config] of servers) {
       checkServerFields(config, at + path);
-      const rejection = (await catalogue.of(membership.tenantId, agentType)).mcpRejection(agentType, transportOf(config));
+      const rejection = (await catalogues.of(membership.tenantId, agentType)).mcpRejection(agentType, transportOf(config));
       if (rejection === null) continue;
       const field = config.url === undefined ? "command" : "url";
       throw invalidField(`${at}${path}/${field}`, `cannot be used: ${rejection}`, `The MCP server cannot be used: ${rejection}.`);
@@ -177,7 +177,7 @@ export class McpServers {
   /** Checks the field `mcpServerNames`, and returns the rows that refer to these servers. @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
   async #choose({ membership }: Caller, agentType: string, names: readonly string[], others: readonly string[]): Promise<SealedServer[]> {
     if (names.length === 0) return [];
-    const { store, catalogue } = this.#options;
+    const { store, catalogues } = this.#options;
     const { tenantId } = membership;
     requirePermission(membership, "session:write", "Only those who may run turns can set MCP servers. ");
     const unique = new Set(names);
@@ -185,7 +185,7 @@ export class McpServers {
       throw invalidField("/mcpServerNames", `must not give the session more than ${LIMITS.mcpServers} servers`);
     }
     const servers = await store.list(tenantId, TENANT);
-    const agents = await catalogue.of(tenantId, agentType);
+    const agents = await catalogues.of(tenantId, agentType);
     for (const [index, name] of names.entries()) {
       const server = servers.find((one) => one.name === name);
       const own = others.includes(name) ? "the session has its own server of that name" : null;
@@ -203,7 +203,7 @@ export class McpServers {
 
   /** Returns the servers of the agents file, the agent and the session. Later ones replace earlier ones of the same name. */
   async #find(tenantId: string, { agentType, sessionId }: McpTarget): Promise<FoundServer[]> {
-    const { store, catalogue } = this.#options;
+    const { store, catalogues } = this.#options;
     const stored = async (source: McpServer["source"], owner: McpOwner) => {
       const servers = await store.list(tenantId, owner);
       const ofTenant = servers.some(({ summary }) => summary.ofTenant) ? await store.list(tenantId, TENANT) : [];
@@ -214,7 +214,7 @@ export class McpServers {
         return [{ view: { name, source, ...summary }, open }];
       });
     };
-    const configured = Object.entries(catalogue.mcpServers(agentType)).map(
+    const configured = Object.entries(catalogues.operator.mcpServers(agentType)).map(
       ([name, config]): FoundServer => ({
         view: { name, source: "catalogue", ...summaryOf(withoutFolder(config)) },
         open: async () => ({ config }),
@@ -232,7 +232,7 @@ export class McpServers {
       view: { name, source: "session", ...summary, ofTenant: true, secretNames: [...summary.secretNames, ...Object.keys(credentials)] },
       open: async () => {
         // The server may have been replaced since the session chose it.
-        const rejection = (await this.#options.catalogue.of(tenantId, agentType)).mcpRejection(agentType, summary.type);
+        const rejection = (await this.#options.catalogues.of(tenantId, agentType)).mcpRejection(agentType, summary.type);
         if (rejection === null) return this.#options.ofTenant.open(tenantId, server).catch((error: unknown) => unreadable(name, error));
         throw new AgentError(
           { code: "AGENT_UNAVAILABLE", message: `The MCP server ${name} cannot be used: ${rejection}.` },

@@ -17,7 +17,7 @@ function open(createdBy: string, { isDevelopment = false, isolation = undefined 
   const starter = new ProcessStarter(
     stub({
       isDevelopment,
-      catalogue: { of: async () => agents },
+      catalogues: { of: async () => agents },
       sandboxPolicy: { isolationOf: () => isolation },
       hosts: { processes: [] },
       storage: { layout: { workspace: pass } },

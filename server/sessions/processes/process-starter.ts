@@ -2,6 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { AgentError, type AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -19,7 +20,7 @@ const CLONE_MS = 20_000;
 
 export interface ProcessStarterOptions
   extends Pick<ModuleContext, "storage">,
-    Pick<SessionParts, "catalogue" | "hosts" | "provisions" | "sandboxPolicy"> {
+    Pick<SessionParts, "catalogues" | "hosts" | "provisions" | "sandboxPolicy"> {
   readonly isDevelopment: boolean;
 }
 
@@ -53,7 +54,7 @@ export class ProcessStarter {
     const { tenantId } = session.log;
     const { record } = session;
     checkOpen(session);
-    const entry = this.#entryOf(record.agentType, await this.#options.catalogue.of(tenantId, record.agentType));
+    const entry = this.#entryOf(record.agentType, await this.#options.catalogues.of(tenantId, record.agentType));
     this.#checkLimit(tenantId);
     this.#starting.set(process.id, tenantId);
     try {
@@ -82,7 +83,7 @@ export class ProcessStarter {
     }
   }
 
-  #entryOf(agentType: string, catalogue: SessionParts["catalogue"]): ProcessOrder["entry"] {
+  #entryOf(agentType: string, catalogue: AgentCatalogue): ProcessOrder["entry"] {
     const { sandboxPolicy, isDevelopment } = this.#options;
     const { entry } = catalogue.driven(agentType);
     if (entry === undefined) throw new GatewayError("INVALID_STATE", "The session's agent is no longer in the agent catalogue.");

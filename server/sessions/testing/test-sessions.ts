@@ -1,6 +1,7 @@
 import { onTestFinished } from "vitest";
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import type { TurnCredits } from "../../billing/turn-charges.ts";
 import { Metrics } from "../../core/observability/metrics.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
@@ -63,7 +64,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     eventLog: stored.log,
     broadcaster: new Broadcaster(),
     sandboxPolicy: { isolationOf: () => undefined },
-    catalogue: agents.catalogue,
+    catalogues: testCatalogues(agents.catalogue),
     provisions,
     checkpoints: { beforeTurn: () => null, afterTurn: async () => undefined, stop: async () => undefined },
     hosts: new AgentHosts(stored.storage.layout.root, NO_HOOKS.onProcesses),

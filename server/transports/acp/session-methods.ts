@@ -18,7 +18,7 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { AcpSessionMeta } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Catalogues } from "../../agents/catalogues.ts";
 import { checkMcpAddresses } from "../../agents/mcp/mcp-addresses.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts";
@@ -49,7 +49,7 @@ const SESSION_ID = new RegExp(SCALARS.SessionId.pattern);
 export interface SessionMethodsOptions {
   readonly sessions: SessionsService;
   readonly directory: SessionFinder<SessionRuntime>;
-  readonly catalogue: AgentCatalogue;
+  readonly catalogues: Catalogues;
   readonly projects: EditorProjects;
   /** Private addresses and ranges in which MCP servers may be. */
   readonly mcpNetworks: readonly string[];
@@ -77,12 +77,12 @@ export class SessionMethods {
   /** Creates a session and starts its agent, so that the response contains the agent's settings. */
   async create(params: NewSessionRequest, caller: AcpCaller): Promise<NewSessionResponse> {
     caller.client.countSessionCall();
-    const { sessions, catalogue } = this.#options;
+    const { sessions, catalogues } = this.#options;
     checkOpenParams(params);
     await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
     // Other keys of `_meta` are not validated, and must not reach the session.
     const {
-      agentType = (await catalogue.of(caller.member.tenantId)).defaultType(),
+      agentType = (await catalogues.of(caller.member.tenantId)).defaultType(),
       name,
       projectId,
       metadata,

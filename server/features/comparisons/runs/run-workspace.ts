@@ -27,7 +27,7 @@ import { setEntries } from "../../repositories/deliveries/overlay-tree.ts";
 import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 
-export interface RunServices extends Pick<SessionParts, "provisions" | "catalogue"> {
+export interface RunServices extends Pick<SessionParts, "provisions" | "catalogues"> {
   readonly git: Pick<SessionParts["git"], "sandboxes">;
   readonly layout: Layout;
   readonly filler: Pick<WorkspaceFiller, "fill">;
@@ -130,13 +130,16 @@ export class RunWorkspace {
 
   /** Runs a command with what a terminal of the session receives, which includes no credentials. */
   async run(command: RepositoryCommand): Promise<CommandExit> {
-    const { provisions, catalogue, log } = this.#services;
+    const { provisions, catalogues, log } = this.#services;
     const [tenantId, session, workspace] = [this.#tenantId, this.#session, this.#workspace];
     const filesPlaced = async () => undefined;
     const given = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal: command.signal, isTerminal: true });
     const environment = { ...given.environment, npm_config_update_notifier: "false", ...(command.name === "test" && TEST_ENVIRONMENT) };
     // An agent may have written its key to a file.
-    const secrets = [...given.secrets, ...[...catalogue.entries.keys()].flatMap((agentType) => catalogue.secrets(agentType))];
+    const secrets = [
+      ...given.secrets,
+      ...[...catalogues.operator.entries.keys()].flatMap((agentType) => catalogues.operator.secrets(agentType)),
+    ];
     return runCommand({ entry: undefined, workspace, provisions: { ...given, environment, secrets }, log }, command);
   }
 

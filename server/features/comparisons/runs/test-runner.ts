@@ -39,12 +39,12 @@ export class TestRunner {
     {
       git,
       provisions,
-      catalogue,
+      catalogues,
       sandboxPolicy,
-    }: Pick<RunServices, "git"> & Pick<SessionParts, "provisions" | "catalogue" | "sandboxPolicy">,
+    }: Pick<RunServices, "git"> & Pick<SessionParts, "provisions" | "catalogues" | "sandboxPolicy">,
     { filler, repositories }: Pick<RunServices, "filler" | "repositories">,
   ) {
-    this.#services = { layout: storage.layout, git, provisions, catalogue, filler, repositories, log };
+    this.#services = { layout: storage.layout, git, provisions, catalogues, filler, repositories, log };
     this.#policy = sandboxPolicy;
     this.#isDevelopment = config.devMode;
   }
@@ -96,7 +96,7 @@ export class TestRunner {
     await this.#closing.get(request.group);
     const isolation = this.#policy.isolationOf(agentType, restrictions?.hosts);
     if (isolation?.sharesNetwork === false) return group.run(request, true);
-    const catalogue = await this.#services.catalogue.of(tenantId, agentType);
+    const catalogue = await this.#services.catalogues.of(tenantId, agentType);
     if (isolation === undefined && !this.#isDevelopment && !catalogue.runsCommands(agentType)) {
       return { status: "error", message: NEEDS_SANDBOX, output: "" };
     }

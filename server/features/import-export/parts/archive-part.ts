@@ -76,9 +76,9 @@ export function extractor({
   };
 }
 
-export async function isInCatalogue({ catalogue, tenantId }: TransferRun, agentType: string): Promise<boolean> {
+export async function isInCatalogue({ catalogues, tenantId }: TransferRun, agentType: string): Promise<boolean> {
   try {
-    (await catalogue.of(tenantId, agentType)).check(agentType);
+    (await catalogues.of(tenantId, agentType)).check(agentType);
     return true;
   } catch (error) {
     if (error instanceof GatewayError) return false;

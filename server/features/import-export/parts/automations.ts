@@ -45,7 +45,7 @@ export const automations: ArchivePart<"automations"> = {
       const hasWebhook = definition.triggers.some(({ type }) => type === "webhook");
       if (problem !== null) warn(`The automation "${name}" is paused. ${problem}`);
       else if (hasWebhook) warn(`The webhook of the automation "${name}" has a new URL. Enter it at the service that calls it.`);
-      const [unlimited] = await unlimitedAgents(definition, tenantId, { catalogue: context.catalogue, defaultAgent });
+      const [unlimited] = await unlimitedAgents(definition, tenantId, { catalogues: context.catalogues, defaultAgent });
       if (unlimited !== undefined) warn(`The cost limit of the automation "${name}" does not hold: the agent "${unlimited}" has no price.`);
       return async () => {
         const time = now();

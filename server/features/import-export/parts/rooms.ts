@@ -20,8 +20,8 @@ export const rooms: ArchivePart<"rooms"> = {
     return visible.map(({ id, record }) => ({ id, ...settingsOf(record), createdBy: record.createdBy ?? "" }));
   },
 
-  async importer({ rooms: transfer, tenantId, membership, catalogue: ofOperator, authorOf, call, knownEntries, uploads }) {
-    const catalogue = await ofOperator.of(tenantId);
+  async importer({ rooms: transfer, tenantId, membership, catalogues, authorOf, call, knownEntries, uploads }) {
+    const catalogue = await catalogues.of(tenantId);
     const usage = await uploads.usage(tenantId);
     // Loaded on demand, because they need the compiler of schemas.
     const { importedRecord } = await import("../../rooms/room-changes.ts");

@@ -1,5 +1,5 @@
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import type { AgentCatalogue } from "../../../agents/catalogue.ts";
+import type { Catalogues } from "../../../agents/catalogues.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
@@ -23,7 +23,7 @@ export interface ConversationParts {
   readonly broadcaster: Broadcaster;
   readonly sessions: SessionsService;
   readonly background: BackgroundSessions;
-  readonly catalogue: AgentCatalogue;
+  readonly catalogues: Catalogues;
   /** Returns the agent of a project's new sessions; undefined if it has none. */
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
   /** Learns whether connections work. */
@@ -39,7 +39,7 @@ export function openConversations(
   parts: ConversationParts,
   { tenantId, name, settings, channel }: { tenantId: string; name: string; settings: IntegrationSettings; channel: Channel },
 ): Conversations {
-  const { storage, members, owners, broadcaster, sessions, background, catalogue, publicUrl, now } = parts;
+  const { storage, members, owners, broadcaster, sessions, background, catalogues, publicUrl, now } = parts;
   const log = parts.log.child({ tenantId, integration: name });
   const store = new ConversationStore(storage, tenantId, name);
   const participants = new Participants({ storage, members }, tenantId, settings.strangers ?? null);
@@ -60,7 +60,7 @@ export function openConversations(
   const { agentType, projectId } = settings;
   const agentOf = async () => {
     const ofProject = projectId === undefined ? undefined : await parts.defaultAgent(tenantId, projectId);
-    return agentType ?? ofProject ?? (await catalogue.of(tenantId)).defaultType();
+    return agentType ?? ofProject ?? (await catalogues.of(tenantId)).defaultType();
   };
   return new Conversations({
     ...{ tenantId, name, agentOf, projectId, channel, store, participants, followers, sessions, background, log, now },

@@ -1,4 +1,4 @@
-import type { AgentCatalogue } from "../../../agents/catalogue.ts";
+import type { Catalogues } from "../../../agents/catalogues.ts";
 import { addFact, replaceFact } from "../../../core/platform/gateway-facts.ts";
 import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
@@ -10,7 +10,7 @@ import type { MemberDirectory } from "../../../identity/people/members/member-di
 import type { IntegrationSettings } from "../integration.ts";
 
 export interface SettingsCheckOptions {
-  readonly catalogue: Pick<AgentCatalogue, "of">;
+  readonly catalogues: Catalogues;
   readonly members: Pick<MemberDirectory, "read" | "membership">;
   readonly platform: PlatformDatabase;
   readonly storage: Pick<Storage, "query">;
@@ -30,10 +30,10 @@ export class SettingsCheck {
    * @throws GatewayError INVALID_MESSAGE, FORBIDDEN
    */
   async check({ agentType, strangers }: IntegrationSettings, caller: Membership): Promise<void> {
-    const { catalogue, members } = this.#options;
+    const { catalogues, members } = this.#options;
     if (agentType !== undefined) {
       try {
-        (await catalogue.of(caller.tenantId, agentType)).check(agentType);
+        (await catalogues.of(caller.tenantId, agentType)).check(agentType);
       } catch (error) {
         if (!(error instanceof GatewayError)) throw error;
         throw invalidField("/agentType", "must be an agent of the catalogue", error.message);

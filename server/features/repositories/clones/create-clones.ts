@@ -11,13 +11,13 @@ import { WorkspaceFiller } from "./workspace-filler.ts";
 /** Creates the service for the clones of sessions, and the hooks that its module has to call. */
 export function createClones(
   { storage, gateways, config, log }: ModuleContext,
-  { directory, owners, provisions, catalogue, git }: SessionParts,
+  { directory, owners, provisions, catalogues, git }: SessionParts,
   given: Pick<SessionClonesOptions, "origins" | "mirrors" | "remotes" | "findAtGithub">,
 ) {
   const [{ layout }, isDevelopment] = [storage, config.devMode];
   const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });
   const queue = new CloneQueue({ filler, directory, git, layout, log });
-  const setups = new SetupCommands({ layout, directory, catalogue, isDevelopment, log });
+  const setups = new SetupCommands({ layout, directory, catalogue: catalogues.operator, isDevelopment, log });
   const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => clones.continueClone(tenantId, record));
   const clones = new SessionClones({ ...given, storage, queue, setups, log, ...(gateways.isCluster && { continueOnOwner }) });
   // Another gateway would begin a second clone in the same folder.

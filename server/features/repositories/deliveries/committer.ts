@@ -18,7 +18,7 @@ import type { Author } from "../origins/user-git.ts";
 import { overlayTree } from "./overlay-tree.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 
-type Parts = Pick<SessionParts, "git" | "catalogue" | "sandboxPolicy">;
+type Parts = Pick<SessionParts, "git" | "catalogues" | "sandboxPolicy">;
 
 /** The files of a commit: `paths`, or else all but `omitted`. */
 interface Selection {
@@ -48,7 +48,7 @@ export class Committer {
     if (before.tree !== tree) throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
     const store = await checkpoints.storeOf(tenantId, session.record);
     const { agentType } = session.record;
-    const catalogue = await this.#parts.catalogue.of(tenantId, agentType);
+    const catalogue = await this.#parts.catalogues.of(tenantId, agentType);
     // Without isolation, a hook would let an agent that may only write files run commands with the gateway's rights.
     const runsHooks = this.#parts.sandboxPolicy.isolationOf(agentType) !== undefined || catalogue.runsCommands(agentType);
     const { uncommitted: personal } = await findPersonalFiles(this.#history, session, { store, checkpoint: before, since: before.head });

@@ -57,7 +57,7 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
     const committer = new Committer(
       {
         git: { checkpoints, sandboxes: { use: () => Promise.reject(new GatewayError(code, "Failed.")) } },
-        catalogue: { of: async () => ({ runsCommands: () => false }) },
+        catalogues: { of: async () => ({ runsCommands: () => false }) },
         sandboxPolicy: { isolationOf: () => isolation },
       } as never,
       { beforeWork: async () => null } as never,

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Entry } from "#concordance-client";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Project } from "../../../../generated/gateway/types.ts";
-import type { AgentCatalogue } from "../../../agents/catalogue.ts";
+import type { Catalogues } from "../../../agents/catalogues.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Membership } from "../../../core/request/membership.ts";
@@ -18,7 +18,7 @@ import type { TenantConfiguration } from "../tenant-configuration.ts";
 
 export interface ProjectsOperationsOptions {
   readonly store: ConfigStore;
-  readonly catalogue: Pick<AgentCatalogue, "of">;
+  readonly catalogues: Catalogues;
   readonly approvers: Pick<Approvers, "admit">;
   /** Unix milliseconds. */
   readonly now: () => number;
@@ -46,7 +46,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const { name, description, metadata = {}, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
     checkRepositoryChoice(body);
-    if (agentType !== undefined) (await this.#options.catalogue.of(membership.tenantId, agentType)).check(agentType);
+    if (agentType !== undefined) (await this.#options.catalogues.of(membership.tenantId, agentType)).check(agentType);
     await this.#admitMode(membership, settings, undefined);
     const defaults = omitUndefined({ agentType, repository, source, settings });
     const project: Project = { id, name, description, metadata, ...defaults, createdAt: at, createdBy: membership.userId, updatedAt: at };
@@ -70,7 +70,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const { name, description, metadata, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
     checkRepositoryChoice(body);
-    if (agentType != null) (await this.#options.catalogue.of(membership.tenantId, agentType)).check(agentType);
+    if (agentType != null) (await this.#options.catalogues.of(membership.tenantId, agentType)).check(agentType);
     const replaced = repository != null || source != null ? { repository: null, source: null } : {};
     const changes = { ...replaced, ...omitUndefined({ name, description, metadata, agentType, repository, source, settings }) };
     return retryOnConflict(async () => {

@@ -60,10 +60,10 @@ export async function openPeople(hasAccounts = false) {
   const people = peopleModule(
     stub({ storage, platform, gate, gateways: ALONE, config, secrets: TEST_SECRETS, modules, log: testLog(), now: () => clock.now }),
     {
-    parts: stub({ directory, broadcaster: { announce: () => undefined, announceToEach: () => undefined } }),
-    verifier: { verify: async (token) => JSON.parse(token) as Claims },
-    identity: hasAccounts ? accounts : null,
-},
+      parts: stub({ directory, broadcaster: { announce: () => undefined, announceToEach: () => undefined } }),
+      verifier: { verify: async (token) => JSON.parse(token) as Claims },
+      identity: hasAccounts ? accounts : null,
+    },
   );
   modules.push(people);
   const registry = { kind: "registry", tenantId: "acme" } as const;

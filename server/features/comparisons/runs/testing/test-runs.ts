@@ -4,6 +4,7 @@ import { assert, onTestFinished, vi } from "vitest";
 import type { NewRepository } from "../../../../../generated/gateway/types.ts";
 import { eventually } from "../../../../../scripts/test/eventually.ts";
 import { SandboxPolicy } from "../../../../agents/sandbox/policy/sandbox-policy.ts";
+import { testCatalogues } from "../../../../agents/testing/test-catalogues.ts";
 import { createLogger } from "../../../../core/observability/logger.ts";
 import { Layout } from "../../../../core/storage/layout.ts";
 import { Provisions } from "../../../../sessions/agent/provisions.ts";
@@ -37,7 +38,12 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
   const checkpoints = part<Checkpoints>("checkpoints");
   const runner = new TestRunner(
     { storage: { layout: new Layout(gateway.dataDir) }, config: { devMode: true }, log: createLogger("warn") },
-    { git: { sandboxes: part("sandboxes") }, provisions: part("provisions"), catalogue: shellAgents(), sandboxPolicy: part("policy") },
+    {
+      git: { sandboxes: part("sandboxes") },
+      provisions: part("provisions"),
+      catalogues: testCatalogues(shellAgents()),
+      sandboxPolicy: part("policy"),
+    },
     { filler: part("filler"), repositories: part("clones") },
   );
   for (const spy of Object.values(spies)) spy.mockRestore();

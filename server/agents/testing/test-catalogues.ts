@@ -1,0 +1,7 @@
+import type { AgentCatalogue, TenantPrices } from "../catalogue.ts";
+import { Catalogues } from "../catalogues.ts";
+
+/** Returns the catalogues of tenants that have added no agents. */
+export function testCatalogues(operator: AgentCatalogue, prices: TenantPrices = {}): Catalogues {
+  return new Catalogues(operator, { agentsOf: async () => new Map(), pricesOf: async () => prices });
+}
