@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { bytesIn, readProc } from "../../../server/agents/sandbox/limits/proc-files.ts";
+import { bytesIn, readProc } from "../../../server/agents/process/process-table.ts";
 import { readTree } from "../../../server/agents/sandbox/limits/process-tree.ts";
 import { onPath } from "../../test/find-programs.ts";
 import { cpuTime } from "../cpu-time.ts";

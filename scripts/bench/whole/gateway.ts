@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { orElse } from "../../../server/agents/sandbox/limits/proc-files.ts";
+import { orElse } from "../../../server/agents/process/process-table.ts";
 import { readTree } from "../../../server/agents/sandbox/limits/process-tree.ts";
 import { CHECKOUT, startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";

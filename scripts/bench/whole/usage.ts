@@ -1,7 +1,7 @@
 import { lstatSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { bytesIn, listProc, numberAfter, readProc } from "../../../server/agents/sandbox/limits/proc-files.ts";
+import { bytesIn, listProc, numberAfter, readProc } from "../../../server/agents/process/process-table.ts";
 import { readTree } from "../../../server/agents/sandbox/limits/process-tree.ts";
 import { cpuTime, cpuTimeOfChildren, TICK_US } from "../cpu-time.ts";
 import { size } from "./settings.ts";

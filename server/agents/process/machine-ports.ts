@@ -1,12 +1,12 @@
 import { once } from "node:events";
-import { readdir, readFile, readlink } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import type { PortSource } from "./own-ports.ts";
+import { openFiles, readProcAsync } from "./process-table.ts";
 import { sharedRead } from "./shared-read.ts";
 
 /** Returns the lines of listening sockets. The kernel takes milliseconds to list its sockets. */
 const readListeners = sharedRead(async () => {
-  const tables = await Promise.all(["tcp", "tcp6"].map((name) => readFile(`/proc/net/${name}`, "utf8").catch(() => "")));
+  const tables = await Promise.all(["tcp", "tcp6"].map((name) => readProcAsync(`net/${name}`)));
   return tables.flatMap((table) => table.split("\n").filter((line) => line.includes(" 0A "))).join("\n");
 });
 
@@ -19,16 +19,11 @@ export function machinePorts(hasProcesses: () => boolean, processes: () => Promi
   return {
     socketTable: async () => (hasProcesses() ? readListeners() : ""),
     async ownSockets(inodes) {
-      const open = new Set((await Promise.all((await processes()).map(openFilesOf))).flat());
+      const open = new Set((await Promise.all((await processes()).map(openFiles))).flat());
       return inodes.filter((inode) => open.has(`socket:[${inode}]`));
     },
     connect: (port) => connectTo("127.0.0.1", port).catch(() => connectTo("::1", port)),
   };
-}
-
-async function openFilesOf(id: number): Promise<string[]> {
-  const names = await readdir(`/proc/${id}/fd`).catch(() => []);
-  return Promise.all(names.map((name) => readlink(`/proc/${id}/fd/${name}`).catch(() => "")));
 }
 
 async function connectTo(host: string, port: number): Promise<Socket> {

@@ -1,18 +1,18 @@
 import { randomUUID } from "node:crypto";
-import { type Command, ProcessGroup, type RunningProcess } from "../process/process-group.ts";
-import { ancestorsOf } from "../process/process-table.ts";
-import { findMarked, killStrays, markEnvironment, signalProcesses } from "../process/stray-processes.ts";
 import { machinePorts } from "./machine-ports.ts";
 import { OwnPorts } from "./own-ports.ts";
 import { withGatewayNetwork } from "./process-environment.ts";
+import { type Command, ProcessGroup, type RunningProcess } from "./process-group.ts";
+import { ancestorsOf } from "./process-table.ts";
 import type { Sandbox, SandboxProcess } from "./sandbox.ts";
+import { findMarked, killStrays, markEnvironment, signalProcesses } from "./stray-processes.ts";
 
 /** Runs programs directly on the gateway's machine, with all rights of its user. Finds their processes by a variable. */
 export class NoSandbox implements Sandbox {
   readonly ports = new OwnPorts(
     machinePorts(
       () => this.#mayHaveProcesses,
-      () => findMarked(this.#id),
+      async () => (await findMarked(this.#id)).map(({ id }) => id),
     ),
   );
   readonly #id = randomUUID();
@@ -31,12 +31,12 @@ export class NoSandbox implements Sandbox {
   async processes(variable?: string): Promise<SandboxProcess[]> {
     if (!this.#mayHaveProcesses) return [];
     const all = await findMarked(this.#id);
-    const ids = variable === undefined ? all : await findMarked(this.#id, variable);
+    const wanted = all.filter(({ environment }) => variable === undefined || environment.some((entry) => entry.startsWith(`${variable}=`)));
     return Promise.all(
-      ids.map(async (id) => {
+      wanted.map(async ({ id }) => {
         const ancestors = await ancestorsOf(id);
         const [parent] = ancestors;
-        return { id, ancestors, isOrphan: parent !== undefined && parent !== process.pid && !all.includes(parent) };
+        return { id, ancestors, isOrphan: parent !== undefined && parent !== process.pid && !all.some((other) => other.id === parent) };
       }),
     );
   }

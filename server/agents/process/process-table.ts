@@ -1,31 +1,99 @@
-import { readdir, readFile } from "node:fs/promises";
+import { closeSync, opendirSync, openSync, readdirSync, readFileSync, readlinkSync, readSync, type Stats, statSync } from "node:fs";
+import { readdir, readFile, readlink } from "node:fs/promises";
+
+/*
+ * The reader of `/proc`. On systems without it, there are no processes and all files are empty.
+ *
+ * Frequent measurements read synchronously: the kernel answers from memory, and the thread pool would cost several times as much. Searches
+ * through all processes of the machine use the thread pool, because their number has no bound.
+ */
 
 /** State of a process that has exited but was not reaped by its parent. */
 const ZOMBIE = "Z";
+/** Position in `statFields`. */
+const START_TIME = 19;
+/** Maximum number of descriptors that are examined in a process. */
+const MAX_DESCRIPTORS = 1024;
+/** Receives a file. Its size bounds each read, because a program controls the length of some files, such as its list of mounts. */
+const BUFFER = Buffer.allocUnsafeSlow(1024 ** 2);
 
-/** Returns the IDs of all processes. Empty on systems without `/proc`. */
+/** A row of the process table. */
+export interface ProcessRow {
+  readonly id: number;
+  /** A letter, as `ps` shows it. */
+  readonly state: string;
+  readonly parent: number;
+  readonly group: number;
+  readonly session: number;
+  /** Distinguishes the process from a later one with the same ID. */
+  readonly startTime: number;
+}
+
+/** Returns the IDs of all processes. */
 export async function processIds(): Promise<number[]> {
-  const names = await readdir("/proc").catch(() => []);
-  return names.filter((name) => /^\d+$/.test(name)).map(Number);
+  return idsIn(await readdir("/proc").catch(() => []));
+}
+
+/** Returns all processes. */
+export async function processTable(): Promise<ProcessRow[]> {
+  return (await Promise.all((await processIds()).map(processRow))).filter((row) => row !== null);
+}
+
+/** Like `processTable`, for callers that must not yield. */
+export function processTableSync(): ProcessRow[] {
+  if (process.platform !== "linux") return [];
+  return idsIn(readdirSync("/proc")).flatMap((id) => parseRow(id, readProc(`${id}/stat`)) ?? []);
+}
+
+/** Returns null if the process does not exist. */
+export async function processRow(id: number): Promise<ProcessRow | null> {
+  return parseRow(id, await readProcAsync(`${id}/stat`));
 }
 
 /** Returns the group ID of a running process, or null if it is not running. */
 export async function groupOf(id: number): Promise<number | null> {
-  const stat = await readFile(`/proc/${id}/stat`, "utf8").catch(() => "");
-  const [state, , group] = statFields(stat);
-  return state === ZOMBIE || group === undefined ? null : Number(group);
+  const row = await processRow(id);
+  return row === null || row.state === ZOMBIE ? null : row.group;
 }
 
-/** Returns the ID of the parent of a process, or null if the process does not exist. */
-export async function parentOf(id: number): Promise<number | null> {
-  const [, parent] = statFields(await readFile(`/proc/${id}/stat`, "utf8").catch(() => ""));
-  return parent === undefined ? null : Number(parent);
+/** Whether any process of a group is running. Null on systems without `/proc`. */
+export async function isGroupRunning(group: number): Promise<boolean | null> {
+  const table = await processTable();
+  return table.length === 0 ? null : table.some((row) => row.group === group && row.state !== ZOMBIE);
 }
 
 /** Returns the IDs of the parent of a process, the parent's parent and so on. */
 export async function ancestorsOf(id: number): Promise<number[]> {
-  const parent = await parentOf(id);
-  return parent === null || parent === 0 ? [] : [parent, ...(await ancestorsOf(parent))];
+  const parent = (await processRow(id))?.parent ?? 0;
+  return parent === 0 ? [] : [parent, ...(await ancestorsOf(parent))];
+}
+
+/** Returns the environment with which a process started, as `NAME=value`. It is empty after its exit, and for a process of another user. */
+export async function processEnvironment(id: number): Promise<string[]> {
+  return (await readProcAsync(`${id}/environ`)).split("\0");
+}
+
+/** Like `processEnvironment`, for callers that must not yield. */
+export function processEnvironmentSync(id: number): string[] {
+  // An environment can be longer than what `readProc` returns.
+  return orElse(() => readFileSync(`/proc/${id}/environ`, "utf8"), "").split("\0");
+}
+
+/** Returns the targets of a process's descriptors, such as paths and `socket:[INODE]`. */
+export async function openFiles(id: number): Promise<string[]> {
+  const names = await readdir(`/proc/${id}/fd`).catch(() => []);
+  return Promise.all(names.map((name) => readlink(`/proc/${id}/fd/${name}`).catch(() => "")));
+}
+
+function idsIn(names: readonly string[]): number[] {
+  return names.filter((name) => /^\d+$/.test(name)).map(Number);
+}
+
+function parseRow(id: number, stat: string): ProcessRow | null {
+  if (stat === "") return null;
+  const fields = statFields(stat);
+  const [state = "", parent, group, session] = fields;
+  return { id, state, parent: Number(parent), group: Number(group), session: Number(session), startTime: Number(fields[START_TIME]) };
 }
 
 /** Returns the fields of `/proc/{id}/stat` after the name, which may contain any character: state, parent, group, session and so on. */
@@ -33,10 +101,78 @@ export function statFields(stat: string): string[] {
   return stat.slice(stat.lastIndexOf(")") + 2).split(" ");
 }
 
-/** Whether any process of a group is running. Null on systems without `/proc`. */
-export async function isGroupRunning(group: number): Promise<boolean | null> {
-  const ids = await processIds();
-  if (ids.length === 0) return null;
-  const groups = await Promise.all(ids.map(groupOf));
-  return groups.includes(group);
+/** Returns the result of a read, or the fallback if the process has exited or denies it. */
+export function orElse<T>(read: () => T, fallback: T): T {
+  try {
+    return read();
+  } catch {
+    return fallback;
+  }
+}
+
+/** Reads a file below `/proc` in the thread pool. Returns an empty text if it cannot be read. */
+export function readProcAsync(path: string): Promise<string> {
+  return readFile(`/proc/${path}`, "utf8").catch(() => "");
+}
+
+/** Returns the first MiB of a file below `/proc`; empty if it cannot be read. */
+export function readProc(path: string): string {
+  return orElse(() => {
+    const descriptor = openSync(`/proc/${path}`, "r");
+    try {
+      for (let length = 0; ; ) {
+        const count = readSync(descriptor, BUFFER, length, BUFFER.length - length, null);
+        if (count === 0) return BUFFER.toString("utf8", 0, length);
+        length += count;
+      }
+    } finally {
+      closeSync(descriptor);
+    }
+  }, "");
+}
+
+/** Returns the first names in a folder below `/proc`; none if it cannot be read. */
+export function listProc(path: string, maxNames = Number.POSITIVE_INFINITY): string[] {
+  return orElse(() => {
+    const folder = opendirSync(`/proc/${path}`);
+    try {
+      const names: string[] = [];
+      for (let entry = folder.readSync(); entry !== null && names.length < maxNames; entry = folder.readSync()) names.push(entry.name);
+      return names;
+    } finally {
+      folder.closeSync();
+    }
+  }, []);
+}
+
+/** Returns the number that follows a name at the start of a line other than the first; undefined if there is no such line. */
+export function numberAfter(text: string, name: string): number | undefined {
+  const start = text.indexOf(`\n${name}`);
+  return start === -1 ? undefined : Number.parseInt(text.slice(start + name.length + 1, start + name.length + 40), 10);
+}
+
+/** Returns the sum of fields that are given in KiB, in bytes. */
+export function bytesIn(text: string, ...names: string[]): number {
+  return names.reduce((sum, name) => sum + (numberAfter(text, `${name}:`) ?? 0), 0) * 1024;
+}
+
+/** Returns the open files of a process that no folder lists, and whose former path has a prefix. */
+export function unlinkedFiles(path: string, prefix: string): Stats[] {
+  return listProc(`${path}/fd`, MAX_DESCRIPTORS)
+    .flatMap((name) =>
+      orElse(() => {
+        const link = `/proc/${path}/fd/${name}`;
+        const target = readlinkSync(link);
+        return target.startsWith(prefix) && target.endsWith(" (deleted)") ? [statSync(link)] : [];
+      }, []),
+    )
+    .filter(({ nlink }) => nlink === 0);
+}
+
+/** Returns the writable file systems in memory that a process sees, each with its device number and a path that leads to it. */
+export function memoryMountsOf(path: string): { device: string; folder: string }[] {
+  return [...readProc(`${path}/mountinfo`).matchAll(/^\d+ \d+ (\S+) \S+ (\S+) rw.* - tmpfs /gm)].map(([, device = "", target = ""]) => ({
+    device,
+    folder: `/proc/${path}/root${target.replace(/\\([0-7]{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8)))}`,
+  }));
 }

@@ -1,7 +1,6 @@
-import { readFile } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Environment } from "./process-environment.ts";
-import { groupOf, processIds } from "./process-table.ts";
+import { groupOf, processEnvironment, processIds } from "./process-table.ts";
 import { sharedRead } from "./shared-read.ts";
 
 /** Environment variable that holds the ID of the agent that started a process. */
@@ -24,7 +23,7 @@ export function markEnvironment(environment: Environment, agentId: string): Envi
  * the agent's process group, for example with `setsid`. Does nothing on systems without `/proc`.
  */
 export async function killStrays(agentId: string): Promise<void> {
-  await killFound(() => findMarked(agentId), signalProcesses, "SIGKILL");
+  await killFound(async () => (await findMarked(agentId)).map(({ id }) => id), signalProcesses, "SIGKILL");
 }
 
 /**
@@ -45,25 +44,19 @@ export async function killFound(
   return true;
 }
 
-/**
- * Returns the processes that were started with an environment from `markEnvironment`.
- *
- * @param variable name of a further variable that their environment must have
- */
-export async function findMarked(agentId: string, variable = MARKER): Promise<number[]> {
-  const marked = (await readMarked()).get(`${MARKER}=${agentId}`) ?? [];
-  return marked.filter(({ entries }) => entries.some((entry) => entry.startsWith(`${variable}=`))).map(({ id }) => id);
+/** Returns the processes that were started with an environment from `markEnvironment`. */
+export async function findMarked(agentId: string): Promise<{ id: number; environment: string[] }[]> {
+  return (await readMarked()).get(`${MARKER}=${agentId}`) ?? [];
 }
 
 /** Returns the processes of all agents, by the entry that marks their environment. */
 const readMarked = sharedRead(async () => {
   const ids = await processIds();
-  const found: { id: number; mark: string; entries: string[] }[] = [];
+  const found: { id: number; mark: string; environment: string[] }[] = [];
   const readRest = async () => {
     for (let id = ids.pop(); id !== undefined; id = ids.pop()) {
-      // Only the environments of the user's own processes are readable. That of a process that has exited is empty.
-      const entries = (await readFile(`/proc/${id}/environ`, "utf8").catch(() => "")).split("\0");
-      for (const mark of entries) if (mark.startsWith(`${MARKER}=`)) found.push({ id, mark, entries });
+      const environment = await processEnvironment(id);
+      for (const mark of environment) if (mark.startsWith(`${MARKER}=`)) found.push({ id, mark, environment });
     }
   };
   await Promise.all(Array.from({ length: READERS }, readRest));

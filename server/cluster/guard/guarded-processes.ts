@@ -1,5 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { statFields } from "../../agents/process/process-table.ts";
+import { processEnvironmentSync, processTableSync } from "../../agents/process/process-table.ts";
 
 /** Environment variable that identifies the gateway or agent host for which a process works. A value includes those below it, as a path does. */
 export const MARKER = "DIMINUENDO_GUARD";
@@ -52,9 +51,10 @@ export class GuardedProcesses {
   }
 
   #find(): Set<number> {
-    const all = processTable();
+    const all = processTableSync();
     const isMarker = (variable: string) => includes(this.#marker, variable) && !this.#spared.some((spared) => includes(spared, variable));
-    const roots = all.filter(({ id, session }) => this.groups.has(session) || read(id, "environ").split("\0").some(isMarker));
+    // Each guarded group has a session of the same ID, which also contains the jobs of its shells.
+    const roots = all.filter(({ id, session }) => this.groups.has(session) || processEnvironmentSync(id).some(isMarker));
     const found = new Set(roots.map(({ id }) => id));
     const children = Map.groupBy(all, ({ parent }) => parent);
     const members = Map.groupBy(all, ({ session }) => session);
@@ -77,25 +77,6 @@ export function killProcessesOf(marker: string, spared?: readonly string[]): voi
 /** Whether an entry of an environment is a marker, or one below it. */
 function includes(marker: string, variable: string): boolean {
   return `${variable}/`.startsWith(`${MARKER}=${marker}/`);
-}
-
-/** Lists all processes. Each guarded group has a session of the same ID, which also contains the jobs of its shells. */
-function processTable(): { id: number; parent: number; session: number }[] {
-  if (process.platform !== "linux") return [];
-  const ids = readdirSync("/proc").map(Number).filter(Number.isInteger);
-  return ids.map((id) => {
-    const [, parent, , session] = statFields(read(id, "stat"));
-    return { id, parent: Number(parent), session: Number(session) };
-  });
-}
-
-/** Returns an empty text if the process has ended, or belongs to another user. */
-function read(id: number, file: string): string {
-  try {
-    return readFileSync(`/proc/${id}/${file}`, "utf8");
-  } catch {
-    return "";
-  }
 }
 
 function send(id: number, signal: NodeJS.Signals): void {

@@ -1,13 +1,12 @@
-import { readFile } from "node:fs/promises";
 import { expect } from "vitest";
-import { statFields } from "../../agents/process/process-table.ts";
+import { processRow } from "../../agents/process/process-table.ts";
 
 type ProcessState = "running" | "held" | "ended";
 
 /** Returns the state of a process. Needs `/proc`. */
 export async function stateOf(pid: number): Promise<ProcessState> {
-  const [state = ""] = statFields(await readFile(`/proc/${pid}/stat`, "utf8").catch(() => ""));
-  if (["", "Z", "X"].includes(state)) return "ended";
+  const state = (await processRow(pid))?.state ?? "X";
+  if (["Z", "X"].includes(state)) return "ended";
   return state === "T" ? "held" : "running";
 }
 

@@ -1,26 +1,22 @@
-import { readFile } from "node:fs/promises";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { workGuard } from "../../../core/util/work-guard.ts";
 import { OutputTail } from "../../process/output-tail.ts";
 import { ProcessGroup } from "../../process/process-group.ts";
-import { ancestorsOf, parentOf, processIds, statFields } from "../../process/process-table.ts";
+import { ancestorsOf, type ProcessRow, processIds, processRow, readProcAsync } from "../../process/process-table.ts";
 import { signalProcesses } from "../../process/stray-processes.ts";
 import { type LaunchPlan, launchCommand } from "./launch-command.ts";
 
 const STDERR_BYTES = 4096;
 /** Time in ms in which a launcher has to remove its container: after the runner's end, and again after SIGTERM. */
 const REMOVE_MS = 5_000;
-/** Positions in `statFields`. */
-const SESSION = 3;
-const START_TIME = 19;
 
 /** The processes on the gateway's machine that keep a sandbox alive. */
 export class LaunchedRunner {
   readonly launcher: ProcessGroup;
   readonly #plan: LaunchPlan;
   readonly #stderr = new OutputTail(STDERR_BYTES);
-  /** Process whose end ends all others. The start time distinguishes it from a later process with the same ID. */
-  #root: { readonly id: number; readonly startTime: string | undefined } | undefined;
+  /** Process whose end ends all others. */
+  #root: ProcessRow | null = null;
   #unwatch: (() => void) | undefined;
 
   private constructor(launcher: ProcessGroup, plan: LaunchPlan) {
@@ -59,17 +55,16 @@ export class LaunchedRunner {
   async locate(): Promise<void> {
     const id = await (this.#isBubblewrap ? childOf(this.launcher.pid) : firstOfContainer(`sandbox ${this.#plan.id}`));
     if (id === undefined) return;
-    const fields = await statOf(id);
-    this.#root = { id, startTime: fields[START_TIME] };
+    this.#root = await processRow(id);
     // The guard finds the launcher's descendants by itself.
-    if (!this.#isBubblewrap && id !== this.launcher.pid && Number(fields[SESSION]) === id) this.#unwatch = workGuard()?.watch(id);
+    if (!this.#isBubblewrap && id !== this.launcher.pid && this.#root?.session === id) this.#unwatch = workGuard()?.watch(id);
   }
 
   /** Kills every process of the sandbox, without the runner's help. Never rejects. */
   async kill(): Promise<void> {
     const root = this.#root;
     this.launcher.stdin.destroy();
-    if (root?.startTime !== undefined && (await statOf(root.id))[START_TIME] === root.startTime) {
+    if (root !== null && (await processRow(root.id))?.startTime === root.startTime) {
       // The first process of a namespace exits after all others.
       await signalProcesses([root.id], "SIGKILL");
     }
@@ -81,19 +76,15 @@ export class LaunchedRunner {
   }
 }
 
-async function statOf(id: number): Promise<string[]> {
-  return statFields(await readFile(`/proc/${id}/stat`, "utf8").catch(() => ""));
-}
-
 async function childOf(parent: number): Promise<number | undefined> {
   // Not every kernel has this file.
-  const listed = Number.parseInt(await readFile(`/proc/${parent}/task/${parent}/children`, "utf8").catch(() => ""), 10);
-  return listed > 0 ? listed : findProcess(async (id) => (await parentOf(id)) === parent);
+  const listed = Number.parseInt(await readProcAsync(`${parent}/task/${parent}/children`), 10);
+  return listed > 0 ? listed : findProcess(async (id) => (await processRow(id))?.parent === parent);
 }
 
 /** Returns the runner's earliest ancestor in its own PID namespace, such as an init process; else the runner. */
 async function firstOfContainer(title: string): Promise<number | undefined> {
-  let first = await findProcess(async (id) => (await readFile(`/proc/${id}/cmdline`, "utf8").catch(() => "")).split("\0")[0] === title);
+  let first = await findProcess(async (id) => (await readProcAsync(`${id}/cmdline`)).split("\0")[0] === title);
   if (first === undefined) return undefined;
   const depth = await namespaceDepthOf(first);
   if (depth <= (await namespaceDepthOf(process.pid))) return first;
@@ -106,7 +97,7 @@ async function firstOfContainer(title: string): Promise<number | undefined> {
 
 /** Returns the number of PID namespaces in which a process is visible. */
 async function namespaceDepthOf(id: number): Promise<number> {
-  const status = await readFile(`/proc/${id}/status`, "utf8").catch(() => "");
+  const status = await readProcAsync(`${id}/status`);
   return /^NSpid:\t(.*)$/m.exec(status)?.[1]?.split("\t").length ?? 0;
 }
 

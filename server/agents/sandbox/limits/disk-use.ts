@@ -3,9 +3,8 @@ import { lstat, opendir, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { setImmediate as nextTick } from "node:timers/promises";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
-import { statFields } from "../../process/process-table.ts";
+import { numberAfter, readProc, statFields, unlinkedFiles } from "../../process/process-table.ts";
 import { ALLOWANCE, type ProcessCounters, reaches, type Sample, type Space, TICK_ACTIVITY } from "./disk-account.ts";
-import { numberAfter, readProc, unlinkedFiles } from "./proc-files.ts";
 import type { TreeProcess } from "./process-tree.ts";
 
 /** Bytes of the reserve for which one inode is reserved, as in ext4, and the largest share of all inodes. */

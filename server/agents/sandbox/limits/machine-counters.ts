@@ -1,4 +1,4 @@
-import { numberAfter, readProc } from "./proc-files.ts";
+import { numberAfter, readProc } from "../../process/process-table.ts";
 
 /** Counters of the whole machine. No sandbox can grow by more than they do. NaN if the kernel lacks them. */
 export interface MachineCounters {

@@ -1,7 +1,7 @@
 import { closeSync, constants, openSync, readlinkSync, statfsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { setImmediate as nextTick } from "node:timers/promises";
-import { bytesIn, memoryMountsOf, orElse, unlinkedFiles } from "./proc-files.ts";
+import { bytesIn, memoryMountsOf, orElse, unlinkedFiles } from "../../process/process-table.ts";
 import type { TreeProcess } from "./process-tree.ts";
 
 /** Result of `statfs` for a tmpfs. */

@@ -1,8 +1,7 @@
 import { existsSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
 import { setImmediate as nextTick } from "node:timers/promises";
-import { parentOf, processIds } from "../../process/process-table.ts";
-import { bytesIn, listProc, numberAfter, orElse, readProc } from "./proc-files.ts";
+import { bytesIn, listProc, numberAfter, orElse, processTable, readProc } from "../../process/process-table.ts";
 
 /** Number of threads that are read before other work may run. */
 const SLICE = 128;
@@ -36,7 +35,7 @@ export async function readTree(
   maxThreads: number,
   listsChildren = existsSync("/proc/thread-self/children"),
 ): Promise<TreeProcess[]> {
-  const table = listsChildren ? null : await childrenByParent();
+  const table = listsChildren ? null : Map.groupBy(await processTable(), ({ parent }) => parent);
   const parents = new Map([[root, 0]]);
   const tree: TreeProcess[] = [];
   let threads = 0;
@@ -48,8 +47,8 @@ export async function readTree(
     threads += found.threads;
     if (threads > maxThreads) break;
     for (const thread of found.threads === 1 || table !== null ? [pid] : listProc(`${pid}/task`)) {
-      const children = table === null ? (readProc(`${pid}/task/${thread}/children`).match(/\d+/g) ?? []) : (table.get(pid) ?? []);
-      for (const child of children) parents.set(Number(child), pid);
+      const children = table === null ? readProc(`${pid}/task/${thread}/children`).match(/\d+/g) : table.get(pid)?.map(({ id }) => id);
+      for (const child of children ?? []) parents.set(Number(child), pid);
       if (++reads % SLICE === 0) await nextTick();
     }
   }
@@ -79,12 +78,6 @@ function nameOf(path: string, status: string): string {
   const name = /^Name:\t(.*)/.exec(status)?.[1] ?? "";
   // Node.js gives its first thread this name, which then stands for the process.
   return name.endsWith("MainThread") ? orElse(() => basename(readlinkSync(`/proc/${path}/exe`)), name) : name;
-}
-
-async function childrenByParent(): Promise<Map<number | null, number[]>> {
-  const ids = await processIds();
-  const parents = await Promise.all(ids.map(parentOf));
-  return Map.groupBy(ids, (_, index) => parents[index] ?? null);
 }
 
 /** Whether a process is the first one of a PID namespace below that of the gateway. */

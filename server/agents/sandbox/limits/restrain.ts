@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { getPriority, release, setPriority } from "node:os";
 import { promisify } from "node:util";
-import { listProc, orElse } from "./proc-files.ts";
+import { listProc, orElse } from "../../process/process-table.ts";
 
 /** Gives a thread a ninth of the gateway's share when processors are scarce. */
 const NICER = 10;
