@@ -38,16 +38,14 @@ export async function mountsOf({ isolation, entry, workspace, home, env, program
   const isTooWide = (folder: string) => SHARED_FOLDER.test(folder) || KERNEL_PATH.test(folder) || wide.some((one) => isWithin(folder, one));
   const installations = new Installations(withSecrets, isTooWide);
   const { searched, named, files, ...paths } = entryPaths(entry, env);
-  const ofEntry = [
-    ...resolveAll([
-      ...searched.flatMap((folder) => installations.ofSearchFolder(folder)),
-      ...paths.programs.flatMap((program) => installations.ofProgram(program)),
-      ...named.flatMap((path) => installations.ofArgument(path)),
-    ]),
-    ...resolveAll(files).filter(({ stats }) => stats.isFile()),
-  ];
+  const installed = await Promise.all([
+    ...searched.map((folder) => installations.ofSearchFolder(folder)),
+    ...paths.programs.map((program) => installations.ofProgram(program)),
+    ...named.map((path) => installations.ofArgument(path)),
+  ]);
+  const ofEntry = [...resolveAll(installed.flat()), ...resolveAll(files).filter(({ stats }) => stats.isFile())];
   // A gateway that runs as root could otherwise pass on what the machine's other users cannot read.
-  const settings = resolveAll(systemSettings(isolation.sharesNetwork)).filter(({ stats }) => (stats.mode & 0o004) !== 0);
+  const settings = resolveAll(await systemSettings(isolation.sharesNetwork)).filter(({ stats }) => (stats.mode & 0o004) !== 0);
   const readable = [
     ...resolveAll([...SYSTEM_FOLDERS, ...isolation.read, ...(home?.readable ?? [])]),
     ...settings,
@@ -58,7 +56,7 @@ export async function mountsOf({ isolation, entry, workspace, home, env, program
     ...resolveAll([process.execPath, ...programs]).flatMap((path) => bindSteps(path, false)),
     ...ownSettings(home?.path ?? "/tmp", isolation.sharesNetwork),
   ];
-  const steps = planWithMasks({ required, readable, hidden: isolation.hidden, env });
-  const last = [...projectMounts(isolation, workspace), ...(home?.mounts ?? [])];
+  const steps = await planWithMasks({ required, readable, hidden: isolation.hidden, env });
+  const last = [...(await projectMounts(isolation, workspace)), ...(home?.mounts ?? [])];
   return [...steps, ...last.map((mount): MountStep => ({ kind: "bind", ...mount }))];
 }

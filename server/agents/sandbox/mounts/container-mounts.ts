@@ -33,7 +33,7 @@ export async function containerMounts({ isolation, workspace, home, env, program
   const ofSetup = (home.readable ?? []).filter((path) => !OPTION_SEPARATOR.test(path));
   const readable = namedPaths([...isolation.read, ...ofSetup]);
   const required = [...writable.flatMap((path) => bindSteps(path, true)), ...files.flatMap((path) => bindSteps(path, false))];
-  const planned = planWithMasks({ required, readable, hidden: isolation.hidden, env });
+  const planned = await planWithMasks({ required, readable, hidden: isolation.hidden, env });
   const named = [...readable, ...files, ...writable].flatMap((path) => stepsAtName(planned, path));
   const links = named.filter((step) => step.kind === "link");
   const steps = lastByTarget(named.filter((step) => step.kind !== "link"));
@@ -52,7 +52,7 @@ export async function containerMounts({ isolation, workspace, home, env, program
       mounts.push({ source, target, isWritable: true });
     }
   }
-  return lastByTarget([...mounts, ...projectMounts(isolation, workspace), ...home.mounts]);
+  return lastByTarget([...mounts, ...(await projectMounts(isolation, workspace)), ...home.mounts]);
 }
 
 function namedPaths(names: readonly string[]): NamedPath[] {

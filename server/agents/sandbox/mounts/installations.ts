@@ -1,8 +1,8 @@
-import { closeSync, type Dirent, existsSync, openSync, readdirSync, readSync } from "node:fs";
+import { closeSync, existsSync, openSync, readSync } from "node:fs";
 import { basename, dirname, isAbsolute, join } from "node:path";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import { toolchainsOf } from "../../process/toolchains.ts";
-import { resolvePath } from "./resolve-path.ts";
+import { folderEntries, resolvePath } from "./resolve-path.ts";
 import { SYSTEM_FOLDERS } from "./system-files.ts";
 
 /** Entries that only the root of a self-contained installation has: Python's environments, conda, Go and Java. */
@@ -30,18 +30,18 @@ export class Installations {
   }
 
   /** Returns the paths that the programs in a folder of `PATH` need. */
-  ofSearchFolder(folder: string): string[] {
+  async ofSearchFolder(folder: string): Promise<string[]> {
     const real = resolvePath(folder)?.real;
     // The programs of the distribution stay within the system's folders.
     if (real === undefined || /^(\/usr)?\/s?bin$/.test(real)) return [folder];
-    const own = [folder, ...this.#around(real)];
+    const own = [folder, ...(await this.#around(real))];
     if (modulesOf(real) !== null) return own;
-    const links = entriesOf(real).filter((entry) => entry.isSymbolicLink());
-    return [...own, ...links.flatMap(({ name }) => this.ofProgram(join(real, name)))];
+    const links = (await folderEntries(real)).filter((entry) => entry.isSymbolicLink());
+    return [own, ...(await Promise.all(links.map(({ name }) => this.ofProgram(join(real, name)))))].flat();
   }
 
   /** Returns the paths that a program or script needs, with those of its interpreter. */
-  ofProgram(path: string, isInterpreter = false): string[] {
+  async ofProgram(path: string, isInterpreter = false): Promise<string[]> {
     const found = resolvePath(path);
     if (found === null || !found.stats.isFile()) return [];
     if (SYSTEM_FOLDERS.some((folder) => isWithin(folder, found.real)) && !this.#ownFolders.some((folder) => isWithin(folder, found.real))) {
@@ -52,19 +52,19 @@ export class Installations {
       path,
       // The interpreter of a Python environment is a link that leads out of it.
       ...installationOf(dirname(path)),
-      ...this.#around(dirname(found.real)),
-      ...(interpreter === null ? [] : this.ofProgram(interpreter, true)),
+      ...(await this.#around(dirname(found.real))),
+      ...(interpreter === null ? [] : await this.ofProgram(interpreter, true)),
     ];
   }
 
   /** Returns the paths that an argument of a program needs: a script's package, else only the file or folder that it names. */
-  ofArgument(path: string): string[] {
+  async ofArgument(path: string): Promise<string[]> {
     const mode = resolvePath(path)?.stats.mode ?? 0;
-    return [path, ...(SCRIPT.test(path) || (mode & 0o111) !== 0 ? this.ofProgram(path) : [])];
+    return [path, ...(SCRIPT.test(path) || (mode & 0o111) !== 0 ? await this.ofProgram(path) : [])];
   }
 
   /** Returns the installation or package that a folder of programs belongs to. */
-  #around(folder: string): string[] {
+  async #around(folder: string): Promise<string[]> {
     const modules = modulesOf(folder);
     if (modules !== null) return [modules];
     if (basename(folder) === "shims") return [folder, dirname(folder)];
@@ -78,7 +78,7 @@ export class Installations {
     if (root !== undefined && this.#ownFolders.includes(root)) hoisted.push(join(root, "package.json"));
     if (below.includes(folder)) return [folder, ...hoisted];
     const scripts = this.#ownFolders.includes(folder)
-      ? entriesOf(folder).filter(({ name }) => SCRIPT.test(name) && !name.startsWith("."))
+      ? (await folderEntries(folder)).filter(({ name }) => SCRIPT.test(name) && !name.startsWith("."))
       : [];
     return [...scripts.map(({ name }) => join(folder, name)), ...hoisted];
   }
@@ -103,14 +103,6 @@ function modulesOf(folder: string): string | null {
 /** Returns a folder, its parent and so on. */
 export function ancestry(folder: string): string[] {
   return folder === dirname(folder) ? [folder] : [folder, ...ancestry(dirname(folder))];
-}
-
-function entriesOf(folder: string): Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [];
-  }
 }
 
 /** Returns the program in the `#!` line of a script; null for other files. */

@@ -19,7 +19,7 @@ export interface SandboxContents {
 }
 
 /** Returns the steps that show the contents of a sandbox, and mask the hidden paths and the gateway's folders. All launchers use it. */
-export function planWithMasks({ required, readable, hidden, env }: SandboxContents): MountStep[] {
+export function planWithMasks({ required, readable, hidden, env }: SandboxContents): Promise<MountStep[]> {
   const closed = resolveAll(hidden);
   const isAllowed = ({ real }: ResolvedPath) => !KERNEL_PATH.test(real) && !closed.some((folder) => isWithin(folder.real, real));
   const masked = [...closed, ...gatewayFolders(env)];

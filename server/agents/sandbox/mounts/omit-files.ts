@@ -1,4 +1,5 @@
-import { readdirSync, readlinkSync } from "node:fs";
+import { readlinkSync } from "node:fs";
+import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type MountStep, planMounts } from "./mount-plan.ts";
 
@@ -9,13 +10,13 @@ const MAX_ENTRIES = 500;
  * Like `planMounts`, but mounts the other entries of a folder in place of a folder with a hidden file. The kernel removes the cover of a
  * file from running sandboxes when the file is replaced, as editors and `sed -i` do.
  */
-export function planWithoutHiddenFiles(steps: readonly MountStep[]): MountStep[] {
+export async function planWithoutHiddenFiles(steps: readonly MountStep[]): Promise<MountStep[]> {
   const covered = planMounts(steps).filter((step) => step.kind === "hide" && !step.isFolder);
   const hidden = steps.flatMap(({ kind, target }) => (kind === "hide" ? [target] : []));
   let replaced = steps;
   // Outer folders come first, because their entries include the inner ones.
   for (const folder of new Set(covered.map(({ target }) => dirname(target)).sort())) {
-    const entries = entrySteps(folder)?.filter(({ target }) => !hidden.includes(target));
+    const entries = (await entrySteps(folder))?.filter(({ target }) => !hidden.includes(target));
     if (entries === undefined) continue;
     replaced = [...replaced.filter(({ target }) => target !== folder), { kind: "hide", target: folder, isFolder: true }, ...entries];
   }
@@ -23,9 +24,9 @@ export function planWithoutHiddenFiles(steps: readonly MountStep[]): MountStep[]
 }
 
 /** Returns null if the folder cannot be listed, or has too many entries. */
-function entrySteps(folder: string): MountStep[] | null {
+async function entrySteps(folder: string): Promise<MountStep[] | null> {
   try {
-    const entries = readdirSync(folder, { withFileTypes: true });
+    const entries = await readdir(folder, { withFileTypes: true });
     if (entries.length > MAX_ENTRIES) return null;
     return entries.flatMap((entry): MountStep[] => {
       const target = join(folder, entry.name);

@@ -1,6 +1,7 @@
-import { type Dirent, lstatSync, readdirSync } from "node:fs";
+import { lstatSync } from "node:fs";
 import { join } from "node:path";
 import type { Isolation, Mount } from "../../process/isolation.ts";
+import { folderEntries } from "./resolve-path.ts";
 
 /** Entries of a git directory that name programs, or another git directory. */
 const PROTECTED: ReadonlySet<string> = new Set(["hooks", "config", "config.worktree", "commondir"]);
@@ -13,11 +14,11 @@ const MAX_ENTRIES = 512;
  * Returns the further mounts of a sandbox whose workspace is a user's project, outer ones first. They keep programs from changing the
  * hooks and the configuration that the user's git runs. `.git` is a mount point, so that it cannot be replaced. Links are never mounted.
  */
-export function projectMounts({ inPlace }: Pick<Isolation, "inPlace">, workspace: string): Mount[] {
+export async function projectMounts({ inPlace }: Pick<Isolation, "inPlace">, workspace: string): Promise<Mount[]> {
   if (inPlace === undefined) return [];
   const git = join(workspace, ".git");
   const stats = lstatSync(git, { throwIfNoEntry: false });
-  const ofGit = stats?.isDirectory() ? [mount(git, true), ...protectedPaths(git).map((path) => mount(path, false))] : [];
+  const ofGit = stats?.isDirectory() ? [mount(git, true), ...(await protectedPaths(git)).map((path) => mount(path, false))] : [];
   return [mount(inPlace.supportFolder, false), ...(stats?.isFile() ? [mount(git, false)] : ofGit)];
 }
 
@@ -26,12 +27,12 @@ function mount(path: string, isWritable: boolean): Mount {
 }
 
 /** Returns the protected entries of a git directory, and then those of its submodules and linked worktrees. */
-function protectedPaths(git: string): string[] {
+async function protectedPaths(git: string): Promise<string[]> {
   const paths: string[] = [];
   const folders = [git];
   for (const folder of folders) {
     if (paths.length > MAX_ENTRIES || folders.length > MAX_ENTRIES) break;
-    const entries = entriesOf(folder);
+    const entries = await folderEntries(folder);
     // The name of a submodule may have slashes.
     const isGit = folder === git || entries.some((entry) => entry.name === "HEAD" && entry.isFile());
     for (const entry of entries) {
@@ -40,12 +41,4 @@ function protectedPaths(git: string): string[] {
     }
   }
   return paths;
-}
-
-function entriesOf(folder: string): Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [];
-  }
 }

@@ -1,4 +1,5 @@
-import { lstatSync, readlinkSync, type Stats } from "node:fs";
+import { type Dirent, lstatSync, readlinkSync, type Stats } from "node:fs";
+import { readdir } from "node:fs/promises";
 import { join, resolve, sep } from "node:path";
 import type { MountStep } from "./mount-plan.ts";
 
@@ -20,7 +21,7 @@ export function resolveAll(paths: readonly string[]): ResolvedPath[] {
 
 /**
  * Follows the symbolic links in an absolute path. Returns null unless it leads to a regular file or a folder: a socket or a device would
- * let programs act outside of their sandbox.
+ * let programs act outside of their sandbox. Synchronous, because the thread pool would cost more than these few calls.
  */
 export function resolvePath(path: string): ResolvedPath | null {
   const links: MountStep[] = [];
@@ -43,4 +44,9 @@ export function resolvePath(path: string): ResolvedPath | null {
   } catch {
     return null;
   }
+}
+
+/** Returns the entries of a folder; none if it cannot be listed. */
+export function folderEntries(folder: string): Promise<Dirent[]> {
+  return readdir(folder, { withFileTypes: true }).catch(() => []);
 }

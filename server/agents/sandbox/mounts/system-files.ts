@@ -1,5 +1,6 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import type { MountStep } from "./mount-plan.ts";
+import { folderEntries } from "./resolve-path.ts";
 
 /** User and group ID of the programs in a sandbox. */
 export const SANDBOX_USER = 1000;
@@ -28,9 +29,9 @@ const CERTIFICATES = [
 ];
 
 /** Returns the paths of the machine's settings that a sandbox shows. */
-export function systemSettings(sharesNetwork: boolean): string[] {
-  const names = existsSync("/etc") ? readdirSync("/etc").filter((name) => SETTINGS.test(name)) : [];
-  return [...names.map((name) => `/etc/${name}`), ...CERTIFICATES, ...(sharesNetwork ? ["/etc/hosts", "/etc/resolv.conf"] : [])];
+export async function systemSettings(sharesNetwork: boolean): Promise<string[]> {
+  const entries = (await folderEntries("/etc")).filter(({ name }) => SETTINGS.test(name));
+  return [...entries.map(({ name }) => `/etc/${name}`), ...CERTIFICATES, ...(sharesNetwork ? ["/etc/hosts", "/etc/resolv.conf"] : [])];
 }
 
 /** Returns files of `/etc` that describe the sandbox instead of the machine. */
