@@ -14,7 +14,7 @@ const INTERNAL_ERROR = -32603;
 
 /**
  * JSON-RPC on standard input and output, one message per line. The suite starts hundreds of agents, and loading the protocol's SDK
- * would take most of their time.
+ * would take most of their time. It imports nothing of `packages/`, because a sandbox shows a script only its own package.
  */
 export class Connection {
   readonly #handlers: Handlers;

@@ -4,7 +4,7 @@ import type { Examples } from "./examples.ts";
 import { expectationOf, Ids } from "./expectations.ts";
 import { brokenTexts, keptTexts } from "./parameters.ts";
 import { resolved, typeName } from "./schema.ts";
-import { isLimitKnown, withoutContradiction, withoutEffect } from "./side-effects.ts";
+import { isLimitKnown, withoutEffect } from "./side-effects.ts";
 import { attempts } from "./trials.ts";
 import { sampleOf } from "./value-fields.ts";
 import { ofWrongType } from "./values.ts";
@@ -55,7 +55,7 @@ class EndpointCases {
     const schema = resolved(this.#protocol, parameter.schema);
     const { in: where, required, name } = parameter;
     // A field that can be given in the query or in the body must not be given twice.
-    const body = withoutField(this.#body && withoutContradiction(this.#body, ""), name);
+    const body = withoutField(this.#body && withoutEffect(this.#body, ""), name);
     const missing = new Map([...this.#given].filter(([one]) => one !== parameter));
     const cases = [...brokenTexts(schema, where), ...keptTexts(schema, where)].map(({ kind, text }) =>
       this.#case(field, kind, [field], new Map([...this.#given, [parameter, text]]), body),

@@ -45,7 +45,8 @@ export function isLimitKnown(target: string, field: string): boolean {
 
 /** Changes a value so that it is not rejected for other reasons and has no lasting effect. */
 export function withoutEffect(value: Fields, field: string): Fields {
-  const steps = [withoutCursor, withoutExpiry, withOneRole, withoutContradiction, withUnknownAgent, withItsWork, withItsScope];
+  // An example has all fields, also those that exclude each other.
+  const steps = [withoutCursor, withoutExpiry, withOneRole, withOneRepository, withOneSession, withUnknownAgent, withItsWork, withItsScope];
   return steps.reduce((changed, step) => step(changed, field), value);
 }
 
@@ -62,11 +63,6 @@ function withOneRole(value: Fields, field: string): Fields {
   return field === "/customRole" ? { ...others, customRole } : { ...others, role };
 }
 
-/** An example has all fields, also those that exclude each other. */
-export function withoutContradiction(value: Fields, field: string): Fields {
-  return withOneSession(withOneRepository(value, field), field);
-}
-
 /** A session or project has a repository of the GitHub integration or a registered one. */
 function withOneRepository(value: Fields, field: string): Fields {
   if (!("repository" in value && "source" in value)) return value;
@@ -75,9 +71,9 @@ function withOneRepository(value: Fields, field: string): Fields {
 }
 
 /** A turn runs in an existing session or in a new one. */
-function withOneSession(value: Fields, field: string): Fields {
+function withOneSession(value: Fields): Fields {
   const { sessionId: _sessionId, ...others } = value;
-  return "agentType" in value && "text" in value ? withUnknownAgent(others, field) : value;
+  return "agentType" in value && "text" in value ? others : value;
 }
 
 /** An automation has either a prompt or steps. With settings, it would require them of each step that names another agent. */
