@@ -1,7 +1,7 @@
 import type { Agent, AgentPricing, TokenPricing } from "#sdk";
+import { columns } from "../../packages/text-files/columns.ts";
 import { isFree } from "../shared/price-amounts.ts";
 import { sandboxNotes } from "../shared/sandbox-notes.ts";
-import { columns } from "./output.ts";
 import { oneLine } from "./style.ts";
 
 const MODEL_LENGTH = 24;

@@ -1,5 +1,6 @@
 import type { ChangedFile, ChangeTotals, FileDiff } from "#sdk";
-import { columns, printable } from "./output.ts";
+import { columns } from "../../packages/text-files/columns.ts";
+import { printable } from "./output.ts";
 import { harmless, type Style } from "./style.ts";
 
 const PERSONAL = { included: "yours", edited: "yours, edited in the session", settings: "local settings" };

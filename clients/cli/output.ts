@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import { stripVTControlCharacters } from "node:util";
+import { columns } from "../../packages/text-files/columns.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { coloured, harmless, plain, type Style } from "./style.ts";
 
@@ -78,18 +78,4 @@ export function printable(text: string, stream: NodeJS.WriteStream = process.std
 export async function printBody(response: Response): Promise<void> {
   if (process.stdout.isTTY) print(harmless(await response.text()));
   else if (response.body !== null) await pipeline(Readable.fromWeb(response.body as ReadableStream), process.stdout, { end: false });
-}
-
-/** Formats rows in columns. The last column is not padded. Pure. @param width columns of the terminal, which limit each line */
-export function columns(rows: readonly (readonly string[])[], width = Number.POSITIVE_INFINITY): string {
-  const lengthOf = (cell = "") => stripVTControlCharacters(cell).length;
-  const widths = (rows[0] ?? []).map((_, index) => rows.reduce((widest, row) => Math.max(widest, lengthOf(row[index])), 0));
-  return rows
-    .map((row) =>
-      row
-        .map((cell, index) => (index === row.length - 1 ? cell : cell.padEnd((widths[index] ?? 0) + cell.length - lengthOf(cell))))
-        .join("  "),
-    )
-    .map((line) => (line.length <= width ? line : `${line.slice(0, width - 1)}…`))
-    .join("\n");
 }

@@ -1,10 +1,11 @@
 import type { Budget, RestClient, SpendingLimits, TenantBudget } from "#sdk";
+import { columns } from "../../../packages/text-files/columns.ts";
 import { enteredAmount } from "../../shared/price-amounts.ts";
 import { priceOf } from "../agent-list.ts";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { memberNames, type NameOf } from "../member-names.ts";
-import { columns, type Result } from "../output.ts";
+import { type Result } from "../output.ts";
 import { PRICE_OPTIONS, priceOfOptions } from "../price-options.ts";
 import { COMMON } from "../shared-options.ts";
 

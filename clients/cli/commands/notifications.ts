@@ -1,7 +1,8 @@
 import type { NotificationChannel, NotificationSettings } from "#sdk";
+import { columns } from "../../../packages/text-files/columns.ts";
 import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
-import { columns, type Result } from "../output.ts";
+import { type Result } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 
 /** A time of day, a hyphen, and another one. */

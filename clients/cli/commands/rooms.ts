@@ -1,4 +1,5 @@
 import type { NewRoom, Room, RoomAgent, RoomAgentState, RoomEventDefinition } from "#sdk";
+import { columns } from "../../../packages/text-files/columns.ts";
 import { type Options, UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
@@ -7,7 +8,6 @@ import { isConfirmed } from "../confirmation.ts";
 import { EXIT } from "../exit-codes.ts";
 import { readJson } from "../json-file.ts";
 import { memberNames } from "../member-names.ts";
-import { columns } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 

@@ -1,8 +1,9 @@
 import type { PrivateSession, RestClient, Session } from "#sdk";
+import { columns } from "../../../packages/text-files/columns.ts";
 import { command } from "../command.ts";
 import { memberNames, type NameOf } from "../member-names.ts";
 import { VISIBILITY_OPTION } from "../new-session.ts";
-import { columns, type Result } from "../output.ts";
+import { type Result } from "../output.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
 import { harmless } from "../style.ts";
 

@@ -1,11 +1,12 @@
 import type { RestClient, ResumableUpload, UploadedFile } from "#sdk";
 import { GatewayError } from "#sdk/shared/errors";
 import { sizeText } from "#sdk/view/size-text";
+import { columns } from "../../../packages/text-files/columns.ts";
 import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { CommandError, command } from "../command.ts";
 import { localFile, saveDownload, uploadLocalFile } from "../local-file.ts";
-import { columns, listing, printBody } from "../output.ts";
+import { listing, printBody } from "../output.ts";
 import { COMMON, OUTPUT_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 

@@ -1,7 +1,7 @@
 import type { Attempt, Comparison, ComparisonEstimate, TestChange, TestRun, TurnUsage } from "#sdk";
 import { describeTestChanges, describeTestRun, describeVerdict, type ResultText } from "#sdk/view/comparison-text";
+import { columns } from "../../../packages/text-files/columns.ts";
 import { formatPath, formatTotals } from "../changed-files.ts";
-import { columns } from "../output.ts";
 import { shortId } from "../session-reference.ts";
 import { harmless, oneLine, type Style } from "../style.ts";
 import { BASE, labelOf, letterOf } from "./references.ts";

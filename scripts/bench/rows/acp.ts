@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
 import { EventMapper } from "../../../server/agents/acp/event-mapper.ts";
-import { LineSplitter } from "../../../server/agents/acp/line-splitter.ts";
 import { classify } from "../../../server/agents/acp/rpc-message.ts";
 import { UsageMeter } from "../../../server/agents/acp/usage-meter.ts";
 import type { AgentEvent } from "../../../server/agents/runtime/agent-runtime.ts";

@@ -2,6 +2,7 @@ import type { Readable, Writable } from "node:stream";
 import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import { LineSplitter, LineTooLongError } from "../../../packages/text-files/line-splitter.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { hasTooManyValues } from "../../core/util/parsed-json.ts";
 import { SMALL_JSON } from "../../core/util/sliced-json.ts";
@@ -13,7 +14,6 @@ import { AgentError } from "../runtime/agent-runtime.ts";
 import { OutputThrottle } from "../terminals/output-throttle.ts";
 import type { AgentLog } from "./agent-log.ts";
 import { textOfError } from "./handle-request.ts";
-import { LineSplitter, LineTooLongError } from "./line-splitter.ts";
 import { splitLongText } from "./long-text.ts";
 import { classify, classifyLarge, type RpcId, type RpcMessage } from "./rpc-message.ts";
 

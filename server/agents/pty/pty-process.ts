@@ -1,9 +1,9 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ScreenUpdate } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
+import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { parsedRecord } from "../../core/util/parsed-json.ts";
-import { LineSplitter } from "../acp/line-splitter.ts";
 import type { Isolation } from "../process/isolation.ts";
 import { OutputTail } from "../process/output-tail.ts";
 import type { Environment } from "../process/process-environment.ts";

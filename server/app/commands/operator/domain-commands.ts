@@ -1,6 +1,6 @@
+import { columns } from "../../../../packages/text-files/columns.ts";
 import { EmailDomains, normalizeDomain } from "../../../core/platform/email-domains.ts";
 import { BY_HOST } from "../../../core/platform/platform-entry.ts";
-import { columns } from "./columns.ts";
 import { CommandFailure } from "./command-failure.ts";
 import type { OperatorCommand } from "./operator-command.ts";
 

@@ -1,3 +1,4 @@
+import { columns } from "../../../../packages/text-files/columns.ts";
 import { readFact } from "../../../core/platform/gateway-facts.ts";
 import { joinLink } from "../../../core/platform/join-link.ts";
 import { indexedTenants } from "../../../core/platform/membership-index.ts";
@@ -7,7 +8,6 @@ import { BY_HOST, platformEvent } from "../../../core/platform/platform-entry.ts
 import { releaseEmail } from "../../../identity/people/members/member-store.ts";
 import { createRecovery, releaseAddress, unlinkAccount } from "../../../identity/provider/account-recovery.ts";
 import type { Accounts } from "../../../identity/provider/store/account-store.ts";
-import { columns } from "./columns.ts";
 import { CommandFailure } from "./command-failure.ts";
 import type { Host } from "./host.ts";
 import type { OperatorCommand } from "./operator-command.ts";
