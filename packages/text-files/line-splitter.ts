@@ -1,14 +1,10 @@
 const NEWLINE = 0x0a;
 
-/** A line exceeds the maximum length. */
-export class LineTooLongError extends Error {
-  override readonly name = "LineTooLongError";
-}
-
-/** Splits a stream of bytes into lines. Buffers at most one incomplete line. */
+/** Splits a stream of bytes into lines. Buffers at most one incomplete line, up to a limit. */
 export class LineSplitter {
   readonly #limit: number;
   #pieces: Buffer[] = [];
+  /** Length of the incomplete line, with the bytes that were discarded. */
   #length = 0;
 
   /** @param limit maximum length of a line without its line end, in bytes */
@@ -16,41 +12,31 @@ export class LineSplitter {
     this.#limit = limit;
   }
 
-  /**
-   * Returns the lines that a chunk completes, without line ends.
-   *
-   * @throws LineTooLongError
-   */
-  *push(chunk: Buffer): Generator<Buffer> {
-    let start = 0;
-    for (let end = chunk.indexOf(NEWLINE); end !== -1; end = chunk.indexOf(NEWLINE, start)) {
-      yield this.#complete(chunk.subarray(start, end));
-      start = end + 1;
+  /** Returns the lines that a chunk completes, without line ends. A line is discarded as soon as it exceeds the limit, and null stands for it. */
+  *push(chunk: Buffer): Generator<Buffer | null> {
+    for (let start = 0; start < chunk.length; ) {
+      const end = chunk.indexOf(NEWLINE, start);
+      const piece = chunk.subarray(start, end === -1 ? chunk.length : end);
+      start += piece.length + 1;
+      const isDiscarded = this.#length > this.#limit;
+      this.#length += piece.length;
+      if (this.#length <= this.#limit) {
+        this.#pieces.push(piece);
+        if (end !== -1) yield this.rest();
+        continue;
+      }
+      this.#pieces = [];
+      if (end !== -1) this.#length = 0;
+      if (!isDiscarded) yield null;
     }
-    if (start < chunk.length) this.#gather(chunk.subarray(start));
   }
 
-  /** Returns the text after the last line end. */
+  /** Removes and returns the bytes after the last line end. */
   rest(): Buffer {
-    return this.#complete(Buffer.alloc(0));
-  }
-
-  #complete(last: Buffer): Buffer {
-    this.#check(last.length);
-    if (this.#length === 0) return last;
-    const line = Buffer.concat([...this.#pieces, last]);
+    const pieces = this.#pieces;
     this.#pieces = [];
     this.#length = 0;
-    return line;
-  }
-
-  #gather(piece: Buffer): void {
-    this.#check(piece.length);
-    this.#pieces.push(piece);
-    this.#length += piece.length;
-  }
-
-  #check(more: number): void {
-    if (this.#length + more > this.#limit) throw new LineTooLongError(`Line exceeds the maximum size of ${this.#limit} bytes.`);
+    // Most lines are within one chunk, and need no copy.
+    return (pieces.length === 1 ? pieces[0] : undefined) ?? Buffer.concat(pieces);
   }
 }

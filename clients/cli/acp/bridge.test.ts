@@ -380,6 +380,16 @@ test("so many calls may wait for a connection, and no more", () => {
   expect(world.toGateway).toHaveLength(LIMITS.acpPendingCalls);
 });
 
+test("an unreadable line is rejected, a blank one is ignored, and the next one is read", () => {
+  const world = new FakeWorld().begin();
+  for (const line of [null, Buffer.from([0xff]), Buffer.from([0xc3]), Buffer.from(""), Buffer.from(" \r")]) world.bridge.receiveLine(line);
+  expect(world.toEditor).toMatchObject(
+    ["MESSAGE_TOO_LARGE", "INVALID_JSON", "INVALID_JSON"].map((code) => ({ id: null, error: { data: { code } } })),
+  );
+  world.bridge.receiveLine(Buffer.from('\uFEFF{"jsonrpc":"2.0","id":1,"method":"session/list","params":{"cursor":"é"}}\r'));
+  expect(world.sent("session/list").params).toEqual({ cursor: "é" });
+});
+
 test("what waits may not take too much memory", () => {
   const world = new FakeWorld().begin();
   world.lose();

@@ -1,8 +1,8 @@
+import { isUtf8 } from "node:buffer";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { addFields, type CallAdditions } from "./call-additions.ts";
 import { EditorCalls } from "./editor-calls.ts";
 import { EditorRequests } from "./editor-requests.ts";
-import type { LineFault } from "./line-reader.ts";
 import type { LinkLoss } from "./link-loss.ts";
 import { type OpenCall, textOfCall } from "./open-calls.ts";
 import { OpenResources } from "./open-resources.ts";
@@ -106,10 +106,16 @@ export class Bridge implements UplinkOwner {
     }
   }
 
-  /** Handles an unreadable line from the editor. */
-  receiveUnreadable(fault: LineFault): void {
-    const rejected = fault === "too-long" ? tooLarge() : rejection("INVALID_JSON", "The message is not valid UTF-8.");
-    this.#ports.toEditor(answerText("null", rejected));
+  /** Handles a line from the editor, unless it is blank. @param line null if it was too long */
+  receiveLine(line: Buffer | null): void {
+    if (line === null || !isUtf8(line)) {
+      const rejected = line === null ? tooLarge() : rejection("INVALID_JSON", "The message is not valid UTF-8.");
+      this.#ports.toEditor(answerText("null", rejected));
+      return;
+    }
+    // The decoder removes a byte order mark.
+    const text = new TextDecoder().decode(line);
+    if (text.trim() !== "") this.receive(text);
   }
 
   /** Handles a message from the gateway. */

@@ -1,9 +1,9 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
 import type { AcpAddress } from "./address.ts";
 import { Bridge, type BridgePorts } from "./bridge.ts";
 import { folderIdOf } from "./folder-id.ts";
 import { GatewayLink } from "./gateway-link.ts";
-import { LineReader } from "./line-reader.ts";
 import type { BridgeSettings } from "./options.ts";
 import { currentToken } from "./token-source.ts";
 
@@ -34,16 +34,13 @@ export class StdioBridge {
 
   /** Starts reading from the editor. The process exits when the input ends. */
   start(): void {
-    const lines = new LineReader(LIMITS.acpFrameBytes, {
-      line: (text) => this.#bridge.receive(text),
-      unreadable: (fault) => this.#bridge.receiveUnreadable(fault),
-    });
+    const lines = new LineSplitter(LIMITS.acpFrameBytes);
     process.stdin.on("data", (chunk) => {
-      lines.push(chunk);
+      for (const line of lines.push(chunk)) this.#bridge.receiveLine(line);
       if (this.#link.isFull) process.stdin.pause();
     });
     process.stdin.once("end", () => {
-      lines.end();
+      this.#bridge.receiveLine(lines.rest());
       this.#onInputEnd();
     });
     process.stdin.once("error", () => this.#onInputEnd());

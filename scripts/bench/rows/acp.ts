@@ -56,7 +56,7 @@ const fromUpdates = rateOf((mapper) => {
 });
 const fromBytes = rateOf((mapper) => {
   for (const line of new LineSplitter(LIMITS.agentLineBytes).push(lines)) {
-    const message = classify(line.toString("utf8"));
+    const message = classify(line?.toString("utf8") ?? "");
     if (message.kind === "notification" && isRecord(message.params)) mapper.update(message.params["update"]);
   }
 });

@@ -2,7 +2,7 @@ import type { Readable, Writable } from "node:stream";
 import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
-import { LineSplitter, LineTooLongError } from "../../../packages/text-files/line-splitter.ts";
+import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { hasTooManyValues } from "../../core/util/parsed-json.ts";
 import { SMALL_JSON } from "../../core/util/sliced-json.ts";
@@ -104,8 +104,6 @@ export class AgentStream {
       return null;
     } catch (error) {
       if (error instanceof AgentError) return error;
-      if (error instanceof LineTooLongError)
-        return failed(`The agent wrote a line that exceeds the maximum size of ${LIMITS.agentLineBytes} bytes.`);
       // The pipe was closed.
       if (typeof (error as NodeJS.ErrnoException).code === "string") return null;
       this.#options.log.warn("failed to handle the output of an agent", String(error));
@@ -116,8 +114,9 @@ export class AgentStream {
   }
 
   /** Handles lines in order. Returns a promise if one of them has to wait. */
-  #takeAll(lines: Iterator<Buffer>, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {
+  #takeAll(lines: Iterator<Buffer | null>, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {
     for (let line = lines.next(); !line.done; line = lines.next()) {
+      if (line.value === null) throw failed(`The agent wrote a line that exceeds the maximum size of ${LIMITS.agentLineBytes} bytes.`);
       const taken = this.#take(line.value, incoming);
       if (taken !== undefined) return taken.then(() => this.#takeAll(lines, incoming));
     }

@@ -126,10 +126,14 @@ export class PtyProcess {
   }
 
   async #read(): Promise<void> {
-    const lines = new LineSplitter(LIMITS.eventBytes - EVENT_FIELDS_BYTES);
+    const limit = LIMITS.eventBytes - EVENT_FIELDS_BYTES;
+    const lines = new LineSplitter(limit);
     const throttle = new OutputThrottle();
     for await (const chunk of this.#program.stdout as AsyncIterable<Buffer>) {
-      for (const line of lines.push(chunk)) await this.#receive(parsedRecord(line.toString()) ?? {});
+      for (const line of lines.push(chunk)) {
+        if (line === null) throw new Error(`Line exceeds the maximum size of ${limit} bytes.`);
+        await this.#receive(parsedRecord(line.toString()) ?? {});
+      }
       await throttle.read(chunk.length);
     }
   }
