@@ -4,7 +4,7 @@ import { emitCloseCodes, emitLimits, emitVersions } from "../../spec/protocol/sr
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
 import { definitionsOf, limitsOf } from "./client-parts.ts";
 import { emitRpcErrorCodes } from "./emit/rpc-error-codes.ts";
-import { underBanner } from "./emit/source-file.ts";
+import { copiedFile, underBanner } from "./emit/source-file.ts";
 
 const FOLDER = "clients/concordance/src/generated";
 
@@ -46,6 +46,7 @@ export function emitConcordanceClient(document: ProtocolDocument): Map<string, s
       "close-codes.ts": under(emitCloseCodes(protocol)),
       "error-codes.ts": emitRpcErrorCodes(protocol),
       "limits.ts": under(emitLimits({ ...protocol, limits: limitsOf(protocol, CLIENT_LIMITS) })),
+      "resume-cursor.ts": copiedFile("scripts/generate/client-runtime/resume-cursor.ts"),
       "versions.ts": under(emitVersions(protocol)),
     }).map(([name, content]) => [`${FOLDER}/${name}`, content]),
   );

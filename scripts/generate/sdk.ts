@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitMethodCalls } from "../../spec/protocol/src/emit/methods.ts";
 import { emitCloseCodes, emitErrorCodes, emitLimits, emitSockets, emitVersions } from "../../spec/protocol/src/emit/tables.ts";
@@ -6,7 +5,7 @@ import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
 import { definitionsOf, limitsOf } from "./client-parts.ts";
 import { emitRestClient, restTypes } from "./emit/rest-client.ts";
 import { emitCalls, emitClientMethods, emitEventMap } from "./emit/sdk.ts";
-import { underBanner } from "./emit/source-file.ts";
+import { copiedFile, underBanner } from "./emit/source-file.ts";
 
 const FOLDER = "clients/typescript/src/generated";
 /** The gateway has a copy, too, so that both separate texts alike. */
@@ -48,7 +47,8 @@ export function emitSdk(document: ProtocolDocument): Map<string, string> {
       "close-codes.ts": underBanner("spec/common/errors.tsp", emitCloseCodes(protocol)),
       "error-codes.ts": underBanner("spec/common/errors.tsp", emitErrorCodes(protocol)),
       "limits.ts": underBanner("spec/common/limits.tsp", emitLimits({ ...protocol, limits: limitsOf(protocol, CLIENT_LIMITS) })),
-      "paragraph-break.ts": underBanner(PARAGRAPH_BREAK, readFileSync(new URL(`../../${PARAGRAPH_BREAK}`, import.meta.url), "utf8")),
+      "paragraph-break.ts": copiedFile(PARAGRAPH_BREAK),
+      "resume-cursor.ts": copiedFile("scripts/generate/client-runtime/resume-cursor.ts"),
       "sockets.ts": underBanner("spec/acp/acp.tsp", emitSockets(protocol)),
       "versions.ts": underBanner("spec/main.tsp", emitVersions(protocol)),
     }).map(([name, content]) => [`${FOLDER}/${name}`, content]),

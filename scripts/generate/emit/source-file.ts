@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { sourceCode } from "../../../spec/protocol/src/emit/source-code.ts";
 
 /** Returns the first line of every generated source file. */
@@ -18,4 +19,9 @@ export function sourceFile(source: string, ...sections: string[]): string {
 /** Adds the banner to code written by the TypeSpec library. */
 export function underBanner(source: string, code: string): string {
   return `${banner(source)}\n${code}`;
+}
+
+/** Returns a hand-written file with the banner, for a client whose package cannot import it. @param source path from the repository's root */
+export function copiedFile(source: string): string {
+  return underBanner(source, readFileSync(new URL(`../../../${source}`, import.meta.url), "utf8"));
 }

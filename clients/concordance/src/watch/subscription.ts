@@ -3,9 +3,9 @@ import type { Connection, Listener } from "../cluster/connection.ts";
 import { CompactedError, type ConcordanceError, ConnectionError } from "../cluster/errors.ts";
 import type { Routed } from "../cluster/router.ts";
 import type { StreamNotifications } from "../generated/calls.ts";
+import { ResumeCursor } from "../generated/resume-cursor.ts";
 import type { ClusterId, Revision, Subscribed } from "../generated/types.ts";
 import type { ChangeBuffer } from "./change-buffer.ts";
-import { ResumeCursor } from "./resume-cursor.ts";
 import type { WatchConnections } from "./watch-connections.ts";
 
 /** Limits of the buffer, in changes and bytes. When one is reached, the subscription pauses until a quarter is left. */
@@ -107,7 +107,7 @@ export class Subscription implements Routed, Listener {
 
   progressed(revision: Revision): void {
     if (!this.#isLive) return;
-    this.#cursor.progressed(revision);
+    this.#cursor.reached(revision);
     this.#buffer.mark(revision);
   }
 
@@ -155,7 +155,8 @@ export class Subscription implements Routed, Listener {
     this.#failures = 0;
     this.#aheadSince = null;
     const isFirst = this.#cursor.since === null;
-    this.#cursor.begun(revision);
+    this.#cursor.confirmed(revision);
+    this.#cursor.restarted();
     if (isFirst) this.#buffer.mark(revision);
     this.#started.resolve();
   }

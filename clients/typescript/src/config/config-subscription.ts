@@ -1,6 +1,6 @@
+import { ResumeCursor } from "../generated/resume-cursor.ts";
 import type { ConfigUpdate } from "../generated/types.ts";
 import { EventQueue } from "../shared/event-queue.ts";
-import { ResumeCursor } from "./resume-cursor.ts";
 
 /**
  * A subscription to the changes of a scope. It yields each change exactly once, including across reconnects. A loop over it ends

@@ -1,11 +1,11 @@
 /**
  * The position of a subscription, and the changes to skip when it resumes. Several changes may share a revision, and only a later
  * revision shows that it is complete. So a subscription resumes after the last complete revision, and skips as many changes of the
- * next one as it has received already. Every node sends them in the same order.
+ * next one as it has received already. Their order does not change, even on another node.
  */
 export class ResumeCursor {
   #complete: number | null;
-  /** The revision of the last change received if it may be incomplete, and the number of its changes received. */
+  /** The revision of the last change received, and the number of its changes received. */
   #revision = 0;
   #count = 0;
   /** Number of changes of that revision still to be skipped. */
@@ -21,13 +21,21 @@ export class ResumeCursor {
     return this.#complete;
   }
 
-  /**
-   * A subscription starts after `since`.
-   *
-   * @param revision revision of the node, which is the start position if there is no `since`
-   */
-  begun(revision: number): void {
+  /** A subscription was confirmed. Without `since`, the first one sets the start position. */
+  confirmed(revision: number): void {
     this.#complete ??= revision;
+  }
+
+  /** Every change up to a revision was received. */
+  reached(revision: number): void {
+    if (this.#complete !== null && revision > this.#complete && revision >= this.#revision) {
+      this.#complete = revision;
+      this.#count = 0;
+    }
+  }
+
+  /** The subscription restarts after `since`. */
+  restarted(): void {
     this.#repeated = this.#count;
   }
 
@@ -48,13 +56,5 @@ export class ResumeCursor {
     }
     this.#count += 1;
     return true;
-  }
-
-  /** Every change up to a revision was received. */
-  progressed(revision: number): void {
-    if (this.#complete === null || revision <= this.#complete || revision < this.#revision) return;
-    this.#complete = revision;
-    this.#count = 0;
-    this.#repeated = 0;
   }
 }
