@@ -44,7 +44,7 @@ function operationSection(protocol: ProtocolModel, operation: OperationModel, fu
     parameterTable(parameters, protocol.$defs),
     block("http", requestSample(protocol, operation, full)),
     // The example of a type shows a success.
-    ...responses.filter(({ status }) => status < 400).map((response) => block("http", responseSample(protocol, response, full))),
+    ...responses.filter(({ status }) => status < 400).map((response) => block("http", responseSample(protocol, operation, response, full))),
   );
 }
 
@@ -80,11 +80,17 @@ function requestSample(protocol: ProtocolModel, { method, path, parameters, body
   ].join("\n");
 }
 
-/** Returns a sample response. For a stream of bytes without a schema it has only the headers. */
-function responseSample(protocol: ProtocolModel, { status, headers, content }: ResponseModel, full: Examples): string {
+/** Returns a sample response. For a stream other than a session's events it has only the headers. */
+function responseSample(
+  protocol: ProtocolModel,
+  operation: OperationModel,
+  { status, headers, content }: ResponseModel,
+  full: Examples,
+): string {
   const head = [`HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ""}`, ...headers.map((name) => `${name}: …`)];
   const samples = Object.entries(content).map(([mediaType, schema]) => {
-    const text = schema === null ? streamSample(protocol, mediaType, full) : JSON.stringify(exampleOf(schema, full) ?? {}, null, 2);
+    const text =
+      schema === null ? streamSample(protocol, operation, mediaType, full) : JSON.stringify(exampleOf(schema, full) ?? {}, null, 2);
     return [...head, `content-type: ${mediaType}`, ...(text === "" ? [] : ["", text])].join("\n");
   });
   return samples.length === 0 ? head.join("\n") : samples.join("\n\n");
