@@ -155,7 +155,7 @@ interface McpServers {
   read(@path name: McpServerName): Versioned<TenantMcpServer> | NotModified | Problem;
 
   /**
-   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it before their next turn. A server with
    * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
    */
   @summary("Adds or replaces a tenant's MCP server")
@@ -170,7 +170,7 @@ interface McpServers {
     @body body: TenantMcpServerConfig,
   ): Versioned<TenantMcpServer> | Created<TenantMcpServer> | Problem;
 
-  /** Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end. */
+  /** Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name. */
   @delete
   @route("/{name}")
   @permission(Permission.credentialManage)
