@@ -3685,12 +3685,12 @@ export interface McpServersOperations<Call> {
   readonly read: (input: McpServersReadInput, call: Call) => Promise<McpServersReadResult>;
 
   /**
-   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it before their next turn. A server with
    * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
    */
   readonly write: (input: McpServersWriteInput, call: Call) => Promise<McpServersWriteResult>;
 
-  /** Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end. */
+  /** Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name. */
   readonly delete: (input: McpServersDeleteInput, call: Call) => Promise<McpServersDeleteResult>;
 }
 

@@ -3875,7 +3875,7 @@ export class McpServersRest {
   }
 
   /**
-   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it before their next turn. A server with
    * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
    *
    * Requires `credential:manage`. `PUT /api/v1/mcp-servers/{name}`.
@@ -3885,7 +3885,7 @@ export class McpServersRest {
   }
 
   /**
-   * Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end.
+   * Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name.
    *
    * Requires `credential:manage`. `DELETE /api/v1/mcp-servers/{name}`.
    */

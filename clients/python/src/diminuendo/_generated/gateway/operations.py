@@ -5287,7 +5287,7 @@ class McpServersOperations:
         type: Optional[McpTransport] = None,
         credentials: Optional[Mapping[str, CredentialName]] = None,
     ) -> Versioned[TenantMcpServer]:
-        """Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+        """Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it before their next turn. A server with
         `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
 
         `PUT /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
@@ -5342,7 +5342,7 @@ class McpServersOperations:
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
     ) -> None:
-        """Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end.
+        """Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name.
 
         `DELETE /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
 
