@@ -1,7 +1,8 @@
 import type { Handlers } from "../../generated/gateway/handlers.ts";
 import type { Operations } from "../../generated/gateway/operations.ts";
 import { type CatalogueHooks, Catalogues } from "../agents/catalogues.ts";
-import { type BillingHooks, billingModule } from "../billing/billing-module.ts";
+import { billingModule } from "../billing/billing-module.ts";
+import type { BillingHooks } from "../billing/billing-operations.ts";
 import type { GatewayConnections } from "../cluster/drain/cluster-drain.ts";
 import { jobsModule } from "../core/modules/jobs-module.ts";
 import type { ModuleContext, NamedModule } from "../core/modules/module.ts";
@@ -18,7 +19,7 @@ import { transfersModule } from "../features/import-export/transfers-module.ts";
 import { conversationsModule } from "../features/integrations/conversations-module.ts";
 import { integrationsModule } from "../features/integrations/integrations-module.ts";
 import { notificationsModule } from "../features/notifications/notifications-module.ts";
-import { type RepositoriesHooks, repositoriesModule } from "../features/repositories/repositories-module.ts";
+import { repositoriesModule } from "../features/repositories/repositories-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
 import { searchModule } from "../features/search/search-module.ts";
 import { settingsModule } from "../features/settings/settings-module.ts";
@@ -66,18 +67,17 @@ export async function createModules(core: Core, port: number, connections: () =>
   const contextOf = (name: string): ModuleContext => ({ ...core, modules: all, log: log.child({ module: name }) });
 
   // Calls to modules that are created after their callers. No module may call one while it is being created.
-  const hooks: CatalogueHooks & BillingHooks & UploadsHooks & SessionHooks & RepositoriesHooks = {
+  const hooks: CatalogueHooks & BillingHooks & UploadsHooks & SessionHooks = {
     pricesOf: async (tenantId) => (await billing.budgets.read(tenantId)).budget.prices ?? {},
     outdateAgents: (outdated) => parts.outdateAgents(outdated),
     remoteSessions: () => clusterSessions,
     isOperator: (membership) => people.operators.includes(membership),
     memberIds: async (tenantId) => (await people.members.list(tenantId)).map(({ user_id }) => user_id),
-    permissionsOf: (signer) => people.permissionsOf(signer),
-    roleOf: async (tenantId, userId) => (await people.memberOf(tenantId, userId))?.grant.name,
+    permissionsOf: (signer) => people.apiKeys.permissionsOf(signer),
+    roleOf: async (tenantId, userId) => (await people.members.current(tenantId, userId))?.grant.name,
     approversOf: (tenantId) => settings.approversOf(tenantId),
     quotaOf: (tenantId) => settings.quotaOf(tenantId),
     permitsProject: (tenantId, folder) => repositories.folders.permits(tenantId, folder),
-    credential: (tenantId, name) => credentials.store.find(tenantId, name),
     agentsOf: (tenantId) => agents.tenantAgents.read(tenantId),
     onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
     onLoaded: (tenantId, session) => sessions.rewinds.repositories.resume(tenantId, session),
@@ -106,10 +106,11 @@ export async function createModules(core: Core, port: number, connections: () =>
   const recorder = new ConfigurationRecorder({ storage, log });
   const settings = settingsModule(contextOf("settings"), { parts, recorder, clusterStore: shared?.configStore ?? null });
   const integrations = integrationsModule(contextOf("integrations"));
-  // Before skills and credentials, whose provisions add to the files of the repository.
-  const repositories = repositoriesModule(contextOf("repositories"), { parts, integrations, hooks });
-  const skills = skillsModule(contextOf("skills"), { parts, settings });
   const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings });
+  // Before skills and credentials, whose provisions add to the files of the repository.
+  const repositories = repositoriesModule(contextOf("repositories"), { parts, integrations, credentials });
+  const skills = skillsModule(contextOf("skills"), { parts, settings });
+  parts.provisions.add(credentials.provide);
   const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
   const developerTenant = config.devMode ? DEVELOPER.tenantId : null;
   const sessions = sessionsModule(contextOf("sessions"), { parts, people, settings, repositories, credentials, agents, developerTenant });

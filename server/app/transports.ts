@@ -1,7 +1,5 @@
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
-import { SKILL_FORM } from "../features/skills/file-rules.ts";
-import { receiveForm } from "../files/uploads/form-receiver.ts";
 import { signInWith } from "../identity/people/auth/sign-in.ts";
 import { NOT_RELAYED } from "../sessions/event-streams.ts";
 import type { AcpGateway, AcpGatewayOptions } from "../transports/acp/acp-gateway.ts";
@@ -12,9 +10,9 @@ import type { HttpListener } from "../transports/http/http-listener.ts";
 import { OriginPolicy } from "../transports/http/origin-policy.ts";
 import { ReverseProxies } from "../transports/http/reverse-proxies.ts";
 import { Lifecycle } from "../transports/pipeline/lifecycle.ts";
-import { type MessageOutcome, MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
+import { MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
 import { PreviewServer } from "../transports/previews/preview-server.ts";
-import { createHttpServer, type RequestOutcome } from "../transports/rest/http-server.ts";
+import { createHttpServer } from "../transports/rest/http-server.ts";
 import { Idempotency } from "../transports/rest/idempotency.ts";
 import { McpOperations } from "../transports/rest/mcp-operations.ts";
 import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
@@ -60,10 +58,6 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const proxies = new ReverseProxies(config);
   const origins = new OriginPolicy({ devMode, allowedOrigins, proxies, log });
   const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, origins, proxies });
-  const onMessage = ({ type, outcome, durationMs }: MessageOutcome) => {
-    metrics.messages.inc({ type, outcome });
-    metrics.messageDuration.observe({ type }, durationMs / 1000);
-  };
   const loadAcp = async (served: Pick<AcpGatewayOptions, "lifecycle" | "routingFor">): Promise<AcpGateway> => {
     const { AcpGateway } = await import("../transports/acp/acp-gateway.ts");
     return new AcpGateway({
@@ -77,14 +71,13 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       history,
       authenticator,
       access,
-      config: { config: configuration },
-      leaveConfiguration: (subscriber) => configuration.leave(subscriber),
+      configuration,
       ...served,
       server,
       devMode,
       log,
       now,
-      onOutcome: onMessage,
+      metrics,
       denials,
     });
   };
@@ -93,13 +86,9 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat });
   const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, now });
   const handlers = { ...modules.messages, connection };
-  const messages = { handlers, sessions: directory, tracing, log, onOutcome: onMessage, denials };
+  const messages = { handlers, sessions: directory, tracing, log, metrics, denials };
   const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways);
-  const onRequest = ({ operation, status, durationMs }: RequestOutcome) => {
-    metrics.requests.inc({ operation, status });
-    metrics.requestDuration.observe({ operation }, durationMs / 1000);
-  };
-  const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, onOutcome: onRequest });
+  const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, metrics });
   const pipeline: OperationPipeline = new OperationPipeline({
     operations: { ...modules.operations, mcp },
     authenticator,
@@ -110,8 +99,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     gate: core.gate,
     idempotency: new Idempotency(storage, core.gateways, now, log),
     denials,
-    receiveFiles: (form, contentType, operation) =>
-      receiveForm(storage.layout, form, contentType, operation.startsWith("Skills.") ? SKILL_FORM : undefined),
+    layout: storage.layout,
   });
   let relay: Relay | undefined;
   let acpRelay: AcpRelay | undefined;
@@ -139,7 +127,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     heartbeat,
     server,
     now,
-    onConnections: (count) => metrics.connections.set(count),
+    metrics,
   });
   const peers = cluster && new (await import("../cluster/rooms/socket-io-relay.ts")).SocketIoRelay(cluster);
   const socketIo = new SocketIoEndpoint({ guard, rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, log });
@@ -162,7 +150,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     webSockets: [sockets, acpSockets],
     socketIo,
     previews: new PreviewServer({ ...modules.previews, log }),
-    onOutcome: onRequest,
+    metrics,
   });
   const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];
   return {

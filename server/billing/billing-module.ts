@@ -1,35 +1,17 @@
 import type { Module, ModuleContext } from "../core/modules/module.ts";
-import type { Membership } from "../core/request/membership.ts";
 import { BillingOperations, type BillingOptions } from "./billing-operations.ts";
 import { BudgetStore } from "./budget-store.ts";
 import { CreditLedger } from "./credit-ledger.ts";
 
-/** Calls to modules of higher layers. */
-export interface BillingHooks extends Pick<BillingOptions, "outdateAgents" | "memberIds"> {
-  readonly isOperator: (membership: Membership) => Promise<boolean>;
-}
-
-interface Needs extends Pick<BillingOptions, "catalogues"> {
-  readonly hooks: BillingHooks;
-}
+type Needs = Pick<BillingOptions, "catalogues" | "hooks">;
 
 /** Keeps the credits and budgets of tenants. */
-export function billingModule({ storage, config, gateways, now }: ModuleContext, { catalogues, hooks }: Needs) {
+export function billingModule(context: ModuleContext, needs: Needs) {
+  const { storage, gateways, now } = context;
   const budgets = new BudgetStore(storage);
   return {
     budgets,
     credits: new CreditLedger(storage, budgets, now),
-    operations: {
-      billing: new BillingOperations({
-        storage,
-        budgets,
-        changes: gateways.queue("budgets"),
-        mayGrant: async (membership) => config.creditGrants === "tenant" || hooks.isOperator(membership),
-        catalogues,
-        outdateAgents: hooks.outdateAgents,
-        memberIds: hooks.memberIds,
-        now,
-      }),
-    },
+    operations: { billing: new BillingOperations({ ...context, ...needs, budgets, changes: gateways.queue("budgets") }) },
   } satisfies Module & { budgets: BudgetStore; credits: CreditLedger };
 }

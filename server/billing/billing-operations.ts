@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { AgentConfig, AgentPricing, Budget } from "../../generated/gateway/types.ts";
+import type { Config } from "../core/config/environment.ts";
 import type { Call } from "../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
 import { hashVersion } from "../core/request/etag.ts";
@@ -24,21 +25,23 @@ interface PricedAgents {
   of(tenantId: string): Promise<{ readonly entries: ReadonlyMap<string, AgentConfig> }>;
 }
 
-/** Sets the price of a tenant's agent, or removes it. The caller checks the price and the permission, and restarts the agent. */
-export type SetPrice = (call: Pick<Call, "membership" | "actor">, agentType: string, price: AgentPricing | undefined) => Promise<void>;
+/** Calls to modules of higher layers. */
+export interface BillingHooks {
+  /** Restarts agents after their turns, because their key proxies reserve credits by the price with which they have started. */
+  readonly outdateAgents: (agents: { tenantId: string; agentTypes: readonly string[] }) => Promise<void>;
+  /** Returns the user IDs of a tenant's members. */
+  readonly memberIds: (tenantId: string) => Promise<readonly string[]>;
+  readonly isOperator: (membership: Membership) => Promise<boolean>;
+}
 
 export interface BillingOptions {
   readonly storage: Storage;
   readonly budgets: BudgetStore;
   /** Runs changes of the budget of a tenant one after the other. */
   readonly changes: Queue;
-  /** Whether a member with the permission `billing:write` may grant credits to the tenant. */
-  readonly mayGrant: (membership: Membership) => Promise<boolean>;
+  readonly config: Pick<Config, "creditGrants">;
   readonly catalogues: PricedAgents;
-  /** Restarts agents after their turns, because their key proxies reserve credits by the price with which they have started. */
-  readonly outdateAgents: (agents: { tenantId: string; agentTypes: readonly string[] }) => Promise<void>;
-  /** Returns the user IDs of a tenant's members. */
-  readonly memberIds: (tenantId: string) => Promise<readonly string[]>;
+  readonly hooks: BillingHooks;
   readonly now: () => number;
 }
 
@@ -53,7 +56,7 @@ export class BillingOperations implements rest.BillingOperations<Call> {
   }
 
   async balance(_input: rest.BillingBalanceInput, { membership }: Call) {
-    const mayGrant = membership.may("billing:write") && (await this.#options.mayGrant(membership));
+    const mayGrant = membership.may("billing:write") && (await this.#mayGrant(membership));
     return { status: 200, body: { ...(await this.#ledger.balance(membership.tenantId)), mayGrant } } as const;
   }
 
@@ -79,9 +82,9 @@ export class BillingOperations implements rest.BillingOperations<Call> {
   }
 
   async grant({ body }: rest.BillingGrantInput, call: Call) {
-    const { storage, mayGrant, now } = this.#options;
+    const { storage, now } = this.#options;
     const { membership, actor } = call;
-    if (!(await mayGrant(membership))) {
+    if (!(await this.#mayGrant(membership))) {
       throw new GatewayError("FORBIDDEN", "Only operators of this gateway grant credits, also by `diminuendo operator grant`.");
     }
     const { amount, note } = body;
@@ -97,29 +100,41 @@ export class BillingOperations implements rest.BillingOperations<Call> {
   }
 
   async writeBudget({ body, ...preconditions }: rest.BillingWriteBudgetInput, { membership: { tenantId }, actor }: Call) {
-    const { budgets, catalogues, outdateAgents, memberIds } = this.#options;
+    const { budgets, catalogues, hooks } = this.#options;
     return this.#changeBudget(tenantId, async ({ budget: stored, version }) => {
       checkPreconditions(preconditions, version, "budget");
       const budget: Budget = { prices: stored.prices ?? {}, ...body };
-      const members = new Set(body.members === undefined ? [] : await memberIds(tenantId));
+      const members = new Set(body.members === undefined ? [] : await hooks.memberIds(tenantId));
       const { entries } = await catalogues.of(tenantId);
       const agents = new Map([...entries.keys()].map((agentType) => [agentType, catalogues.operator.pricing(agentType)]));
       checkBudget(budget, stored, { agents, isMember: (userId) => members.has(userId) });
       const written = await budgets.write(tenantId, budget, actor);
       const agentTypes = [...agents.keys()].filter((one) => !isDeepStrictEqual(stored.prices?.[one], budget.prices?.[one]));
-      await outdateAgents({ tenantId, agentTypes });
+      await hooks.outdateAgents({ tenantId, agentTypes });
       return this.#respondWith(tenantId, written);
     });
   }
 
-  readonly setPrice: SetPrice = ({ membership: { tenantId }, actor }, agentType, price) =>
-    this.#changeBudget(tenantId, async ({ budget }) => {
+  /** Sets the price of a tenant's agent, or removes it. The caller checks the price and the permission, and restarts the agent. */
+  setPrice(
+    { membership: { tenantId }, actor }: Pick<Call, "membership" | "actor">,
+    agentType: string,
+    price: AgentPricing | undefined,
+  ): Promise<void> {
+    return this.#changeBudget(tenantId, async ({ budget }) => {
       const prices = new Map(Object.entries(budget.prices ?? {}));
       if (isDeepStrictEqual(prices.get(agentType), price)) return;
       if (price === undefined) prices.delete(agentType);
       else prices.set(agentType, price);
       await this.#options.budgets.write(tenantId, { ...budget, prices: Object.fromEntries(prices) }, actor);
     });
+  }
+
+  /** Whether a member with the permission `billing:write` may grant credits to the tenant. */
+  async #mayGrant(membership: Membership): Promise<boolean> {
+    const { config, hooks } = this.#options;
+    return config.creditGrants === "tenant" || hooks.isOperator(membership);
+  }
 
   #changeBudget<Result>(tenantId: string, change: (stored: StoredBudget) => Promise<Result>): Promise<Result> {
     const { budgets, changes } = this.#options;

@@ -1,6 +1,5 @@
 import type { ModuleContext, PurgeStep } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import type { Peer } from "../core/util/gateways.ts";
 import { Drain } from "../features/gateways/drain.ts";
 import { ANSWER_MS, type GatewaySetup } from "../features/gateways/gateways-module.ts";
 import { countRunningTurns } from "../features/gateways/lone-gateway.ts";
@@ -17,14 +16,8 @@ import { ClusterRegister } from "./operators/cluster-register.ts";
 import { ClusterSessions } from "./relay/cluster-sessions.ts";
 import { OwnerSearch } from "./relay/owner-search.ts";
 import { sharedIndexes } from "./search/shared-indexes.ts";
-import { SESSION } from "./sessions/session-ownership.ts";
 import { joinTenants } from "./tenants/join-tenants.ts";
 import { TenantRemains } from "./tenants/tenant-remains.ts";
-
-/** Parameters: tenant, this gateway. */
-const OWNERS = `
-  SELECT id, address FROM gateways
-  WHERE NOT gone AND id <> $2 AND EXISTS (SELECT FROM claims WHERE tenant_id = $1 AND owner = id AND key LIKE '${SESSION}/%')`;
 
 /** The parts that modules use in a cluster in place of local ones. */
 export interface ModuleParts {
@@ -51,8 +44,7 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
     lastPurgeStep: new TenantRemains(cluster),
     sessions({ directory, list, activity, broadcaster }) {
       const peers = { gateways: cluster, search: new OwnerSearch(cluster, cluster.config.takeoverMs) };
-      const ownersOf = (tenantId: string) => cluster.database.query<Peer>(OWNERS, [tenantId, cluster.id]);
-      return new ClusterSessions({ peers, ownersOf, directory, list, feed: activity, broadcaster });
+      return new ClusterSessions({ peers, cluster, directory, list, feed: activity, broadcaster });
     },
     configStore: async () =>
       (await import("./configuration/database-store.ts")).databaseStore({ database: cluster.database, gateways: cluster, log: logger }),

@@ -63,7 +63,7 @@ export class SharedStorage extends Storage {
     this.#entryListeners = parts.entryListeners;
     this.disk = new LocalDisk(join(this.layout.root, "probe"), log);
     this.changes = new ChangeLog({ id, database, fence, log });
-    this.committer = new Committer({ id, database, fence, changes: this.changes, checkRoom: () => this.disk.check() });
+    this.committer = new Committer({ id, database, fence, changes: this.changes, disk: this.disk });
     const { disk, changes, committer } = this;
     this.tables = new Registries(database, committer);
     this.logs = new SharedLogs({ id, database, fence, changes, committer, storage: this, local, disk, log });

@@ -101,10 +101,12 @@ test.each([
 });
 
 test.each(["runTurn", "answer"] as const)("`%s` in the background needs a member who sees the session", async (name) => {
-  const send = (visibility: string, memberOf: () => Promise<Member | null>) => {
+  const send = (visibility: string, current: () => Promise<Member | null>) => {
     const session = { record: { id: "session", createdBy: "ada", visibility } };
     const define = (_name: string, operation: (...call: unknown[]) => unknown) => (request: unknown) => operation(session, request);
-    return backgroundSessions(stub({ owners: { define }, memberOf, turns: { runTurn: pass, answerQuestion: pass } }))[name](stub({}));
+    return backgroundSessions(stub({ owners: { define }, members: { current }, turns: { runTurn: pass, answerQuestion: pass } }))[name](
+      stub({}),
+    );
   };
   await expectNeedsMember((memberOf) => send("tenant", memberOf));
   expect(await outcomeOf(() => send("private", async () => memberWithout()))).toMatch(/^SESSION_NOT_FOUND/);

@@ -1,7 +1,7 @@
 import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
 import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
-import type { Member, Membership } from "../core/request/membership.ts";
+import type { Membership } from "../core/request/membership.ts";
 import { FilesService } from "../files/workspace/files-service.ts";
 import { SessionFilesOperations } from "../files/workspace/session-files-operations.ts";
 import { ActivityOperations } from "./activity-operations.ts";
@@ -20,7 +20,7 @@ import { AgentMcpServersOperations, SessionMcpServersOperations, TenantMcpServer
 import { MCP_SECRETS } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
-import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
+import { type BackgroundSessions, type BackgroundSessionsOptions, backgroundSessions } from "./owners/background-sessions.ts";
 import { SessionQueueOperations } from "./queue-operations.ts";
 import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
@@ -54,7 +54,7 @@ interface Needs {
   readonly parts: SessionParts;
   /** See `SessionHomesOptions`. */
   readonly developerTenant: string | null;
-  readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null>; readonly members: MemberNames };
+  readonly people: { readonly members: MemberNames & BackgroundSessionsOptions["members"] };
   readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility" | "configuration">;
   readonly repositories: Pick<SessionsServiceOptions, "repositories">;
   readonly credentials: {
@@ -186,7 +186,7 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     accessChanges,
     attemptAccess,
     rewinds,
-    background: backgroundSessions({ owners, turns, broadcaster, memberOf: people.memberOf, log }),
+    background: backgroundSessions({ owners, turns, broadcaster, members: people.members, log }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
       activity: new ActivityOperations({ feed: activity, streams }),

@@ -5,6 +5,7 @@ import type { ChangeLog } from "../changes/change-log.ts";
 import type { Entry, StoredChange } from "../changes/entries.ts";
 import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
+import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";
 import { resultsOf, StatementCalls, type StatementResult, type StoredOutcome } from "./statement-calls.ts";
 
@@ -26,8 +27,8 @@ export interface CommitterOptions {
   readonly database: Database;
   readonly fence: Fence;
   readonly changes: ChangeLog;
-  /** Rejects if the disk is full. Transactions fail then, as on a single gateway, because most are followed by events or files. */
-  readonly checkRoom: () => Promise<void>;
+  /** Transactions fail while it is full, as on a single gateway, because most are followed by events or files. */
+  readonly disk: Pick<LocalDisk, "check">;
 }
 
 /** The answer of `commit_changes`. */
@@ -56,7 +57,7 @@ export class Committer {
   readonly #options: CommitterOptions;
   readonly #sending = new CoalescedTask(async () => {
     while (this.#pending.length > 0) {
-      if (this.#pending.some(isTransaction)) await this.#options.checkRoom().catch((error: unknown) => this.#rejectTransactions(error));
+      if (this.#pending.some(isTransaction)) await this.#options.disk.check().catch((error: unknown) => this.#rejectTransactions(error));
       if (this.#pending.length > 0) await this.#send(this.#pending.splice(0, MAX_PARTS));
     }
   });

@@ -10,14 +10,15 @@ import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { ActivityReport, RemoteSessions } from "../../sessions/remote-sessions.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { SessionList } from "../../sessions/session-list.ts";
+import type { Cluster } from "../cluster.ts";
+import { SESSION } from "../sessions/session-ownership.ts";
 import { ownerUnavailable } from "./owner-search.ts";
 import type { PeerAccess } from "./peer-access.ts";
 import { WatchedTenants } from "./watched-tenants.ts";
 
 export interface ClusterSessionsOptions {
   readonly peers: Pick<PeerAccess, "gateways" | "search">;
-  /** Returns the other gateways that own sessions of a tenant. */
-  readonly ownersOf: (tenantId: string) => Promise<readonly Peer[]>;
+  readonly cluster: Pick<Cluster, "id" | "database">;
   readonly directory: Pick<SessionDirectory, "ofTenant">;
   readonly list: Pick<SessionList, "inMemory">;
   readonly feed: Pick<ActivityFeed, "changed" | "received" | "deletedElsewhere">;
@@ -38,6 +39,11 @@ const LIST_TIMEOUT_MS = 2000;
 /** Pause before an owner that has not answered is asked again, in ms. */
 const RETRY_MS = 500;
 
+/** Parameters: tenant, this gateway. */
+const OWNERS = `
+  SELECT id, address FROM gateways
+  WHERE NOT gone AND id <> $2 AND EXISTS (SELECT FROM claims WHERE tenant_id = $1 AND owner = id AND key LIKE '${SESSION}/%')`;
+
 /** Exchanges the live state of sessions with the other gateways. */
 export class ClusterSessions implements RemoteSessions {
   readonly #options: ClusterSessionsOptions;
@@ -51,7 +57,7 @@ export class ClusterSessions implements RemoteSessions {
     this.#options = options;
     this.#watched = new WatchedTenants({
       gateways,
-      hasWatchers: (tenantId) => broadcaster.watchers(tenantId).size > 0,
+      broadcaster,
       catchUp: async (tenantId) => {
         for (const session of await directory.ofTenant(tenantId)) feed.changed(tenantId, session);
       },
@@ -103,10 +109,10 @@ export class ClusterSessions implements RemoteSessions {
   }
 
   async activities(tenantId: string, query: ActivityQuery): Promise<Activity[]> {
-    const { peers, ownersOf } = this.#options;
+    const { peers } = this.#options;
     const deadline = performance.now() + peers.search.timeoutMs;
     for (let left = peers.search.timeoutMs; left > 0; left = deadline - performance.now()) {
-      const answers = await this.#ask<Activity>(await ownersOf(tenantId), ACTIVITIES, { tenantId, query }, left);
+      const answers = await this.#ask<Activity>(await this.#ownersOf(tenantId), ACTIVITIES, { tenantId, query }, left);
       if (answers.every((answer) => answer !== null)) {
         if (answers.length > 0) await peers.gateways.sync();
         return answers.flat();
@@ -117,8 +123,14 @@ export class ClusterSessions implements RemoteSessions {
   }
 
   async current(tenantId: string, sessionIds: readonly string[]): Promise<Session[]> {
-    const answers = await this.#ask<Session>(await this.#options.ownersOf(tenantId), CURRENT, { tenantId, sessionIds }, LIST_TIMEOUT_MS);
+    const answers = await this.#ask<Session>(await this.#ownersOf(tenantId), CURRENT, { tenantId, sessionIds }, LIST_TIMEOUT_MS);
     return answers.flatMap((answer) => answer ?? []);
+  }
+
+  /** Lists the other gateways that own sessions of a tenant. */
+  #ownersOf(tenantId: string): Promise<readonly Peer[]> {
+    const { cluster } = this.#options;
+    return cluster.database.query<Peer>(OWNERS, [tenantId, cluster.id]);
   }
 
   /** Calls several gateways. Returns null for each one that does not answer. */

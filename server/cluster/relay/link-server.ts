@@ -41,8 +41,7 @@ export class LinkServer {
     this.#options = options;
     this.#pipeline = new MessagePipeline({
       ...options.messages,
-      // The gateway of the client counts the message.
-      onOutcome: () => undefined,
+      metrics: null,
       router: { route: (_connection, _frame, _decoded, handle) => this.#handleIfOwner(handle) },
     });
   }

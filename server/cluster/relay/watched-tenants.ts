@@ -1,9 +1,9 @@
 import type { Gateways } from "../../core/util/gateways.ts";
+import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 
 export interface WatchedTenantsOptions {
   readonly gateways: Pick<Gateways, "publish" | "subscribe" | "onGone">;
-  /** Whether a client of this gateway watches the activity of a tenant. */
-  readonly hasWatchers: (tenantId: string) => boolean;
+  readonly broadcaster: Pick<Broadcaster, "watchers">;
   /** Reports the sessions of a tenant that was watched before this gateway knew it. Never rejects. */
   readonly catchUp: (tenantId: string) => Promise<void>;
 }
@@ -69,7 +69,7 @@ export class WatchedTenants {
   }
 
   #sweep(): void {
-    const unwatched = [...this.#own.keys()].filter((tenantId) => !this.#options.hasWatchers(tenantId));
+    const unwatched = [...this.#own.keys()].filter((tenantId) => this.#options.broadcaster.watchers(tenantId).size === 0);
     for (const tenantId of unwatched) this.#own.delete(tenantId);
     void this.#publish("stopped", unwatched);
   }

@@ -12,6 +12,22 @@ export interface RoomCounts {
   clients: number;
 }
 
+/** Result of a client's message. */
+interface MessageOutcome {
+  /** `type` of the message; empty if unknown. */
+  type: string;
+  /** The error code, or `ok`. */
+  outcome: string;
+  durationMs: number;
+}
+
+/** Result of an HTTP request. */
+interface RequestOutcome {
+  operation: string;
+  status: number;
+  durationMs: number;
+}
+
 /** Prometheus metrics of the gateway. */
 export class Metrics {
   readonly #registry = new Registry();
@@ -145,6 +161,18 @@ export class Metrics {
 
   constructor() {
     collectProcessMetrics(this.#registry);
+  }
+
+  /** Counts a message that has been answered, and records its duration. */
+  recordMessage({ type, outcome, durationMs }: MessageOutcome): void {
+    this.messages.inc({ type, outcome });
+    this.messageDuration.observe({ type }, durationMs / 1000);
+  }
+
+  /** Counts a request that has been answered, and records its duration. */
+  recordRequest({ operation, status, durationMs }: RequestOutcome): void {
+    this.requests.inc({ operation, status });
+    this.requestDuration.observe({ operation }, durationMs / 1000);
   }
 
   /** Adds a gauge whose value is read when the metrics are. */

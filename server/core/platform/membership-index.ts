@@ -49,6 +49,12 @@ export class MembershipIndex {
     return (await tenants()).sort();
   }
 
+  /** Returns those of `tenantsOf` that still have data. */
+  async storedTenantsOf(userId: string): Promise<string[]> {
+    const stored = await this.#options.tenants();
+    return (await this.tenantsOf(userId)).filter((tenantId) => stored.includes(tenantId));
+  }
+
   async #tenantsOf(userId: string): Promise<string[]> {
     await this.complete();
     return indexedTenants(this.#options.database, userId);

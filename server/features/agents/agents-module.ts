@@ -1,4 +1,4 @@
-import type { SetPrice } from "../../billing/billing-operations.ts";
+import type { BillingOperations } from "../../billing/billing-operations.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { CredentialUsers } from "../credentials/credential-users.ts";
@@ -9,7 +9,7 @@ import { TenantAgents } from "./tenant-agents.ts";
 interface Needs {
   readonly parts: SessionParts;
   readonly credentials: { readonly store: Credentials };
-  readonly billing: { readonly operations: { readonly billing: { readonly setPrice: SetPrice } } };
+  readonly billing: { readonly operations: { readonly billing: BillingOperations } };
 }
 
 /** Stores the agents that tenants add to the catalogue. */
@@ -19,10 +19,11 @@ export function agentsModule({ storage, config, now }: ModuleContext, { parts, c
     store: new AgentStore(storage),
     catalogue: catalogues.operator,
     credentials: credentials.store,
-    setPrice: billing.operations.billing.setPrice,
+    billing: billing.operations.billing,
     credentialUsers: new CredentialUsers({ catalogues, mcpStore, outdateAgents }),
     limits: { networks: config.integrationNetworks, mountsPaths: config.devMode },
-    mayRun: (agentType) => config.devMode || sandboxPolicy.isolationOf(agentType) !== undefined,
+    config,
+    sandboxPolicy,
     outdateAgents,
     now,
   });

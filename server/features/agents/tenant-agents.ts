@@ -4,8 +4,10 @@ import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types
 import type { AgentWriter } from "../../agents/agents-operations.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { configOfProgram } from "../../agents/programs/agent-programs.ts";
+import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
 import type { TenantAgent, TenantAgentSource, TenantLimits } from "../../agents/tenant-agent.ts";
-import type { SetPrice } from "../../billing/billing-operations.ts";
+import type { BillingOperations } from "../../billing/billing-operations.ts";
+import type { Config } from "../../core/config/environment.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
@@ -23,10 +25,10 @@ export interface TenantAgentsOptions {
   readonly catalogue: Pick<AgentCatalogue, "entries">;
   readonly credentials: Pick<Credentials, "write">;
   readonly credentialUsers: Pick<CredentialUsers, "changed">;
-  readonly setPrice: SetPrice;
+  readonly billing: Pick<BillingOperations, "setPrice">;
   readonly limits: TenantLimits;
-  /** Whether a tenant's agent of this type may run programs. */
-  readonly mayRun: (agentType: string) => boolean;
+  readonly config: Pick<Config, "devMode">;
+  readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly outdateAgents: OutdateAgents;
   readonly now: () => number;
 }
@@ -42,16 +44,16 @@ export class TenantAgents implements AgentWriter {
   }
 
   readonly read: TenantAgentSource = async (tenantId) => {
-    const { store, limits, mayRun } = this.#options;
+    const { store, limits } = this.#options;
     const agents = new Map<string, TenantAgent>();
     for (const { agentType, definition, revision } of await store.list(tenantId)) {
-      agents.set(agentType, { definition, revision, limits, ...(await resolveAgent(definition, mayRun(agentType))) });
+      agents.set(agentType, { definition, revision, limits, ...(await resolveAgent(definition, this.#mayRun(agentType))) });
     }
     return agents;
   };
 
   async write({ membership, actor }: Caller, agentType: string, body: NewAgent, preconditions: Preconditions) {
-    const { store, credentials, credentialUsers, setPrice, limits, mayRun, outdateAgents, now } = this.#options;
+    const { store, credentials, credentialUsers, billing, limits, outdateAgents, now } = this.#options;
     const { tenantId, userId } = membership;
     if (body.pricing !== undefined && !membership.may("billing:write")) {
       throw new GatewayError("FORBIDDEN", "Setting a price requires the permission billing:write. Omit `pricing`.");
@@ -73,18 +75,18 @@ export class TenantAgents implements AgentWriter {
         await credentials.write(tenantId, name, value, { userId, actor: actorOf(membership), check: () => undefined });
         unstored.delete(name);
       }
-      if (body.pricing !== undefined) await setPrice({ membership, actor }, agentType, body.pricing);
+      if (body.pricing !== undefined) await billing.setPrice({ membership, actor }, agentType, body.pricing);
       const updatedAt = Math.max(now(), (all[0]?.updatedAt ?? 0) + 1);
       await store.put(tenantId, actor, before, { agentType, definition, revision, updatedAt });
       return before === null;
     });
     await outdateAgents({ tenantId, agentTypes: [agentType] });
     await credentialUsers.changed(tenantId, [...secrets.keys()]);
-    return { agent: { definition, revision, limits, ...(await resolveAgent(definition, mayRun(agentType))) }, isNew };
+    return { agent: { definition, revision, limits, ...(await resolveAgent(definition, this.#mayRun(agentType))) }, isNew };
   }
 
   async delete({ membership, actor }: Caller, agentType: string, preconditions: Preconditions): Promise<void> {
-    const { store, setPrice, outdateAgents } = this.#options;
+    const { store, billing, outdateAgents } = this.#options;
     const { tenantId } = membership;
     this.#checkEditable(agentType);
     await retryOnConflict(async () => {
@@ -93,7 +95,7 @@ export class TenantAgents implements AgentWriter {
       checkPreconditions(preconditions, before.revision, "agent");
       await store.delete(tenantId, actor, before);
     });
-    await setPrice({ membership, actor }, agentType, undefined);
+    await billing.setPrice({ membership, actor }, agentType, undefined);
     await outdateAgents({ tenantId, agentTypes: [agentType] });
   }
 
@@ -106,7 +108,13 @@ export class TenantAgents implements AgentWriter {
     if (programId !== undefined && (await configOfProgram(programId)) === null)
       throw invalidField("/programId", "must be a listed program");
     const runsPrograms = model === undefined || tools.some((tool) => tool !== "files");
-    if (runsPrograms && !this.#options.mayRun(agentType)) throw new GatewayError("FORBIDDEN", NEEDS_SANDBOX);
+    if (runsPrograms && !this.#mayRun(agentType)) throw new GatewayError("FORBIDDEN", NEEDS_SANDBOX);
+  }
+
+  /** Whether an agent may run programs. */
+  #mayRun(agentType: string): boolean {
+    const { config, sandboxPolicy } = this.#options;
+    return config.devMode || sandboxPolicy.isolationOf(agentType) !== undefined;
   }
 }
 

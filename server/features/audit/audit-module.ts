@@ -17,8 +17,7 @@ export function auditModule({ storage, gateways, modules, log, now }: ModuleCont
   const { configStore } = needs.settings;
   const journal = new JournalReader(storage, () => modules.flatMap(({ auditNames = [] }) => auditNames));
   const journalStreams = new JournalStreams(journal, storage, streams, gateways);
-  const readerNames = () => modules.flatMap(({ readers = [] }) => readers.map(({ name }) => name));
-  const retention = new Retention({ storage, store: configStore, readers: readerNames, now, log });
+  const retention = new Retention({ storage, store: configStore, modules, now, log });
   const denials = new Denials({ storage, log });
   return {
     denials,

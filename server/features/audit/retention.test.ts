@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { testLog } from "../../core/observability/testing/test-log.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { unavailable } from "../settings/config-errors.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
@@ -33,7 +34,7 @@ async function journalOf(ages: readonly number[], setting?: unknown, readers: Re
         return configuration as unknown as TenantConfiguration;
       },
     },
-    readers: () => Object.keys(readers),
+    modules: [stub({ readers: Object.keys(readers).map((name) => ({ name })) })],
     now: () => NOW,
     log: testLog((line) => faults.push(line)),
   });

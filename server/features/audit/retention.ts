@@ -1,3 +1,4 @@
+import type { Module } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
@@ -6,8 +7,7 @@ import { RETENTION_DAYS, readSetting } from "../settings/known-settings.ts";
 export interface RetentionOptions {
   storage: Storage;
   store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
-  /** Names of the readers that need every entry. */
-  readers: () => readonly string[];
+  modules: readonly Module[];
   /** Unix milliseconds. */
   now: () => number;
   log: Logger;
@@ -50,14 +50,15 @@ export class Retention {
    * @throws GatewayError CONFIG_UNAVAILABLE if the retention time cannot be read. Nothing is removed then.
    */
   async sweep(tenantId: string): Promise<void> {
-    const { storage, now, readers } = this.#options;
+    const { storage, now, modules } = this.#options;
+    const readerNames = modules.flatMap(({ readers = [] }) => readers.map(({ name }) => name));
     const registry = { kind: "registry", tenantId } as const;
     const [oldest] = await storage.query<{ time: number }>(registry, "SELECT time FROM journal ORDER BY sequence LIMIT 1", []);
     // Reading the setting may start the configuration store, so do it only if there is an entry that could be old enough.
     if (oldest === undefined || oldest.time >= now() - RETENTION_DAYS.least * DAY_MS) return;
     const until = now() - (await this.#days(tenantId)) * DAY_MS;
     for (let removed = STEP; removed === STEP; ) {
-      [removed = 0] = await storage.transact(registry, [{ sql: REMOVE_OLDEST, params: [until, JSON.stringify(readers())] }]);
+      [removed = 0] = await storage.transact(registry, [{ sql: REMOVE_OLDEST, params: [until, JSON.stringify(readerNames)] }]);
     }
   }
 

@@ -1,7 +1,6 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
-import { toEntry } from "../audit/present-entry.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { AgentTurns } from "./agent-turns.ts";
 import { AutomationRunsOperations } from "./automation-runs-operations.ts";
@@ -28,13 +27,13 @@ interface Needs {
 
 export function automationsModule({ storage, gateways, secrets, log, now }: ModuleContext, needs: Needs) {
   const { directory, broadcaster, catalogues, owners, sessions, turns, background, sandboxPolicy } = needs.sessions;
-  const { memberOf } = needs.people;
+  const { members } = needs.people;
   const { defaultAgent, hasProject } = needs.settings;
   const agents = new AgentTurns({
     owners,
     turns,
     broadcaster,
-    memberOf,
+    members,
     log,
     sessions,
     background,
@@ -54,7 +53,7 @@ export function automationsModule({ storage, gateways, secrets, log, now }: Modu
     now,
   };
   const automations = new Automations({ ...stores, directory });
-  const reader = withReleases(entryReader({ ...stores, broadcaster, memberOf, presentEntry: toEntry }), stores);
+  const reader = withReleases(entryReader({ ...stores, broadcaster, members }), stores);
   const checkAgent = async (agentType: string, tenantId: string) => (await catalogues.of(tenantId, agentType)).check(agentType);
   return {
     automations,
@@ -65,7 +64,7 @@ export function automationsModule({ storage, gateways, secrets, log, now }: Modu
       automationRunSteps: new AutomationRunStepsOperations(stores),
     },
     // A single gateway needs `stopJob` too, as its data may come from a cluster.
-    jobs: [fireJob(stores.automations, now), runJob({ ...stores, agents, background, memberOf, log }), stopJob(storage, background)],
+    jobs: [fireJob(stores.automations, now), runJob({ ...stores, agents, background, members, log }), stopJob(storage, background)],
     readers: [gateways.isCluster ? withStops(reader) : reader],
     encryptedColumns: [{ table: "automations", column: "secrets", path: "automations", names: "id" }],
     auditNames: [{ prefix: "automations/", table: "automations", id: "id", name: "name" }],

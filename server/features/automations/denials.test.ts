@@ -80,7 +80,7 @@ test("a run uses the permissions that the creator has at its time", async () => 
 test("a run fails and pauses its automation if the creator is no longer a member", async () => {
   const automation = { id: "automation", createdBy: "bob", state: "active", definition: { triggers: [] }, version: 1 };
   const runs = { read: async () => ({ id: "run", automationId: automation.id, endedAt: null, definition: automation.definition }) };
-  const job = runJob(stub({ runs, automations: { read: async () => automation }, memberOf: async () => null, now: Date.now }));
+  const job = runJob(stub({ runs, automations: { read: async () => automation }, members: { current: async () => null }, now: Date.now }));
   const statements = (await job.run({ runId: "run", automationId: automation.id }, stub({ tenantId: "acme" }))) as readonly Statement[];
   const values = statements.flatMap(({ params }) => params);
   expect(values).toEqual(expect.arrayContaining(["failed", WITHOUT_OWNER, expect.stringContaining('"state":"paused"')]));
@@ -104,7 +104,7 @@ test.each([
         },
       },
       storage: { transact: async () => [] },
-      memberOf: async () => owner,
+      members: { current: async () => owner },
     }),
   );
   const context = stub({ tenantId: "acme", job: { userId }, signal: new AbortController().signal });
@@ -117,12 +117,14 @@ test("a turn that another gateway requests needs a member, and changes no settin
   const { session, storage, agents } = await openTestSessions();
   agents.firstSettings = scriptedSettings();
   const ignore = () => undefined;
-  const serve = (memberOf: () => Promise<Member | null>) => {
+  const serve = (current: () => Promise<Member | null>) => {
     const request = { tenantId: "acme", userId: "bob", maxCost: null, spentId: null, terms: { settings: { modeId: "auto" } } };
     const handlers: ((...call: unknown[]) => unknown)[] = [];
     const owners = { serve: (_name: string, handler: () => unknown) => handlers.push(handler) };
     const broadcaster = { joinLog: ignore, leaveLog: ignore };
-    new RemoteTurns(stub({ owners, gateways: { subscribe: ignore }, memberOf, broadcaster, storage, turns: { acceptTurn: pass } }));
+    new RemoteTurns(
+      stub({ owners, gateways: { subscribe: ignore }, members: { current }, broadcaster, storage, turns: { acceptTurn: pass } }),
+    );
     return handlers[0]?.(session, request, new AbortController().signal);
   };
   session.record.credentialScope = "personal";

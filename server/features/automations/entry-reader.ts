@@ -9,7 +9,9 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import { toEntry } from "../audit/present-entry.ts";
 import type { StoredAutomation } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import { causeOfEntry, chainAfter } from "./limits/causing-run.ts";
@@ -21,10 +23,7 @@ export interface EntryReaderOptions {
   readonly automations: Pick<AutomationStore, "withEvents">;
   readonly runs: Pick<RunStore, "read">;
   readonly broadcaster: Pick<Broadcaster, "announceToEach">;
-  /** See `RunJobOptions`. */
-  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
-  /** Converts an entry to the representation that a member sees. */
-  readonly presentEntry: (tenantId: string, entry: StoredEntry, isAuditor: boolean) => unknown;
+  readonly members: Pick<MemberDirectory, "current">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -43,7 +42,7 @@ export function entryReader(options: EntryReaderOptions): ReaderDefinition {
       for (const automation of automations) {
         const wanted = open.filter((entry) => isWanted(automation, entry));
         if (wanted.length === 0) continue;
-        const owner = await options.memberOf(tenantId, automation.createdBy);
+        const owner = await options.members.current(tenantId, automation.createdBy);
         for (const entry of wanted) if (owner !== null) statements.push(...(await runFor(options, automation, entry, owner)));
       }
       return statements;
@@ -59,7 +58,7 @@ function isWanted({ definition: { triggers }, createdAt }: StoredAutomation, { t
 
 /** Returns the statements that add a run for an entry; none if the owner may not read it, if it is about the automation's own work, or at the end of a chain. */
 async function runFor(
-  { storage, presentEntry, now }: EntryReaderOptions,
+  { storage, now }: EntryReaderOptions,
   automation: StoredAutomation,
   entry: StoredEntry,
   owner: Member,
@@ -70,7 +69,7 @@ async function runFor(
   const cause = await causeOfEntry(storage, owner.tenantId, { type, subject, data: JSON.parse(data), correlationId });
   const ancestors = chainAfter(cause, automation.id);
   if (ancestors === null) return [];
-  const event = presentEntry(owner.tenantId, entry, isAuditor);
+  const event = toEntry(owner.tenantId, entry, isAuditor);
   return addRun(automation, { cause: "event", plannedAt: entry.time, input: { event }, delivery: entry.id, ancestors }, now());
 }
 

@@ -66,7 +66,7 @@ test("a run is stopped when its time is over, and not before", async () => {
     background: { closeUnusedAgent: async () => null },
     automations: { read: async () => ({ id: "a", name: "Review", state: "active", definition }) as unknown as StoredAutomation },
     runs: { read: async () => stored },
-    memberOf: async () => ({ tenantId: "acme", userId: "ada" }) as Member,
+    members: { current: async () => ({ tenantId: "acme", userId: "ada" }) as Member },
     agents: {
       run: ({ signal }: { signal: AbortSignal }) =>
         new Promise((resolve) => {

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { LaterError } from "../../core/jobs/job.ts";
-import type { Member } from "../../core/request/membership.ts";
 import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import { requireMember } from "../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionKey } from "../../sessions/owners/owner-calls.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
@@ -11,8 +11,7 @@ import { type LocalTurn, type LocalTurnOptions, runLocalTurn } from "./local-tur
 export interface RemoteTurnsOptions extends LocalTurnOptions {
   readonly owners: Pick<OwnerCalls, "serve">;
   readonly gateways: Pick<Gateways, "publish" | "subscribe">;
-  /** Returns a member with their current permissions; null if the user is not a member of the tenant. */
-  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  readonly members: Pick<MemberDirectory, "current">;
 }
 
 /** A turn as it is sent to the owner of its session. */
@@ -74,9 +73,9 @@ export class RemoteTurns {
   }
 
   async #serve(session: SessionRuntime, request: SessionKey & TurnRequest, closed: AbortSignal): Promise<AgentTurnResult> {
-    const { gateways, memberOf } = this.#options;
+    const { gateways, members } = this.#options;
     const { stops, spentId } = request;
-    const owner = await requireMember(memberOf, request);
+    const owner = await requireMember(members, request);
     const ending = new AbortController();
     const leave = () => ending.abort(new LaterError(0));
     if (stops) ending.abort();

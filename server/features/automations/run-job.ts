@@ -4,6 +4,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Member } from "../../core/request/membership.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import { EMPTY_PROMPT, reportedPrompt } from "./answer.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { pauseAutomation, setOwnSession } from "./automation-store.ts";
@@ -23,8 +24,7 @@ export type RunJobOptions = WorkflowOptions &
   AdmissionOptions &
   FinishOptions &
   RunAgentsOptions & {
-    /** Returns a member with their current permissions; null if the user is not a member of the tenant. */
-    readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+    readonly members: Pick<MemberDirectory, "current">;
   };
 
 /** Reason for pausing the automations of somebody who has left. */
@@ -48,7 +48,7 @@ export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
       const queued = await runs.read(tenantId, runId);
       const automation = queued === null ? null : await automations.read(tenantId, queued.automationId);
       if (queued === null || automation === null || queued.endedAt !== null) return [];
-      const owner = await options.memberOf(tenantId, automation.createdBy);
+      const owner = await options.members.current(tenantId, automation.createdBy);
       if (owner === null) return withoutOwner(queued, automation, now());
       const run = await admitRun(options, tenantId, automation, queued);
       if (run === null) return holdDuringPause(queued);

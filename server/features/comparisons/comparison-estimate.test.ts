@@ -25,7 +25,7 @@ function prepared() {
         records: { findFor: async (_: unknown, id: string) => ({ record: id === "s" ? { source: { repositoryId: "of-session" } } : {} }) },
       },
       repositories: { read: async (_: string, id: string) => (id === "missing" ? null : { id, testCommand: `test ${id}` }) },
-      defaultsOf: async () => ({ source: { repositoryId: "of-project" } }),
+      settings: { defaultsOf: async () => ({ source: { repositoryId: "of-project" } }) },
     }),
   );
   return { terms, checked };

@@ -1,9 +1,9 @@
 import type { Logger } from "../../core/observability/logger.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
-import type { Member } from "../../core/request/membership.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import { requireMember } from "../../sessions/owners/background-sessions.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -22,19 +22,19 @@ export interface ComparisonParts {
   readonly uploads: Uploads;
   /** Loads the code that reads and tests files. */
   readonly files: () => Promise<ComparisonFiles>;
-  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  readonly members: Pick<MemberDirectory, "current">;
   readonly log: Logger;
   readonly now: () => number;
 }
 
 /** Returns a call by which a job continues a member's request. @throws GatewayError if they have lost their access since */
 export async function callFor(
-  { memberOf, log }: ComparisonParts,
+  { members, log }: ComparisonParts,
   { tenantId, comparisonId }: ComparisonKey,
   { userId, isAutomatic }: Requester,
   session: SessionRuntime,
 ): Promise<SessionCall> {
-  const membership = await requireMember(memberOf, { tenantId, userId });
+  const membership = await requireMember(members, { tenantId, userId });
   requirePermission(membership, "session:write");
   const context = { membership, session: visibleTo(userId, session), correlationId: comparisonId, log: () => log };
   return new Call<SessionRuntime, Subscriber>({

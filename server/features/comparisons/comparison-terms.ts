@@ -7,12 +7,13 @@ import { checkSettingFields } from "../../core/request/known-fields.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import type { SessionsServiceOptions } from "../../sessions/sessions-service.ts";
 import type { RepositoryStore } from "../repositories/origins/repository-store.ts";
+import type { Settings } from "../settings/settings-module.ts";
 import { commandOrHint } from "./present-comparison.ts";
 import type { TestSettings } from "./stored-comparison.ts";
 
-export interface ComparisonTermsOptions extends Pick<SessionsServiceOptions, "defaultsOf"> {
+export interface ComparisonTermsOptions {
+  readonly settings: Pick<Settings, "defaultsOf">;
   readonly sessions: Pick<SessionParts, "catalogues" | "credits" | "records">;
   readonly repositories: Pick<RepositoryStore, "read">;
 }
@@ -66,14 +67,14 @@ export class ComparisonTerms {
   }
 
   async #repositoryOf(person: Person, { sessionId, repositoryId, projectId }: ComparisonEstimateRequest): Promise<string | undefined> {
-    const { sessions, repositories, defaultsOf } = this.#options;
+    const { sessions, repositories, settings } = this.#options;
     if (sessionId !== undefined) {
       const own = (await sessions.records.findFor(person, sessionId)).record.source?.repositoryId;
       if (repositoryId !== undefined && repositoryId !== own) throw new GatewayError("NOT_FOUND", "The session has no such repository.");
       return own;
     }
     if (repositoryId !== undefined) return found(await repositories.read(person.tenantId, repositoryId), "repository").id;
-    return projectId === undefined ? undefined : (await defaultsOf(person.tenantId, projectId)).source?.repositoryId;
+    return projectId === undefined ? undefined : (await settings.defaultsOf(person.tenantId, projectId)).source?.repositoryId;
   }
 }
 

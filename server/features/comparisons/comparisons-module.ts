@@ -17,7 +17,7 @@ interface Needs {
   readonly sessions: Sessions;
   readonly files: { readonly uploads: Uploads };
   readonly people: People;
-  readonly settings: Pick<ComparisonTermsOptions, "defaultsOf">;
+  readonly settings: ComparisonTermsOptions["settings"];
   readonly repositories: ReturnType<typeof repositoriesModule>;
 }
 
@@ -40,8 +40,8 @@ export function comparisonsModule(context: ModuleContext, { sessions, files: { u
     );
     return loaded;
   };
-  const parts = { store, storage, sessions, uploads, files, memberOf: people.memberOf, log, now };
-  const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, defaultsOf: settings.defaultsOf });
+  const parts = { store, storage, sessions, uploads, files, members: people.members, log, now };
+  const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, settings });
   const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
   return {
     operations: {

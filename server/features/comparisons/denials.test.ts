@@ -33,7 +33,7 @@ async function prepared(permissions: "ask" | "allow", role = "member") {
 test("starting a comparison, keeping an attempt and each later step need session:write", async () => {
   const { session, create, keep } = await prepared("ask");
   const step = (member: Member) =>
-    callFor(stub({ memberOf: async () => member }), stub({}), { userId: "bob", isAutomatic: false }, session);
+    callFor(stub({ members: { current: async () => member } }), stub({}), { userId: "bob", isAutomatic: false }, session);
   for (const call of [create, keep, step]) await expectNeeds(["session:write"], call);
   session.record.visibility = "private";
   expect(await outcomeOf(() => step(memberWithout()))).toMatch(/^SESSION_NOT_FOUND/);

@@ -1,9 +1,8 @@
-import { personalCredentialNames } from "../../agents/personal-credential-names.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { SealedRecords } from "../../core/security/sealed-record.ts";
 import type { People } from "../../identity/people/people-module.ts";
-import type { StartingSession } from "../../sessions/agent/provisions.ts";
+import type { ProvisionSource, StartingSession } from "../../sessions/agent/provisions.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { agentCredentials } from "./agent-credentials.ts";
@@ -28,8 +27,8 @@ interface Needs {
 
 /** Stores the credentials of tenants and members and the sign-ins of agents, and gives them to agents that start. */
 export function credentialsModule({ storage, platform, gateways, secrets, modules, log, now }: ModuleContext, needs: Needs) {
-  const { directory, catalogues, provisions, mcpStore, outdateAgents } = needs.parts;
-  const { operators, memberOf } = needs.people;
+  const { directory, catalogues, mcpStore, outdateAgents } = needs.parts;
+  const { operators, members } = needs.people;
   const { configStore } = needs.settings;
   const catalogue = catalogues.operator;
   const credentials = new Credentials({ store: configStore, secrets, now, log });
@@ -41,12 +40,10 @@ export function credentialsModule({ storage, platform, gateways, secrets, module
     if (own === null || credentialScope === "personal") return own;
     return (await (await directory.loaded(tenantId, id))?.scope.claim()) ? own : null;
   };
-  provisions.add(agentCredentials({ credentials, personal, signIns: signInStore, claim, catalogue }));
   const allTypes = () => catalogue.list().map(({ agentType }) => agentType);
   const onChange = (owner: Person | null, agentTypes: readonly string[] = allTypes()) =>
     outdateAgents({ agentTypes, ...(owner === null ? {} : { tenantId: owner.tenantId, createdBy: owner.userId }) });
-  const isMember = async ({ tenantId, userId }: Person) => (await memberOf(tenantId, userId)) !== null;
-  const signIns = new StoredSignIns({ store: signInStore, storage, platform, isMember, onChange, now });
+  const signIns = new StoredSignIns({ store: signInStore, storage, platform, members, onChange, now });
   const inColumns: SealedRecords = async (tenantId) => {
     const columns = modules.flatMap(({ encryptedColumns = [] }) => encryptedColumns);
     return (await Promise.all(columns.map((column) => sealedColumn(storage, column)(tenantId)))).flat();
@@ -56,6 +53,7 @@ export function credentialsModule({ storage, platform, gateways, secrets, module
     store: credentials,
     personal: lookup,
     signIns,
+    provide: agentCredentials({ credentials, personal, signIns: signInStore, claim, catalogue }),
     operations: {
       credentials: new CredentialsOperations({
         credentials,
@@ -64,7 +62,7 @@ export function credentialsModule({ storage, platform, gateways, secrets, module
       }),
       personalCredentials: new PersonalCredentialsOperations({
         credentials: personal,
-        usersOf: (name) => allTypes().filter((agentType) => personalCredentialNames(catalogue.driven(agentType).entry).includes(name)),
+        catalogue,
         onChange,
       }),
       signedInAgents: new SignedInAgentsOperations(signIns, { isPersonal: false }),
@@ -79,5 +77,5 @@ export function credentialsModule({ storage, platform, gateways, secrets, module
       ),
     ],
     onMemberRemoval: async (_tenantId, userId) => [deleteCredentialsOf(userId), ...signIns.scheduleRemoval(userId)],
-  } satisfies Module & { store: Credentials; personal: PersonalSecretsLookup; signIns: StoredSignIns };
+  } satisfies Module & { store: Credentials; personal: PersonalSecretsLookup; signIns: StoredSignIns; provide: ProvisionSource };
 }

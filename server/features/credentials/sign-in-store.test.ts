@@ -43,7 +43,7 @@ test("changes of sign-ins are recorded and reach agents, and a removal deletes o
       onChange,
       storage: { transact: ({ tenantId }: { tenantId: string }, statements: Statement[]) => record(tenantId, statements) },
       platform: { transact: (statements: Statement[]) => record("platform", statements) },
-      isMember: async ({ userId }: typeof BOB) => userId === "bob",
+      members: { current: async (_tenantId: string, userId: string) => (userId === "bob" ? BOB : null) },
       now: () => clock.now,
     }),
   );

@@ -9,6 +9,7 @@ import type { Person } from "../../core/request/membership.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { SignInChange, SignInKeeper } from "../../sessions/agent/agent-sign-ins.ts";
 import type { SignInStore, StoredSignIn } from "./sign-in-store.ts";
 
@@ -24,7 +25,7 @@ export interface StoredSignInsOptions {
   readonly store: SignInStore;
   readonly storage: Pick<Storage, "transact">;
   readonly platform: PlatformDatabase;
-  readonly isMember: (person: Person) => Promise<boolean>;
+  readonly members: Pick<MemberDirectory, "current">;
   /**
    * Called when a sign-in has changed.
    *
@@ -72,9 +73,9 @@ export class StoredSignIns implements SignInKeeper {
   }
 
   async keep(change: SignInChange, files: SignInFiles): Promise<void> {
-    const { store, isMember } = this.#options;
+    const { store, members } = this.#options;
     const { owner, agentType } = change;
-    if (owner !== null && !(await isMember(owner))) {
+    if (owner !== null && (await members.current(owner.tenantId, owner.userId)) === null) {
       throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "You are no longer a member of the tenant." }, { isSafe: true });
     }
     await store.write(owner, agentType, files);

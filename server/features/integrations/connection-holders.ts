@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Gateways, OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
@@ -13,8 +14,7 @@ export interface ConnectionHoldersOptions {
   readonly find: (name: string) => Integration;
   /** Returns a connection with its secrets; null if there is none, or if it cannot be read. */
   readonly connectionOf: (tenantId: string, name: string) => Promise<Connection | null>;
-  /** Whether the connections of a tenant may be open. */
-  readonly isActive: (tenantId: string) => boolean;
+  readonly gate: Pick<TenantGate, "isActive">;
   readonly log: Logger;
 }
 
@@ -121,10 +121,10 @@ export class ConnectionHolders {
 
   /** Updates a connection. Returns the other gateway that has it; null if there is none. */
   #holderOf({ tenantId, name }: ConnectionKey): Promise<Peer | null> {
-    const { gateways, store, find, connectionOf, isActive } = this.#options;
+    const { gateways, store, find, connectionOf, gate } = this.#options;
     const key = claimKey({ tenantId, name });
     return this.#updates.run(key, async () => {
-      const stored = isActive(tenantId) ? await store.find(tenantId, name) : null;
+      const stored = gate.isActive(tenantId) ? await store.find(tenantId, name) : null;
       if (stored === null || this.#isLeaving) {
         await this.#release({ tenantId, name });
         return stored === null ? null : (gateways.others[0] ?? null);

@@ -12,7 +12,7 @@ export type Integrations = ReturnType<typeof integrationsModule>;
 
 export function integrationsModule({ storage, gateways, gate, config, secrets, log, now }: ModuleContext) {
   const store = new IntegrationStore(storage, secrets);
-  const service = new IntegrationsService({ store, gateways, isActive: (tenantId) => gate.isActive(tenantId), now, log });
+  const service = new IntegrationsService({ store, gateways, gate, now, log });
   const github = new GithubIntegration(service, config.integrationNetworks, now);
   service.add(github);
   const journal = new GithubJournal(storage);

@@ -1,5 +1,6 @@
 import type { NewIntegration } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
@@ -14,8 +15,7 @@ import type { IntegrationStore, StoredConnection } from "./integration-store.ts"
 export interface IntegrationsServiceOptions {
   readonly store: IntegrationStore;
   readonly gateways: Gateways;
-  /** Whether the connections of a tenant may be open. */
-  readonly isActive: (tenantId: string) => boolean;
+  readonly gate: Pick<TenantGate, "isActive">;
   readonly now: () => number;
   /** Logs a failure that is not reported to a client. */
   readonly log: Logger;

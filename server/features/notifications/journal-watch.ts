@@ -2,8 +2,10 @@ import type { JournalData } from "../../../generated/gateway/types.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { DeliveryService } from "./delivery.ts";
 import type { InboxFeed } from "./inbox/inbox-feed.ts";
@@ -18,14 +20,17 @@ export interface JournalWatchOptions {
   readonly storage: Pick<Storage, "query">;
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly broadcaster: Pick<Broadcaster, "participants">;
-  /** Whether a session that another gateway owns has subscribers. */
-  readonly isWatchedElsewhere: (tenantId: string, sessionId: string) => Promise<boolean>;
+  readonly gateways: Pick<Gateways, "isCluster">;
+  readonly sessions: Pick<BackgroundSessions, "summary">;
   readonly settings: Pick<NotificationSettingsStore, "read">;
   readonly inbox: InboxStore;
   readonly feed: InboxFeed;
   readonly delivery: Pick<DeliveryService, "clear">;
   readonly reminders: Reminders;
 }
+
+/** Time for which the owner of a session may delay the notifications of a tenant, in ms. */
+const OWNER_MS = 5000;
 
 /** Texts of failed turns that people can do something about are in the session. */
 const ENDINGS = { "turn.completed": "The agent has finished.", "turn.failed": "The turn has failed." } as const;
@@ -133,7 +138,7 @@ export class JournalWatch {
 
   /** Returns the user who started the last turn, if they want to be notified of its end and nobody has the session open. */
   async #absentUser(tenantId: string, sessionId: string): Promise<AbsentUser | undefined> {
-    const { storage, broadcaster, settings, isWatchedElsewhere } = this.#options;
+    const { storage, broadcaster, settings } = this.#options;
     if (broadcaster.participants(sessionId).size > 0) return undefined;
     const session = await readSession(storage, tenantId, sessionId);
     if (session === null || session.turnUser === null) return undefined;
@@ -143,7 +148,18 @@ export class JournalWatch {
       // The job reads them again.
       () => true,
     );
-    return isWanted && !(await isWatchedElsewhere(tenantId, sessionId)) ? { userId, title: name } : undefined;
+    return isWanted && !(await this.#isWatchedElsewhere(tenantId, sessionId)) ? { userId, title: name } : undefined;
+  }
+
+  /** Whether a session that another gateway owns has subscribers. */
+  async #isWatchedElsewhere(tenantId: string, sessionId: string): Promise<boolean> {
+    const { gateways, sessions } = this.#options;
+    if (!gateways.isCluster) return false;
+    // If the owner does not answer at once, its subscribers have most likely missed the end of the turn.
+    return sessions.summary({ tenantId, sessionId }, AbortSignal.timeout(OWNER_MS)).then(
+      ({ isWatched }) => isWatched,
+      () => false,
+    );
   }
 
   /** Notifies whoever a job was for, otherwise the owners of the tenant. */

@@ -20,8 +20,6 @@ import { NotificationSettingsStore } from "./settings/settings-store.ts";
 
 /** Time for which notifications are kept, in ms. */
 const KEPT_MS = 90 * 24 * 60 * 60 * 1000;
-/** Time for which the owner of a session may delay the notifications of a tenant, in ms. */
-const OWNER_MS = 5000;
 
 interface Needs {
   readonly sessions: Sessions;
@@ -48,14 +46,7 @@ export function notificationsModule({ storage, platform, config, gateways, encry
   const delivery = new DeliveryService({ inbox, settings, channels, members, links, sessions, now });
   const reminders = new Reminders({ sessions, members, delivery, delayMs: reminderMs });
   const feed = new InboxFeed(inbox, broadcaster);
-  // If the owner does not answer at once, its subscribers have most likely missed the end of the turn.
-  const isWatchedElsewhere = async (tenantId: string, sessionId: string) =>
-    gateways.isCluster &&
-    sessions.summary({ tenantId, sessionId }, AbortSignal.timeout(OWNER_MS)).then(
-      ({ isWatched }) => isWatched,
-      () => false,
-    );
-  const watch = new JournalWatch({ storage, members, broadcaster, isWatchedElsewhere, settings, inbox, feed, delivery, reminders });
+  const watch = new JournalWatch({ storage, members, broadcaster, gateways, sessions, settings, inbox, feed, delivery, reminders });
   // The first start of the gateway creates them.
   pushKeys.get().catch((error: unknown) => log.warn({ error }, "creating the keys for push messages failed"));
   return {

@@ -118,7 +118,8 @@ test("the end of a turn is told to whoever started it, if they want that and nob
     stub({
       storage,
       broadcaster: { participants: (id: string) => new Set(id === "watched" ? [{}] : []) },
-      isWatchedElsewhere: async (_tenantId: string, id: string) => id === "elsewhere",
+      gateways: { isCluster: true },
+      sessions: { summary: async ({ sessionId }: { sessionId: string }) => ({ isWatched: sessionId === "elsewhere" }) },
       settings: {
         read: async (_tenantId: string, user: string) => ({ settings: user === "eve" ? {} : { channels: { turnEnded: ["inbox"] } } }),
       },

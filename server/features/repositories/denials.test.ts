@@ -9,7 +9,7 @@ test.each(["create", "update"] as const)("choosing the server that receives a cr
     stub({
       registration: { locationOf: async () => "location" },
       store: { read: async () => ({ kind: "git", version: 1 }), all: pass, update: pass },
-      hasCredential: async () => true,
+      credentials: { find: async () => "token" },
       now: Date.now,
     }),
   );
@@ -24,7 +24,7 @@ test("moving a repository needs credential:manage if it keeps its credential", a
     stub({
       registration: { locationOf: async (_tenantId: string, { location }: typeof stored) => location },
       store: { read: async () => stored, all: async () => [], update: pass },
-      hasCredential: async () => true,
+      credentials: { find: async () => "token" },
     }),
   );
   const send = (membership: Member, body: object) => operations.update(stub({ body }), stub({ membership }));
@@ -37,13 +37,13 @@ test("moving a repository needs credential:manage if it keeps its credential", a
 });
 
 test("an automation proposes work only for a member, and none of a private session", async () => {
-  const run = (name: "commit" | "propose", visibility: string, memberOf: () => Promise<Member | null>) => {
+  const run = (name: "commit" | "propose", visibility: string, current: () => Promise<Member | null>) => {
     const define = (_name: string, operation: (...call: unknown[]) => unknown) => (work: unknown) =>
       operation({ record: { visibility } }, work);
-    const parts = { owners: { define }, memberOf, diffs: { ofBranch: pass }, pullRequests: { propose: pass } };
+    const parts = { owners: { define }, members: { current }, diffs: { ofBranch: pass }, pullRequests: { propose: pass } };
     return unattendedProposals(stub(parts))[name](stub({ commit: "commit" }));
   };
-  await expectNeedsMember((memberOf) => run("propose", "tenant", memberOf));
+  await expectNeedsMember((current) => run("propose", "tenant", current));
   for (const name of ["commit", "propose"] as const) {
     expect(await outcomeOf(() => run(name, "private", async () => memberWithout()))).toMatch(/private/);
     expect(await outcomeOf(() => run(name, "tenant", async () => memberWithout()))).toBe("passed");

@@ -2,7 +2,7 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { createChanges } from "../../sessions/changes/create-changes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
-import { findRepository } from "../integrations/github/find-repository.ts";
+import type { Credentials } from "../credentials/credentials.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
 import { createClones } from "./clones/create-clones.ts";
 import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
@@ -11,35 +11,30 @@ import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
 import { createOriginParts } from "./origins/origin-parts.ts";
-import type { OriginsOptions } from "./origins/origins.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 
-/** Calls to the module of credentials, which is created later. */
-export type RepositoriesHooks = Pick<OriginsOptions, "credential">;
-
 interface Needs {
   readonly parts: SessionParts;
   readonly integrations: Integrations;
-  readonly hooks: RepositoriesHooks;
+  readonly credentials: { readonly store: Credentials };
 }
 
 /** Serves the repositories of tenants, the clones of sessions, and the way back of their work. */
-export function repositoriesModule(context: ModuleContext, { parts, integrations, hooks }: Needs) {
-  const { credential } = hooks;
+export function repositoriesModule(context: ModuleContext, needs: Needs) {
+  const { parts, integrations } = needs;
+  const credentials = needs.credentials.store;
   const { config, now } = context;
-  const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credential);
+  const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credentials);
   const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors, config.devMode ? unpushedCommits : null));
   const pullRequests = pullRequestParts(context, parts, { github: integrations.github, origins, remotes, branches });
   const commits = new CommitsOperations(context, parts, origins);
   const registration = new Registration(folders, config.integrationNetworks);
-  const hasCredential = async (tenantId: string, name: string) => (await credential(tenantId, name)) !== null;
 
-  const findAtGithub = findRepository.bind(null, integrations.github);
-  const clones = createClones(context, parts, { origins, mirrors, remotes, findAtGithub });
+  const clones = createClones(context, parts, { origins, mirrors, remotes, github: integrations.github });
 
   return {
     folders,
@@ -48,7 +43,7 @@ export function repositoriesModule(context: ModuleContext, { parts, integrations
     registry: { store, registration },
     proposalParts: { owners: parts.owners, diffs: changes.diffs, commits, pullRequests: pullRequests.service },
     operations: {
-      repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, hasCredential, now }),
+      repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, credentials, now }),
       folders: new FoldersOperations(folders),
       sessionChanges: changes.operations,
       sessionCommits: commits,

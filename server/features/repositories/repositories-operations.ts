@@ -15,6 +15,7 @@ import { PathSearch } from "../../files/workspace/path-search.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { GitError } from "../../sessions/git/git.ts";
+import type { Credentials } from "../credentials/credentials.ts";
 import { presentCloneSettings, storedCloneSettings } from "./clone-settings.ts";
 import { listUncommitted } from "./origins/folder-git.ts";
 import { isSameRepository } from "./origins/git-address.ts";
@@ -33,7 +34,7 @@ export interface RepositoriesOptions {
   readonly origins: Origins;
   readonly mirrors: Mirrors;
   readonly removal: Pick<MirrorRemoval, "removeUnused">;
-  readonly hasCredential: (tenantId: string, name: string) => Promise<boolean>;
+  readonly credentials: Pick<Credentials, "find">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -163,7 +164,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     if (credential === null) return;
     // The caller chooses the server that receives the credential.
     requirePermission(membership, "credential:manage");
-    if (await this.#options.hasCredential(membership.tenantId, credential)) return;
+    if ((await this.#options.credentials.find(membership.tenantId, credential)) !== null) return;
     const details = [{ path: "/credential", message: "must be a credential of the tenant" }];
     throw new GatewayError("NOT_FOUND", `The credential ${credential} does not exist. Store it first.`, { details });
   }

@@ -74,7 +74,7 @@ async function answer(owner: Member | null, lastUserId = "bob") {
           return { outcome: "stopped" };
         },
       },
-      ownerOf: async () => owner,
+      members: { current: async () => owner, list: async () => [{ user_id: "bob", role: "owner" }] },
       now: Date.now,
     }),
   );

@@ -12,7 +12,6 @@ import { answerJob } from "./agents/answer-job.ts";
 import { RoomAgents } from "./agents/room-agents.ts";
 import { RoomDirectory, type SharedRooms } from "./room-directory.ts";
 import { roomHoldings } from "./room-holdings.ts";
-import { GUEST } from "./room-user.ts";
 import { RoomsOperations } from "./rooms-operations.ts";
 import { RoomsService } from "./rooms-service.ts";
 
@@ -44,25 +43,15 @@ export function roomsModule({ storage, gate, gateways, config, metrics, unlessFe
     gate,
     gateways,
     shared,
-    hasUser: async (tenantId, userId) =>
-      (config.devMode && userId.startsWith(GUEST)) || (await members.read(tenantId, userId)) !== undefined,
+    members,
+    config,
     log,
     now,
   });
   metrics.countRooms = () => rooms.count();
   const store = new AgentStore(storage, gateways.queue("room-agents"));
   const agents = new RoomAgents({ directory: rooms, gateways, sessions: owners, store, log, now });
-  const answering = answerJob({
-    store,
-    turns: needs.automations.agentTurns,
-    agents,
-    async ownerOf(tenantId, { agentsSetBy }) {
-      // No user has added the agents of a predefined room.
-      const userId = agentsSetBy ?? (await members.list(tenantId)).find(({ role }) => role === "owner")?.user_id;
-      return userId === undefined ? null : members.current(tenantId, userId);
-    },
-    now,
-  });
+  const answering = answerJob({ store, turns: needs.automations.agentTurns, agents, members, now });
   return {
     rooms,
     onCommitted(committed) {

@@ -2,14 +2,16 @@ import { crc32 } from "node:zlib";
 import type { Room, RoomsFile } from "../../../generated/gateway/types.ts";
 import { isInbox, type Room as LiveRoom, userOf as ownerOf } from "../../../packages/rooms/src/core/room.ts";
 import { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
+import type { Config } from "../../core/config/environment.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Quota } from "../../files/uploads/quota.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { HistoryQuota } from "./history-quota.ts";
 import { RoomLogs, type RoomLogsOptions } from "./room-logs.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, toResource } from "./room-resource.ts";
-import { type MemberUser, permits } from "./room-user.ts";
+import { GUEST, type MemberUser, permits } from "./room-user.ts";
 import { StoredRooms } from "./stored-rooms.ts";
 
 export interface TenantRoomsOptions extends RoomLogsOptions {
@@ -17,8 +19,8 @@ export interface TenantRoomsOptions extends RoomLogsOptions {
   readonly quota: Quota;
   /** Content of `ROOMS_FILE`. */
   readonly predefined: RoomsFile;
-  /** Whether a user exists in a tenant, and therefore has an inbox. */
-  readonly hasUser: (tenantId: string, userId: string) => Promise<boolean>;
+  readonly members: Pick<MemberDirectory, "read">;
+  readonly config: Pick<Config, "devMode">;
   readonly log: Logger;
 }
 
@@ -84,9 +86,10 @@ export class TenantRooms {
     return this.rooms.list().some((room) => this.resourceOf(room).agents.length > 0);
   }
 
-  /** Whether a user exists in the tenant. */
-  hasUser(userId: string): Promise<boolean> {
-    return this.#options.hasUser(this.tenantId, userId);
+  /** Whether a user exists in the tenant, and therefore has an inbox. */
+  async hasUser(userId: string): Promise<boolean> {
+    const { config, members } = this.#options;
+    return (config.devMode && userId.startsWith(GUEST)) || (await members.read(this.tenantId, userId)) !== undefined;
   }
 
   /** Removes the old events that an earlier process has left, and the logs that have had no room for some days. */

@@ -6,6 +6,7 @@ import { type GatewayError, invalidField } from "../../core/request/gateway-erro
 import { HostNotPermittedError, restrictedFetch } from "../../core/security/restricted-fetch.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import { isHeader } from "../../core/util/is-header.ts";
+import type { Credentials } from "../credentials/credentials.ts";
 
 /** Time for all pages of a list, in ms. */
 const LIST_MS = 15_000;
@@ -14,17 +15,16 @@ const MAX_PAGE_BYTES = 8 * 1024 * 1024;
 export interface ModelListsOptions {
   /** Private addresses and ranges in which providers may be. */
   readonly networks: readonly string[];
-  /** Returns the value of a tenant's credential; null if there is none. */
-  readonly credential: (tenantId: string, name: string) => Promise<string | null>;
+  readonly credentials: Pick<Credentials, "find">;
 }
 
 /** `/api/v1/model-lists` */
 export class ModelListsOperations implements rest.ModelListsOperations<Call> {
-  readonly #credential: ModelListsOptions["credential"];
+  readonly #credentials: ModelListsOptions["credentials"];
   readonly #fetch: typeof fetch;
 
-  constructor({ networks, credential }: ModelListsOptions) {
-    this.#credential = credential;
+  constructor({ networks, credentials }: ModelListsOptions) {
+    this.#credentials = credentials;
     this.#fetch = restrictedFetch(networks, undefined, { timeoutMs: LIST_MS, maxBytes: MAX_PAGE_BYTES });
   }
 
@@ -47,7 +47,7 @@ export class ModelListsOperations implements rest.ModelListsOperations<Call> {
   async #keyOf(tenantId: string, { apiKey, credential }: ModelListRequest): Promise<string | null> {
     if (credential === undefined) return apiKey ?? null;
     if (apiKey !== undefined) throw rejection("/credential", "Send either apiKey or credential.");
-    const key = await this.#credential(tenantId, credential).catch((error: unknown) => {
+    const key = await this.#credentials.find(tenantId, credential).catch((error: unknown) => {
       throw error instanceof SealedSecretError ? rejection("/credential", error.message) : error;
     });
     if (key === null) throw rejection("/credential", `The credential ${credential} does not exist.`);

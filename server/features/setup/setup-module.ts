@@ -9,11 +9,10 @@ interface Needs {
 
 /** Serves the choices for a new agent: agent programs, and the models of providers. */
 export function setupModule({ config }: ModuleContext, { credentials }: Needs) {
-  const credential = (tenantId: string, name: string) => credentials.store.find(tenantId, name);
   return {
     operations: {
       agentPrograms: new AgentProgramsOperations(),
-      modelLists: new ModelListsOperations({ networks: config.integrationNetworks, credential }),
+      modelLists: new ModelListsOperations({ networks: config.integrationNetworks, credentials: credentials.store }),
     },
   } satisfies Module;
 }

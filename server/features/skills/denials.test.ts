@@ -7,7 +7,7 @@ import { SkillsOperations } from "./skills-operations.ts";
 const operations = new SkillsOperations({
   skills: stub({ find: async () => ({}), list: pass, enable: pass }),
   sessions: { findFor: async () => ({ record: { projectId: null } }) },
-  hasProject: async () => true,
+  settings: { hasProject: async () => true },
 });
 
 test.each<[object, Permission[], Permission]>([

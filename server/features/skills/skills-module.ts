@@ -12,12 +12,12 @@ interface Needs {
 
 export function skillsModule({ storage: { layout }, gateways, log, now }: ModuleContext, needs: Needs) {
   const { records, catalogues, provisions } = needs.parts;
-  const { configStore, hasProject } = needs.settings;
-  const skills = new SkillsService({ store: configStore, changes: gateways.queue("skills"), layout, log, now });
-  provisions.add(skillsProvision({ skills, layout, folderOf: (agentType) => catalogues.operator.skillsFolder(agentType), log }));
+  const { settings } = needs;
+  const skills = new SkillsService({ store: settings.configStore, changes: gateways.queue("skills"), layout, log, now });
+  provisions.add(skillsProvision({ skills, layout, catalogue: catalogues.operator, log }));
   return {
     skills,
-    operations: { skills: new SkillsOperations({ skills, sessions: records, hasProject }) },
+    operations: { skills: new SkillsOperations({ skills, sessions: records, settings }) },
     sweep: (tenantIds) => skills.sweepAll(tenantIds),
   } satisfies Module & { skills: SkillsService };
 }

@@ -11,6 +11,7 @@ import { checkPreconditions, created, versioned } from "../../core/request/resou
 import { FairQueue } from "../../core/threads/fair-queue.ts";
 import { actorOf } from "../settings/actor.ts";
 import { noProject } from "../settings/project-checks.ts";
+import type { Settings } from "../settings/settings-module.ts";
 import { listPacked, readPacked } from "./archive.ts";
 import { SKILL_FILE } from "./file-rules.ts";
 import type { SkillFiles } from "./skill-files.ts";
@@ -23,8 +24,7 @@ export interface SkillsOperationsOptions {
   readonly skills: SkillsService;
   /** Finds the session of a scope. @throws GatewayError SESSION_NOT_FOUND */
   readonly sessions: SessionFinder<{ readonly record: { readonly projectId: string | null } }>;
-  /** Whether a tenant has a project. */
-  readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
+  readonly settings: Pick<Settings, "hasProject">;
 }
 
 /** `/api/v1/skills` */
@@ -121,7 +121,7 @@ export class SkillsOperations implements rest.SkillsOperations<Call> {
     }
     if (projectId !== undefined) {
       requirePermission(membership, `project:${access}`);
-      if (!(await this.#options.hasProject(tenantId, projectId))) throw noProject("");
+      if (!(await this.#options.settings.hasProject(tenantId, projectId))) throw noProject("");
       return { projectId };
     }
     if (access === "write") requirePermission(membership, "skill:manage", "The change affects the whole tenant. ");

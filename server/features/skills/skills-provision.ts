@@ -1,4 +1,4 @@
-import type { SkillsFolder } from "../../agents/skills-folder.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
@@ -10,7 +10,7 @@ import type { SkillsService } from "./skills-service.ts";
 export interface SkillsProvisionOptions {
   readonly skills: Pick<SkillsService, "enabledIn">;
   readonly layout: Layout;
-  readonly folderOf: (agentType: string) => SkillsFolder;
+  readonly catalogue: Pick<AgentCatalogue, "skillsFolder">;
   readonly log: Logger;
 }
 
@@ -18,11 +18,11 @@ export interface SkillsProvisionOptions {
  * Creates the source that places the enabled skills of a session in its workspace, and describes them to agents that do not look for them.
  * If it fails, the agent starts with the skills that it had before.
  */
-export function skillsProvision({ skills, layout, folderOf, log }: SkillsProvisionOptions): ProvisionSource {
+export function skillsProvision({ skills, layout, catalogue, log }: SkillsProvisionOptions): ProvisionSource {
   return async ({ tenantId, session, isTerminal, tenantCatalogue }, { supportFolder }) => {
     if (isTerminal) return {};
     const { id: sessionId, agentType, projectId } = session;
-    const { path, isRead } = tenantCatalogue?.skillsFolder(agentType) ?? folderOf(agentType);
+    const { path, isRead } = (tenantCatalogue ?? catalogue).skillsFolder(agentType);
     const sessionLog = log.child({ tenantId, sessionId });
     let known: readonly { name: string; description: string; folder: string }[];
     try {

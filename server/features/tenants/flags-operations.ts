@@ -7,6 +7,7 @@ import type { Call } from "../../core/request/call.ts";
 import { checkPreconditions, versioned } from "../../core/request/resource.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import { enabledFlags, normalizeFlags } from "./flag-rules.ts";
 import type { FlagStore, StoredFlags } from "./flag-store.ts";
 
@@ -15,8 +16,7 @@ export interface FlagsOperationsOptions {
   /** Runs changes of the flags one after the other. */
   readonly changes: Queue;
   readonly broadcaster: Pick<Broadcaster, "members" | "announceToEach">;
-  /** Lists the tenants that can be used. */
-  readonly tenants: () => Promise<string[]>;
+  readonly sessions: Pick<SessionDirectory, "tenants">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -57,8 +57,8 @@ export class FlagsOperations implements rest.FlagsOperations<Call> {
 
   /** Sends their flags to the connections of the tenants for which they have changed. */
   async #announce(before: readonly Flag[], after: readonly Flag[]): Promise<void> {
-    const { broadcaster, store, tenants } = this.#options;
-    const tenantIds = await tenants();
+    const { broadcaster, store, sessions } = this.#options;
+    const tenantIds = await sessions.tenants();
     // Another gateway may have changed them again meanwhile.
     const { flags: newest } = await store.read();
     for (const tenantId of tenantIds) {

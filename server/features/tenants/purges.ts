@@ -10,6 +10,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
+import type { TenantLifecycle } from "./tenant-lifecycle.ts";
 import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
 
 export interface PurgesOptions {
@@ -17,8 +18,7 @@ export interface PurgesOptions {
   readonly gateways: Pick<Gateways, "claim" | "release" | "adopt" | "publish" | "subscribe">;
   readonly store: Pick<TenantStore, "read" | "states">;
   readonly gate: Pick<TenantGate, "set">;
-  /** Ends everything that runs in a tenant. */
-  readonly stop: (tenantId: string) => Promise<void>;
+  readonly lifecycle: Pick<TenantLifecycle, "stop">;
   /** Returns the steps in their order. */
   readonly steps: () => readonly PurgeStep[];
   /** Returns the time in Unix milliseconds. */
@@ -82,14 +82,14 @@ export class Purges {
 
   /** @param wasStopped whether an earlier attempt has ended everything that runs in the tenant */
   async #attempt(tenantId: string, backoff: Backoff, wasStopped: boolean): Promise<void> {
-    const { gateways, stop } = this.#options;
+    const { gateways, lifecycle } = this.#options;
     const key = `${PURGE}/${tenantId}`;
     let isStopped = wasStopped;
     try {
       // Without a tenant, because the purge removes the claims of its tenant.
       await gateways.claim({ key, tenantId: "" });
       // The tenant must not keep running while the purges of others come first.
-      if (!isStopped) await stop(tenantId);
+      if (!isStopped) await lifecycle.stop(tenantId);
       isStopped = true;
       await this.#queue.run("", () => this.#runSteps(tenantId));
       if (this.#isClosing) return;

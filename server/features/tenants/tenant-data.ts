@@ -12,14 +12,16 @@ import { trashedSession } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
+import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import { allSessionIds } from "../../sessions/session-store.ts";
 
 export interface TenantDataOptions {
   readonly storage: Storage;
   readonly platform: PlatformDatabase;
   readonly index: Pick<MembershipIndex, "tenantsOf">;
-  /** Whether a person is a member of a tenant whose data is kept. */
-  readonly isMember: (tenantId: string, userId: string) => Promise<boolean>;
+  readonly sessions: Pick<SessionDirectory, "isStored">;
+  readonly members: Pick<MemberDirectory, "read">;
 }
 
 /** Closes and removes what the storage holds of a stopped tenant. Each method can be repeated. */
@@ -67,7 +69,9 @@ export class TenantData {
 
   /** Returns the present and former members of a tenant who belong to no other one, and are no operators. */
   async exclusiveMembers(tenantId: string, operators: readonly string[]): Promise<string[]> {
-    const { platform, index, isMember } = this.#options;
+    const { platform, index, sessions, members } = this.#options;
+    const isMember = async (other: string, userId: string) =>
+      (await sessions.isStored(other)) && (await members.read(other, userId))?.removed === 0;
     const exclusive: string[] = [];
     for (const userId of await indexedUsers(platform, tenantId)) {
       if (operators.includes(userId) || (await isOperator(platform, userId))) continue;

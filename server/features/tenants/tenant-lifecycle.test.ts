@@ -23,7 +23,7 @@ import { TenantsOperations } from "./tenants-operations.ts";
 async function open(parts: TenantPart[] = []) {
   const opened = await openPeople(true);
   const { platform, storage, gate, clock, people } = opened;
-  const store = new TenantStore({ platform, storage, withRegistry: () => storage.registries() });
+  const store = new TenantStore({ platform, storage, sessions: { storedTenants: () => storage.registries() } });
   const common = { platform, gateways: ALONE, store, gate, now: () => clock.now, log: testLog() };
   const lifecycle = new TenantLifecycle({ ...common, parts: () => parts });
   const flags = new FlagStore(platform);
@@ -127,7 +127,7 @@ test("a purge continues with the step that was not completed, stops its tenant o
     publish: async (_topic: string, data: unknown) => void published.push(data),
     release: async () => released.resolve(),
   };
-  const purges = new Purges({ ...common, gateways, stop: (tenantId) => step("stop").run(tenantId), steps: () => [..."abc"].map(step) });
+  const purges = new Purges({ ...common, gateways, lifecycle: { stop: step("stop").run }, steps: () => [..."abc"].map(step) });
   await purges.resumeAll();
   purges.begin("acme");
   await released.promise;
@@ -144,7 +144,8 @@ test("a purge takes the accounts, damaged commits, deleted sessions and caches o
   for (const userId of ["gil", "olga", "opal"]) await add(userId, "member");
   await add("gil", "owner", null, "globex");
   await platform.transact([{ sql: "INSERT INTO operators VALUES ('opal', '', 1)", params: [] }]);
-  const data = new TenantData({ storage, platform, index: people.memberships, isMember: async (tenantId) => tenantId !== "acme" });
+  const sessions = { isStored: async (tenantId: string) => tenantId !== "acme" };
+  const data = new TenantData({ storage, platform, index: people.memberships, members: people.members, sessions });
   expect(await data.exclusiveMembers("acme", ["olga"])).toEqual(["ada"]);
 
   const [deleted, other] = [crypto.randomUUID(), crypto.randomUUID()];

@@ -4,6 +4,7 @@ import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { firstJoin } from "../../identity/people/members/member-store.ts";
+import type { SessionDirectory } from "../../sessions/session-directory.ts";
 
 /** A tenant as `platform.db` has it. */
 export interface StoredTenant {
@@ -25,8 +26,7 @@ export interface StoredTenant {
 export interface TenantStoreOptions {
   readonly platform: PlatformDatabase;
   readonly storage: Pick<Storage, "query" | "hasRegistry" | "listsRegistry" | "registryCreatedAt">;
-  /** Lists the tenants that have a registry. */
-  readonly withRegistry: () => Promise<string[]>;
+  readonly sessions: Pick<SessionDirectory, "storedTenants">;
 }
 
 const COLUMNS: Columns<StoredTenant> = {
@@ -57,9 +57,9 @@ export class TenantStore {
 
   /** Returns the states of all tenants by their IDs, in order. */
   async states(): Promise<Map<string, TenantState>> {
-    const { platform, withRegistry } = this.#options;
+    const { platform, sessions } = this.#options;
     const rows = await platform.query<{ id: string; state: TenantState }>(READ_STATES, []);
-    const states = new Map<string, TenantState>((await withRegistry()).map((id) => [id, "active"]));
+    const states = new Map<string, TenantState>((await sessions.storedTenants()).map((id) => [id, "active"]));
     for (const { id, state } of rows) states.set(id, state);
     return new Map([...states].sort(([left], [right]) => (left < right ? -1 : 1)));
   }

@@ -44,9 +44,7 @@ export function tenantsModule(context: ModuleContext, { parts: sessions, people,
   const { storage, platform, gate, gateways, config, log, now } = context;
   const { directory, broadcaster } = sessions;
   const { operators, invitations, members, memberships: index } = people;
-  const store = new TenantStore({ platform, storage, withRegistry: () => directory.storedTenants() });
-  const isMember = async (tenantId: string, userId: string) =>
-    (await directory.isStored(tenantId)) && (await members.read(tenantId, userId))?.removed === 0;
+  const store = new TenantStore({ platform, storage, sessions: directory });
   const parts = {
     ...context,
     ...options,
@@ -54,11 +52,11 @@ export function tenantsModule(context: ModuleContext, { parts: sessions, people,
     journalReaders,
     sessions,
     people,
-    data: new TenantData({ storage, platform, index, isMember }),
+    data: new TenantData({ storage, platform, index, members, sessions: directory }),
   };
   const lifecycle = new TenantLifecycle({ platform, gateways, store, gate, parts: () => tenantParts(parts), now, log });
   const steps = purgeSteps(parts);
-  const purges = new Purges({ platform, gateways, store, gate, stop: (tenantId) => lifecycle.stop(tenantId), steps, now, log });
+  const purges = new Purges({ platform, gateways, store, gate, lifecycle, steps, now, log });
   const flags = new FlagStore(platform);
   const hasAccounts = config.builtinIdentity !== null;
   return {
@@ -77,7 +75,7 @@ export function tenantsModule(context: ModuleContext, { parts: sessions, people,
         now,
         sessions: directory,
       }),
-      flags: new FlagsOperations({ store: flags, changes: gateways.queue("flags"), broadcaster, tenants: () => directory.tenants(), now }),
+      flags: new FlagsOperations({ store: flags, changes: gateways.queue("flags"), broadcaster, sessions: directory, now }),
     },
   } satisfies Module & Tenants;
 }

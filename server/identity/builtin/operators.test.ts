@@ -22,7 +22,7 @@ test("an invitation makes somebody owner once, also if they repeat the request o
     members: { read },
     index: { isEmpty: async () => false },
     changes: new SerialQueue(),
-    onOwner: async () => undefined,
+    roleChanges: { apply: () => undefined },
     now: Date.now,
     log: testLog((line) => expect.fail(JSON.stringify(line))),
   });

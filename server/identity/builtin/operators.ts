@@ -2,12 +2,14 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { joinLink } from "../../core/platform/join-link.ts";
 import type { MembershipIndex } from "../../core/platform/membership-index.ts";
 import type { NewOperator, OperatorInvitations, Person } from "../../core/platform/operator-invitations.ts";
+import { predefinedGrant } from "../../core/request/role-grant.ts";
 import { BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
 import { makeOwner } from "../people/members/member-store.ts";
+import type { RoleChanges } from "../people/members/role-changes.ts";
 
 export interface OperatorsOptions {
   readonly invitations: OperatorInvitations;
@@ -17,8 +19,7 @@ export interface OperatorsOptions {
   readonly index: Pick<MembershipIndex, "isEmpty">;
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
-  /** Called after somebody has become owner. */
-  readonly onOwner: (tenantId: string, userId: string) => Promise<void>;
+  readonly roleChanges: Pick<RoleChanges, "apply">;
   readonly now: () => number;
   readonly log: Logger;
 }
@@ -75,7 +76,7 @@ export class Operators {
   }
 
   async #makeOwner(operator: NewOperator): Promise<void> {
-    const { invitations, storage, sessions, members, changes, onOwner, now } = this.#options;
+    const { invitations, storage, sessions, members, changes, roleChanges, now } = this.#options;
     const { tenantId, userId, email } = operator;
     // If all tenants are suspended or archived, only a new operator can resume them.
     if (sessions.isActive(tenantId) || !(await sessions.isStored(tenantId))) await sessions.openTenant(tenantId);
@@ -91,7 +92,7 @@ export class Operators {
         makeOwner(userId, email ?? "", time),
         journalEntry(actor, { type, subject: `members/${userId}`, ...change }, time),
       ]);
-      await onOwner(tenantId, userId);
+      roleChanges.apply(tenantId, userId, predefinedGrant("owner"));
     });
     await invitations.finish(operator);
   }

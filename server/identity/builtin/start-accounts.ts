@@ -1,7 +1,6 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { OperatorInvitations } from "../../core/platform/operator-invitations.ts";
 import { storeOperatorEmail } from "../../core/platform/operator-store.ts";
-import { predefinedGrant } from "../../core/request/role-grant.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { People } from "../people/people-module.ts";
 import type { SignedInPerson } from "../provider/protocol.ts";
@@ -24,11 +23,10 @@ export async function startAccounts(
     members,
     index,
     changes,
-    onOwner: async (tenantId, userId) => roleChanges.apply(tenantId, userId, predefinedGrant("owner")),
+    roleChanges,
     now,
     log,
   });
-  const onEnded = (sessionId: string) => access.endSession(sessionId);
   const { builtinIdentity, autoJoinRole: role } = config;
   const admit = async (person: SignedInPerson) => {
     if (!builtinIdentity?.isOpen || !person.isVerified || !gate.isActive(FIRST_TENANT)) return;
@@ -52,7 +50,7 @@ export async function startAccounts(
     storeAddress,
     directoryAnswers: people.directoryAnswers,
     claimAnswers: people.claimAnswers,
-    onEnded,
+    access,
   });
   try {
     await people.operators.reviewAll();

@@ -1,4 +1,5 @@
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { OpenAccess } from "../people/access/open-access.ts";
 import type { Invitations } from "../people/invitations/invitations.ts";
 import type { SsoProviders } from "../people/providers/sso-providers.ts";
 import type { ClaimAnswers } from "../provider/claim-protocol.ts";
@@ -22,12 +23,12 @@ export interface StartIdentityOptions extends MembershipsOptions {
   readonly storeAddress: (tenantId: string, person: SignedInPerson) => Promise<void>;
   readonly directoryAnswers: DirectoryAnswers;
   readonly claimAnswers: ClaimAnswers;
-  readonly onEnded: IdentityStart["onEnded"];
+  readonly access: Pick<OpenAccess, "endSession">;
 }
 
 /** Starts the identity process. */
 export function startIdentity(options: StartIdentityOptions): void {
-  const { identity, invitations, operators, storage, companies, admit, storeAddress, onEnded } = options;
+  const { identity, invitations, operators, storage, companies, admit, storeAddress, access } = options;
   const memberships = new Memberships(options);
   const journal = new SignInJournal({ storage, memberships, sessions: options.sessions });
   const answers: IdentityStart["answers"] = {
@@ -69,5 +70,5 @@ export function startIdentity(options: StartIdentityOptions): void {
       return tenantId === null || role === null ? [] : [{ tenantId, role }];
     },
   };
-  identity.start({ answers, onEnded });
+  identity.start({ answers, onEnded: (sessionId) => access.endSession(sessionId) });
 }

@@ -91,7 +91,7 @@ test.each([
 ])("with the rules %j, only %j sign in without single sign-on", async (rules, exempt) => {
   const rows = Object.entries({ bob: "admin", ada: "owner", olga: "owner" }).map(([user_id, role]) => ({ user_id, role }));
   const policy = new SignInPolicy(
-    stub({ providersOf: async () => [{ rules }], members: { list: async () => rows }, sessions: { isActive: () => true } }),
+    stub({ companies: { of: async () => [{ rules }] }, members: { list: async () => rows }, sessions: { isActive: () => true } }),
   );
   for (const { user_id: userId } of rows) {
     const check = (isAtCompany: boolean) => outcomeOf(() => policy.check(stub({ tenantId: "acme", userId, isAtCompany })));

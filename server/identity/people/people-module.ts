@@ -1,14 +1,9 @@
-import type { Permission } from "../../../generated/gateway/types.ts";
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import { EmailDomains } from "../../core/platform/email-domains.ts";
 import { MembershipIndex } from "../../core/platform/membership-index.ts";
 import { OperatorAuthority } from "../../core/platform/operator-authority.ts";
-import { isOperator } from "../../core/platform/operator-store.ts";
-import type { Member } from "../../core/request/membership.ts";
-import type { RoleGrant } from "../../core/request/role-grant.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
-import type { Signer } from "../../files/uploads/file-links.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { ClaimAnswers } from "../provider/claim-protocol.ts";
 import type { DirectoryAccounts, DirectoryAnswers } from "../provider/directory-protocol.ts";
@@ -59,10 +54,6 @@ export interface People {
   readonly scim: Scim;
   readonly directoryAnswers: DirectoryAnswers;
   readonly claimAnswers: ClaimAnswers;
-  /** Returns the current access of a member; null if the user is none. */
-  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
-  /** Returns the current permissions of the member or API key that has signed a link. */
-  readonly permissionsOf: (signer: Signer) => Promise<readonly Permission[]>;
   /** Applies a change of the sign-in providers of a tenant. */
   readonly onProviders: (tenantId: string) => void;
 }
@@ -109,24 +100,21 @@ export function peopleModule(
     log,
   });
   const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys) };
-  const apiKeys = new ApiKeyDirectory({ ...keys, members, sessions, gateways, now, log });
+  const apiKeys = new ApiKeyDirectory({ ...keys, storage, members, sessions, gateways, now, log });
   const roles = new RoleStore(storage);
   const changes = gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
   const onRemoved = (tenantId: string, userId: string) => void apiKeys.forgetOwner(tenantId, userId);
   const departures = new Departures({ storage, members, roleChanges, modules, changes, onRemoved, now });
-  const tenantsOf = async (userId: string) => {
-    const stored = await sessions.storedTenants();
-    return (await index.tenantsOf(userId)).filter((tenantId) => stored.includes(tenantId));
-  };
   const erasures = new Erasures({
     forgetInvitationsFor,
     storage,
     members,
     modules,
     accounts: identity,
-    tenantsOf,
-    isOperator: async (userId) => config.operators?.includes(userId) || isOperator(platform, userId),
+    index,
+    platform,
+    config,
   });
   const service = new MembersService({
     storage,
@@ -140,12 +128,11 @@ export function peopleModule(
     accounts: identity,
     now,
   });
-  const onJoined = (tenantId: string, userId: string, role: RoleGrant) => roleChanges.apply(tenantId, userId, role);
-  const invitations = new Invitations({ storage, sessions, members, roles, index, changes, now, onJoined });
-  const autoJoin = new AutoJoin({ storage, gateways, members, index, roles, invitations, changes, onJoined, now });
+  const invitations = new Invitations({ storage, sessions, members, roles, index, changes, now, roleChanges });
+  const autoJoin = new AutoJoin({ storage, gateways, members, index, roles, invitations, changes, roleChanges, now });
   const providers = { store: new ProviderStore(storage, secrets), domains: new EmailDomains(platform, now) };
   const companies = new SsoProviders({ ...providers, sessions, autoJoin, log });
-  const policy = new SignInPolicy({ providersOf: (tenantId) => companies.of(tenantId), members, sessions, access });
+  const policy = new SignInPolicy({ companies, members, sessions, access });
   const onProviders = (tenantId: string) => {
     companies.changed(tenantId);
     identity?.companiesChanged();
@@ -154,7 +141,7 @@ export function peopleModule(
   const providerChanges = gateways.queue("sign-in-providers");
   const directory = directoryParts({
     ...{ storage, gate, gateways, sessions, log, now, members, index, roles, roleChanges, departures, changes },
-    ...{ ...providers, policy, invitations, providerChanges, tenantsOf, accounts: identity, onChange: onProviders },
+    ...{ ...providers, policy, invitations, providerChanges, accounts: identity, onChange: onProviders },
   });
   return {
     authenticator: new Authenticator(verifier, members, access, apiKeys, { gate, operators, signIns: identity && policy }),
@@ -175,7 +162,7 @@ export function peopleModule(
     scim: directory.scim,
     directoryAnswers: directory.answers,
     claimAnswers: claimAnswers({
-      ...{ storage, platform, modules, log, now, members, sessions, tenantsOf },
+      ...{ storage, platform, modules, log, now, members, sessions, index },
       invitedAddress: (token) => invitations.addressOf(token),
       invitingTenant: (email, grounds, held) => invitations.invitingTenant(email, grounds, held),
       async deleteKeysOf(tenantId, userId) {
@@ -185,16 +172,6 @@ export function peopleModule(
         access.end(({ key }) => key !== null && ids.includes(key.id), ACCESS_ENDS.keyRevoked);
       },
     }),
-    memberOf: (tenantId, userId) => members.current(tenantId, userId),
-    async permissionsOf({ tenantId, userId, keyId }) {
-      // Opening a tenant creates it, and its folder may have been removed.
-      if (!storage.hasRegistry(tenantId)) return [];
-      const own = (await members.current(tenantId, userId))?.identity.permissions ?? [];
-      if (keyId === null) return own;
-      const key = await keys.store.read(tenantId, keyId);
-      if (key === null || (key.expiresAt !== null && key.expiresAt <= now())) return [];
-      return own.filter((permission) => key.permissions.includes(permission));
-    },
     operations: {
       apiKeys: new ApiKeysOperations({ ...keys, directory: apiKeys, access, changes, now }),
       invitations: new InvitationsOperations({ invitations, roles, mail: invitationMailer(config), hasAccounts }),

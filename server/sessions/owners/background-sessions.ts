@@ -16,8 +16,8 @@ export interface BackgroundSessionsOptions extends Pick<ModuleContext, "log"> {
   readonly owners: Pick<OwnerCalls, "define">;
   readonly turns: Pick<TurnsService, "runTurn" | "answerQuestion">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog" | "participants">;
-  /** Returns a member with their current permissions; null if the user is not a member of the tenant. */
-  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  /** Finds a member with their current permissions; null if the user is not a member of the tenant. */
+  readonly members: { current(tenantId: string, userId: string): Promise<Member | null> };
 }
 
 /** State of a session, as far as work in the background needs it. */
@@ -64,11 +64,11 @@ export interface BackgroundSessions {
 const AWAIT_MS = 20_000;
 
 export function backgroundSessions(options: BackgroundSessionsOptions): BackgroundSessions {
-  const { owners, turns, broadcaster, memberOf, log } = options;
+  const { owners, turns, broadcaster, members, log } = options;
   const forMember = <Message>(name: string, handle: (message: Message, call: SessionCall) => Promise<unknown>) =>
     owners.define<OnBehalf & { readonly message: Message }, null>(name, async (session, request) => {
       const { correlationId, address = null, message } = request;
-      const membership = await requireMember(memberOf, request);
+      const membership = await requireMember(members, request);
       const call = new Call<SessionRuntime, Subscriber>({
         membership,
         session: visibleTo(membership.userId, session),
@@ -110,10 +110,10 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
 
 /** Returns the member for whom another gateway acts. @throws GatewayError FORBIDDEN if they have left meanwhile */
 export async function requireMember(
-  memberOf: BackgroundSessionsOptions["memberOf"],
+  members: BackgroundSessionsOptions["members"],
   { tenantId, userId }: Pick<SessionKey & OnBehalf, "tenantId" | "userId">,
 ): Promise<Member> {
-  const member = await memberOf(tenantId, userId);
+  const member = await members.current(tenantId, userId);
   if (member === null) throw new GatewayError("FORBIDDEN", "The user is not a member of the tenant any more.");
   return member;
 }

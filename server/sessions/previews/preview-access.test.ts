@@ -131,7 +131,9 @@ test("a session admits the maximum of connections, and is in use while one is op
     asked.add(JSON.stringify(caller));
     return ["session:write"];
   };
-  const targets = new PreviewTargets(stub({ permissionsOf, now: () => 50, directory: { findFor: async () => ({ record: {} }) } }));
+  const targets = new PreviewTargets(
+    stub({ apiKeys: { permissionsOf }, now: () => 50, directory: { findFor: async () => ({ record: {} }) } }),
+  );
   const admit = (signal: AbortSignal, grant = grantOf()) => outcomeOf(() => targets.admit(grant, signal));
   expect(targets.isInUse("s", 0)).toBe(false);
   await admit(AbortSignal.abort());

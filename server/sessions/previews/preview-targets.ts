@@ -17,7 +17,7 @@ const MAX_USED = 10_000;
 
 export interface PreviewTargetsOptions extends Pick<ModuleContext, "now">, Pick<SessionParts, "hosts" | "directory"> {
   readonly layout: Layout;
-  readonly permissionsOf: (caller: { tenantId: string; userId: string; keyId: string | null }) => Promise<readonly Permission[]>;
+  readonly apiKeys: { permissionsOf(caller: { tenantId: string; userId: string; keyId: string | null }): Promise<readonly Permission[]> };
 }
 
 /** The ports and files of a session, for one request. */
@@ -52,8 +52,8 @@ export class PreviewTargets {
    * @throws GatewayError FORBIDDEN, SESSION_NOT_FOUND, SESSION_ARCHIVED, AGENT_UNAVAILABLE, TENANT_SUSPENDED, TENANT_ARCHIVED
    */
   async admit({ membership: { tenantId, userId, key }, sessionId }: PreviewGrant, closed: AbortSignal): Promise<PreviewTarget> {
-    const { hosts, directory, layout, permissionsOf, now } = this.#options;
-    const permissions = await permissionsOf({ tenantId, userId, keyId: key?.id ?? null });
+    const { hosts, directory, layout, apiKeys, now } = this.#options;
+    const permissions = await apiKeys.permissionsOf({ tenantId, userId, keyId: key?.id ?? null });
     if (!permissions.includes("session:write")) throw new GatewayError("FORBIDDEN", "You no longer have access to this preview.");
     const { record } = await directory.findFor({ tenantId, userId }, sessionId);
     if (record.archived) throw sessionArchived();

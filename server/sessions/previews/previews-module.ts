@@ -8,7 +8,7 @@ import { SessionPreviewsOperations } from "./previews-operations.ts";
 
 interface Needs {
   readonly parts: SessionParts;
-  readonly people: Pick<PreviewTargetsOptions, "permissionsOf"> & { readonly access: GrantAccess };
+  readonly people: Pick<PreviewTargetsOptions, "apiKeys"> & { readonly access: GrantAccess };
 }
 
 /** Serves the ports of sessions, and the links to their previews. */
@@ -17,7 +17,7 @@ export function previewsModule({ storage: { layout }, config, gateways, now }: M
   const grants = new PreviewGrants(people.access, now);
   parts.broadcaster.onRestriction((restriction) => grants.restrict(restriction));
   const ports = new PortWatcher(parts.hosts, parts.broadcaster);
-  const targets = new PreviewTargets({ ...parts, layout, permissionsOf: people.permissionsOf, now });
+  const targets = new PreviewTargets({ ...parts, layout, apiKeys: people.apiKeys, now });
   const module = {
     operations: { sessionPreviews: new SessionPreviewsOperations({ layout, hosts, grants }) },
     start: async () => ports.start(),

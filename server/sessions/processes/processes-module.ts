@@ -1,6 +1,5 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import type { Member } from "../../core/request/membership.ts";
-import { nullIfDeleted } from "../owners/background-sessions.ts";
+import { type BackgroundSessionsOptions, nullIfDeleted } from "../owners/background-sessions.ts";
 import type { PortWatcher } from "../previews/port-watcher.ts";
 import type { PreviewTargets } from "../previews/preview-targets.ts";
 import type { SessionHooks } from "../session-hooks.ts";
@@ -14,7 +13,7 @@ import { ProcessesService } from "./processes-service.ts";
 interface Needs {
   readonly parts: SessionParts;
   readonly previews: { readonly ports: PortWatcher; readonly targets: PreviewTargets };
-  readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null> };
+  readonly people: { readonly members: BackgroundSessionsOptions["members"] };
 }
 
 /** Serves the terminals of sessions. */
@@ -31,7 +30,7 @@ export function processesModule({ storage, config, gate, log, now }: ModuleConte
     },
     isPermitted: async (tenantId, userId, sessionId) =>
       gate.isActive(tenantId) &&
-      (await people.memberOf(tenantId, userId))?.may("session:write") === true &&
+      (await people.members.current(tenantId, userId))?.may("session:write") === true &&
       (await records.findFor({ tenantId, userId }, sessionId).catch(nullIfDeleted)) !== null,
     now,
     log,

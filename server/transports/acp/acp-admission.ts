@@ -1,6 +1,6 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { ConfigSubscriber } from "../../features/settings/config-caller.ts";
+import type { ConfigurationService } from "../../features/settings/configuration-service.ts";
 import { Expiry } from "../../identity/people/access/expiry.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
@@ -9,8 +9,7 @@ import type { AcpConnection } from "./acp-connection.ts";
 export interface AcpAdmissionOptions {
   readonly broadcaster: Broadcaster;
   readonly access: OpenAccess;
-  /** Removes the configuration subscriptions of a connection. */
-  readonly leaveConfiguration: (subscriber: ConfigSubscriber) => void;
+  readonly configuration: Pick<ConfigurationService, "leave">;
   readonly now: () => number;
 }
 
@@ -91,10 +90,10 @@ export class AcpAdmission {
   }
 
   #leave(connection: AcpConnection): void {
-    const { broadcaster, access, leaveConfiguration } = this.#options;
+    const { broadcaster, access, configuration } = this.#options;
     access.release(connection);
     if (connection.membership !== null) broadcaster.leaveTenant(connection.membership.tenantId, connection);
-    leaveConfiguration(connection.subscriber);
+    configuration.leave(connection.subscriber);
     connection.leaveAll();
     connection.membership = null;
   }

@@ -7,6 +7,7 @@ import type { Permission } from "../../../generated/gateway/types.ts";
 import { resultFrame } from "../../../generated/runtime/rpc.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { Metrics } from "../../core/observability/metrics.ts";
 import { canonicalId, requirePermissionOrOwn } from "../../core/request/authorize.ts";
 import { currentActor } from "../../core/request/current-actor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -14,7 +15,6 @@ import { toGatewayError } from "../../core/request/report-error.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { ConfigCaller } from "../../features/settings/config-caller.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
-import type { MessageOutcome } from "../pipeline/message-pipeline.ts";
 import type { AcpCaller } from "./acp-caller.ts";
 import type { AcpConnection } from "./acp-connection.ts";
 import type { AgentMethods } from "./agent-methods.ts";
@@ -30,7 +30,7 @@ export interface AcpCallsOptions {
   readonly config: StreamMethods<ConfigCaller>;
   readonly lifecycle: Lifecycle;
   readonly log: Logger;
-  readonly onOutcome: (outcome: MessageOutcome) => void;
+  readonly metrics: Metrics;
   /** Records calls that were rejected for lack of a permission. */
   readonly denials: Pick<Denials, "add">;
 }
@@ -89,7 +89,7 @@ export class AcpCalls {
       }
       case "refused":
         client.channel.send(rejectionFrame(message.id, message.rejection), { method: "", sessionId: null });
-        this.#options.onOutcome({ type: "", outcome: message.rejection.code, durationMs: 0 });
+        this.#options.metrics.recordMessage({ type: "", outcome: message.rejection.code, durationMs: 0 });
     }
   }
 
@@ -119,7 +119,7 @@ export class AcpCalls {
     } finally {
       if (hasStarted) client.callEnded(id, isLong);
     }
-    this.#options.onOutcome({ type: known ? method : "", outcome, durationMs: performance.now() - start });
+    this.#options.metrics.recordMessage({ type: known ? method : "", outcome, durationMs: performance.now() - start });
   }
 
   /** @returns the result as JSON text */

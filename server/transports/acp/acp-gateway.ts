@@ -1,11 +1,10 @@
-import type { StreamMethods } from "../../../generated/gateway/method-handlers.ts";
 import type { ServerInfo } from "../../../generated/gateway/types.ts";
+import type { Metrics } from "../../core/observability/metrics.ts";
 import type { Denials } from "../../features/audit/denials.ts";
-import type { ConfigCaller, ConfigSubscriber } from "../../features/settings/config-caller.ts";
+import type { ConfigurationService } from "../../features/settings/configuration-service.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
-import type { MessageOutcome } from "../pipeline/message-pipeline.ts";
 import { AcpAdmission } from "./acp-admission.ts";
 import { AcpCalls } from "./acp-calls.ts";
 import type { AcpChannel } from "./acp-channel.ts";
@@ -20,14 +19,12 @@ import { SessionMethods, type SessionMethodsOptions } from "./session-methods.ts
 export interface AcpGatewayOptions extends SessionMethodsOptions {
   readonly authenticator: Authenticator;
   readonly access: OpenAccess;
-  readonly config: StreamMethods<ConfigCaller>;
-  /** Removes the configuration subscriptions of a connection. */
-  readonly leaveConfiguration: (subscriber: ConfigSubscriber) => void;
+  readonly configuration: ConfigurationService;
   readonly lifecycle: Lifecycle;
   readonly server: ServerInfo;
   readonly devMode: boolean;
   readonly now: () => number;
-  readonly onOutcome: (outcome: MessageOutcome) => void;
+  readonly metrics: Metrics;
   readonly denials: Pick<Denials, "add">;
   /** Creates the routing for a client of this gateway. Absent if the gateway is alone. */
   readonly routingFor?: ((connection: AcpConnection) => AcpRouting) | undefined;
@@ -46,6 +43,7 @@ export class AcpGateway {
     this.#admission = new AcpAdmission(options);
     this.#calls = new AcpCalls({
       ...options,
+      config: { config: options.configuration },
       agent: new AgentMethods({ authenticator, admission: this.#admission, server, devMode }),
       sessions,
       prompts: new PromptMethods(sessions),

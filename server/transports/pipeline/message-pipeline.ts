@@ -2,6 +2,7 @@ import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-co
 import type { Handlers } from "../../../generated/gateway/handlers.ts";
 import { serializeError } from "../../../generated/gateway/serializers.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { Metrics } from "../../core/observability/metrics.ts";
 import type { Tracing } from "../../core/observability/tracing.ts";
 import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
@@ -17,15 +18,6 @@ import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { type DecodedMessage, decode, decodeLarge, type Undecodable } from "./decode.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import type { RateLimitResult } from "./message-rate.ts";
-
-/** Result of a message, for metrics. */
-export interface MessageOutcome {
-  /** `type` of the message; empty if unknown. */
-  type: string;
-  /** The error code, or `ok`. */
-  outcome: string;
-  durationMs: number;
-}
 
 /** The connection of a client, as the pipeline uses it. */
 export interface MessageConnection extends Subscriber {
@@ -59,7 +51,8 @@ export interface MessagePipelineOptions<Connection> {
   lifecycle: Lifecycle;
   tracing: Tracing;
   log: Logger;
-  onOutcome: (outcome: MessageOutcome) => void;
+  /** Null for the clients of another gateway, which counts their messages. */
+  metrics: Metrics | null;
   /** Records messages that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;
   /** Absent if the gateway is alone. */
@@ -94,7 +87,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
     const outcome =
       "refusal" in decoded ? this.#reject(connection, rateLimit, decoded) : await this.#route(connection, rateLimit, frame, decoded);
     span.end(outcome === "ok" ? undefined : outcome);
-    this.#options.onOutcome({ type, outcome, durationMs: performance.now() - start });
+    this.#options.metrics?.recordMessage({ type, outcome, durationMs: performance.now() - start });
     if (rateLimit.kind === "flooding") connection.close(CLOSE_CODES.FLOODING, "The connection exceeded the message rate for too long.");
     return outcome;
   }

@@ -18,7 +18,7 @@ function open(options: object = {}) {
   const session = { record: { id: sessionId }, runningRequests: 0, deletion: null as Promise<void> | null };
   const handle = vi.fn(async (_message: unknown, _call: Call): Promise<object> => ({ sessionId, ts: 1 }));
   const group = new Proxy({}, { get: () => handle });
-  const [add, onOutcome, close, lifecycle] = [vi.fn(), vi.fn(), vi.fn(), new Lifecycle()];
+  const [add, recordMessage, close, lifecycle] = [vi.fn(), vi.fn(), vi.fn(), new Lifecycle()];
   const pipeline = new MessagePipeline(
     stub({
       handlers: new Proxy({}, { get: () => group }),
@@ -27,7 +27,7 @@ function open(options: object = {}) {
       denials: { add },
       log: testLog(),
       lifecycle,
-      onOutcome,
+      metrics: { recordMessage },
       ...options,
     }),
   );
@@ -44,15 +44,15 @@ function open(options: object = {}) {
   };
   const receive = (message: object, state: object = {}, isBinary = false) =>
     pipeline.receive(stub({ ...connection, ...state }), Buffer.from(JSON.stringify(message)), isBinary, 0);
-  return { session, handle, add, onOutcome, close, lifecycle, sent, receive };
+  return { session, handle, add, recordMessage, close, lifecycle, sent, receive };
 }
 
 test("a message that is rejected reaches no handler, and only a lack of permission counts as a denial", async () => {
-  const { handle, add, onOutcome, close, lifecycle, sent, receive } = open();
+  const { handle, add, recordMessage, close, lifecycle, sent, receive } = open();
   const viewer = new Member("vic", "acme", "", "viewer");
   expect(await receive(DELETE, { membership: viewer })).toBe("FORBIDDEN");
   expect(sent).toMatchObject([{ code: "FORBIDDEN", messageType: "delete_session", ref: "r1", sessionId }]);
-  expect(onOutcome.mock.calls).toMatchObject([[{ type: "delete_session", outcome: "FORBIDDEN" }]]);
+  expect(recordMessage.mock.calls).toMatchObject([[{ type: "delete_session", outcome: "FORBIDDEN" }]]);
   expect(await receive(DELETE, { membership: null })).toBe("UNAUTHENTICATED");
   expect(await receive(DELETE, { wasClosed: true })).toBe("INVALID_STATE");
   expect([await receive(DELETE, LIMITED), await receive({ type: "unknown" }, LIMITED)]).toEqual(["RATE_LIMITED", "RATE_LIMITED"]);

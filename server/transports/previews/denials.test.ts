@@ -33,7 +33,7 @@ async function prepared() {
   const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [], isCluster: false });
   const grants = new PreviewGrants({ hold: ignore, release: ignore }, now);
   const permissionsOf = async () => state.member.identity.permissions;
-  const targets = new PreviewTargets(stub({ layout, now, permissionsOf, directory: { findFor: async () => state } }));
+  const targets = new PreviewTargets(stub({ layout, now, apiKeys: { permissionsOf }, directory: { findFor: async () => state } }));
   const previews = new PreviewServer({ hosts, grants, targets, log: stub({ warn: ignore }) });
   const server = createServer((request, response) => previews.request(request, response)).listen(0, "127.0.0.1");
   await once(server, "listening");

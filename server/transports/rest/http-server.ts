@@ -7,6 +7,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
 import { isSocketIoPath } from "../../../packages/rooms/src/socket-io/path.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { Metrics } from "../../core/observability/metrics.ts";
 import type { Span, Tracing } from "../../core/observability/tracing.ts";
 import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -40,13 +41,6 @@ import type { OperationPipeline } from "./operation-pipeline.ts";
 import type { RequestLimits } from "./request-limits.ts";
 import { addFavicon } from "./welcome.ts";
 
-/** Result of a request, for metrics. */
-export interface RequestOutcome {
-  operation: string;
-  status: number;
-  durationMs: number;
-}
-
 export interface HttpServerOptions {
   /** Accepts the connections. */
   server: Server;
@@ -74,7 +68,7 @@ export interface HttpServerOptions {
   socketIo: Pick<SocketIoEndpoint, "request" | "upgrade">;
   /** Takes all requests for the hosts of previews. */
   previews: PreviewServer;
-  onOutcome: (outcome: RequestOutcome) => void;
+  metrics: Metrics;
 }
 
 /** Per-request state. */
@@ -192,13 +186,13 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       uploads.addContentTypeParser("*", (_request, _payload, done) => done(null));
       for (const row of ROUTES.filter(isUpload)) addRoute(uploads, row, states, options);
     });
-    addAcp(api, { binding: options.acp, reject, onOutcome: options.onOutcome });
+    addAcp(api, { binding: options.acp, reject, metrics: options.metrics });
   });
   return app;
 }
 
 function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, options: HttpServerOptions): void {
-  const { pipeline, access, limits, proxies, onOutcome } = options;
+  const { pipeline, access, limits, proxies, metrics } = options;
   app.route({
     method: row.method as "GET",
     url: row.path,
@@ -222,7 +216,7 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
     },
     onResponse: async (request, reply) => {
       states.get(request)?.span?.end(reply.statusCode >= 500 ? String(reply.statusCode) : undefined);
-      onOutcome({ operation: row.operation, status: reply.statusCode, durationMs: reply.elapsedTime });
+      metrics.recordRequest({ operation: row.operation, status: reply.statusCode, durationMs: reply.elapsedTime });
     },
     handler: async (request, reply) => {
       const { caller, response, log } = states.get(request) as RequestState;

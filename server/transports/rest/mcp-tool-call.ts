@@ -1,6 +1,7 @@
 import { Readable } from "node:stream";
 import type { McpTool } from "../../../generated/gateway/mcp-tools.ts";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
+import type { Metrics } from "../../core/observability/metrics.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -12,8 +13,7 @@ export interface ToolCallOptions {
   /** Returns the pipeline of REST requests, which in a cluster passes them on to the owner of their subject. */
   readonly pipeline: () => Pick<OperationPipeline, "handle">;
   readonly limits: Pick<RequestLimits, "count">;
-  /** Called after each call, for metrics. */
-  readonly onOutcome: (outcome: { operation: string; status: number; durationMs: number }) => void;
+  readonly metrics: Metrics;
 }
 
 /** A tool with its endpoint. */
@@ -34,14 +34,14 @@ export async function callTool(
   tool: RoutedTool,
   given: Arguments,
   call: SessionCall,
-  { pipeline, limits, onOutcome }: ToolCallOptions,
+  { pipeline, limits, metrics }: ToolCallOptions,
 ): Promise<{ json: string; isError: boolean }> {
   const { row } = tool;
   const { operation } = row;
   const log = () => call.log.child({ tool: tool.definition.name });
   const startedAt = performance.now();
   const end = (status: number, json: string) => {
-    onOutcome({ operation, status, durationMs: performance.now() - startedAt });
+    metrics.recordRequest({ operation, status, durationMs: performance.now() - startedAt });
     return { json, isError: status >= 400 };
   };
   try {

@@ -11,7 +11,10 @@ import { Call, type HttpContext } from "../../core/request/call.ts";
 import { currentActor } from "../../core/request/current-actor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import type { Layout } from "../../core/storage/layout.ts";
 import type { Denials } from "../../features/audit/denials.ts";
+import { SKILL_FORM } from "../../features/skills/file-rules.ts";
+import { type ReceivedForm, receiveForm } from "../../files/uploads/form-receiver.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
@@ -67,17 +70,7 @@ export interface OperationPipelineOptions {
   idempotency: Idempotency;
   /** Records requests that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;
-  /**
-   * Receives the files of a form. `discard` removes those that the handler has not moved.
-   *
-   * @param operation name of the endpoint, which decides on the limits
-   */
-  receiveFiles: (form: AsyncIterable<Uint8Array>, contentType: string | undefined, operation: string) => Promise<ReceivedForm>;
-}
-
-interface ReceivedForm {
-  readonly files: readonly ReceivedFile[];
-  discard(): Promise<void>;
+  layout: Layout;
 }
 
 /** Beginning of the path in the details of an error, by location of the parameter. */
@@ -174,7 +167,10 @@ export class OperationPipeline {
     let form: ReceivedForm | null = null;
     if (session !== null) session.runningRequests++;
     try {
-      if (row.takesFiles) form = await this.#options.receiveFiles(request.form, request.headers["content-type"], row.operation);
+      if (row.takesFiles) {
+        const limits = row.operation.startsWith("Skills.") ? SKILL_FORM : undefined;
+        form = await receiveForm(this.#options.layout, request.form, request.headers["content-type"], limits);
+      }
       if (form !== null) input["body"] = form.files;
       if (row.takesBytes) input["body"] = { contentType: request.headers["content-type"], bytes: request.form };
       const handle = () => this.#handle(row, input, call);

@@ -14,6 +14,7 @@ import { SOCKETS } from "../../../generated/gateway/sockets.ts";
 import type { ServerInfo } from "../../../generated/gateway/types.ts";
 import { SUPPORTED_VERSIONS } from "../../../generated/gateway/versions.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import type { Metrics } from "../../core/observability/metrics.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { MessagePipeline } from "../pipeline/message-pipeline.ts";
@@ -34,7 +35,7 @@ export interface WebSocketServerOptions {
   heartbeat: Heartbeat;
   server: ServerInfo;
   now: () => number;
-  onConnections: (count: number) => void;
+  metrics: Metrics;
 }
 
 /** Serves the gateway's protocol on `/ws`: accepts upgrades, reads messages and closes connections. */
@@ -85,7 +86,7 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
     const connection = new ClientConnection(randomUUID(), address, webSocket, socket);
     webSocket.attach(connection, this);
     this.#connections.add(connection);
-    this.#options.onConnections(this.#connections.size);
+    this.#options.metrics.connections.set(this.#connections.size);
     heartbeat.add(connection);
     const greeting = [
       serializeWelcome({
@@ -126,7 +127,7 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
 
   closed(connection: ClientConnection, code: number): void {
     this.#connections.delete(connection);
-    this.#options.onConnections(this.#connections.size);
+    this.#options.metrics.connections.set(this.#connections.size);
     this.#options.heartbeat.remove(connection);
     this.#options.admission.dismiss(connection);
     // Events that the client has sent before it closed the connection still reach their rooms.

@@ -18,9 +18,9 @@ interface Needs {
 
 /** Posts the results of automations at GitHub, and fetches the webhooks that they have missed. */
 export function githubResultsModule({ storage, log, now }: ModuleContext, { people, integrations, automations, repositories }: Needs) {
-  const { memberOf } = people;
-  const options = { ...automations.automations.stores, storage, github: integrations.github, memberOf, now };
-  const proposals = unattendedProposals({ ...repositories.proposalParts, storage, memberOf, log });
+  const { members } = people;
+  const options = { ...automations.automations.stores, storage, github: integrations.github, members, now };
+  const proposals = unattendedProposals({ ...repositories.proposalParts, storage, members, log });
   return {
     jobs: [postJob({ ...options, proposals }), redeliverJob(options)],
     tenantsToStart: () => options.automations.tenantsWithGithub(),

@@ -6,6 +6,7 @@ import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { UnattendedProposals } from "../../repositories/pull-requests/unattended-proposals.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
@@ -20,8 +21,7 @@ export interface PostAttemptOptions {
   readonly steps: Pick<StepStore, "list">;
   readonly github: Pick<GithubIntegration, "ask">;
   readonly proposals: UnattendedProposals;
-  /** See `RunJobOptions`. */
-  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  readonly members: Pick<MemberDirectory, "current">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -61,7 +61,7 @@ export class PostAttempt {
   /** Returns the outcome, and the statement that stores it. @throws GatewayError, LaterError */
   async run(): Promise<{ post: StoredPost; statement: Statement }> {
     const { tenantId, automation, run, input } = this.#posting;
-    const owner = await this.#options.memberOf(tenantId, automation.createdBy);
+    const owner = await this.#options.members.current(tenantId, automation.createdBy);
     if (owner === null) throw new GatewayError("FORBIDDEN", WITHOUT_OWNER);
     requirePermission(owner, "session:write", "An automation acts for its creator. ");
     const outcome = input.kind === "pullRequest" ? await this.#propose(owner) : await this.#answer(input.kind);

@@ -7,6 +7,8 @@ import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import type { BackgroundSessions } from "../../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionsService } from "../../../sessions/sessions-service.ts";
+import type { ConfigStore } from "../../settings/config-store.ts";
+import { projectDefaults } from "../../settings/projects/project-defaults.ts";
 import type { IntegrationSettings } from "../integration.ts";
 import type { IntegrationsService } from "../integrations-service.ts";
 import { type Channel, RejectedError } from "./channel.ts";
@@ -24,8 +26,7 @@ export interface ConversationParts {
   readonly sessions: SessionsService;
   readonly background: BackgroundSessions;
   readonly catalogues: Catalogues;
-  /** Returns the agent of a project's new sessions; undefined if it has none. */
-  readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
+  readonly configStore: ConfigStore;
   /** Learns whether connections work. */
   readonly integrations: Pick<IntegrationsService, "failed" | "worked">;
   /** URL of the gateway; null if it is not known. */
@@ -59,7 +60,7 @@ export function openConversations(
   });
   const { agentType, projectId } = settings;
   const agentOf = async () => {
-    const ofProject = projectId === undefined ? undefined : await parts.defaultAgent(tenantId, projectId);
+    const ofProject = projectId === undefined ? undefined : (await projectDefaults(parts.configStore, tenantId, projectId)).agentType;
     return agentType ?? ofProject ?? (await catalogues.of(tenantId)).defaultType();
   };
   return new Conversations({

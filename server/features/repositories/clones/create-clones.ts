@@ -12,7 +12,7 @@ import { WorkspaceFiller } from "./workspace-filler.ts";
 export function createClones(
   { storage, gateways, config, log }: ModuleContext,
   { directory, owners, provisions, catalogues, git }: SessionParts,
-  given: Pick<SessionClonesOptions, "origins" | "mirrors" | "remotes" | "findAtGithub">,
+  given: Pick<SessionClonesOptions, "origins" | "mirrors" | "remotes" | "github">,
 ) {
   const [{ layout }, isDevelopment] = [storage, config.devMode];
   const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });

@@ -2,7 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../../generated/gateway/state-machines.ts";
-import type { SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
+import type { RepositoryReference, SessionRepository, SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
@@ -15,6 +15,8 @@ import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
+import { findRepository } from "../../integrations/github/find-repository.ts";
+import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { Mirrors } from "../origins/mirrors.ts";
 import type { Origins } from "../origins/origins.ts";
 import type { Remote, Remotes } from "../origins/remotes.ts";
@@ -30,8 +32,7 @@ export interface SessionClonesOptions {
   readonly remotes: Remotes;
   readonly queue: CloneQueue;
   readonly setups: SetupCommands;
-  /** Finds a repository of the tenant's GitHub integration. */
-  readonly findAtGithub: SessionRepositories["find"];
+  readonly github: Pick<GithubIntegration, "ask">;
   /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
   readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
   readonly log: Logger;
@@ -44,12 +45,14 @@ const INCLUDED_FILES =
 
 /** Gives sessions their clones, and their agents access to the origin. */
 export class SessionClones implements SessionRepositories {
-  readonly find: SessionRepositories["find"];
   readonly #options: SessionClonesOptions;
 
   constructor(options: SessionClonesOptions) {
     this.#options = options;
-    this.find = options.findAtGithub;
+  }
+
+  find(tenantId: string, reference: RepositoryReference): Promise<SessionRepository> {
+    return findRepository(this.#options.github, tenantId, reference);
   }
 
   findSource(tenantId: string, reference: SourceReference, branch: string): Promise<SessionSource> {

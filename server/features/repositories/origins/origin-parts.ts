@@ -18,13 +18,13 @@ export function createOriginParts(
   { storage, gateways, config, log, now }: ModuleContext,
   { directory }: SessionParts,
   { github }: Integrations,
-  credential: OriginsOptions["credential"],
+  credentials: OriginsOptions["credentials"],
 ) {
   const { layout } = storage;
   const { devMode, repositoryRoots, dataDir } = config;
   const store = new RepositoryStore(storage);
   const folders = new FolderAccess({ devMode, repositoryRoots, dataFolders: [dataDir, layout.files], isCluster: gateways.isCluster });
-  const origins = new Origins({ layout, store, folders, github, credential });
+  const origins = new Origins({ layout, store, folders, github, credentials });
   const branches = new SessionBranches(layout);
   const remotes: Remotes = new Remotes({
     proxy: new GitProxy(layout.gitProxy),

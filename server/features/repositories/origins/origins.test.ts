@@ -44,7 +44,13 @@ function prepared() {
   const credential = vi.fn(async (_tenantId: string, name: string) => (name === "TOKEN" ? " stored\n" : null));
   const check = vi.fn(async (_tenantId: string, path: string) => realpath(path));
   const read = async (_tenantId: string, id: string) => (id === "shop" ? { ...repository(id), credential: "changed" } : null);
-  const origins = new Origins({ layout: new Layout("/data"), store: stub({ read }), folders: { check }, github, credential });
+  const origins = new Origins({
+    layout: new Layout("/data"),
+    store: stub({ read }),
+    folders: { check },
+    github,
+    credentials: { find: credential },
+  });
   return { origins, github, credential, check, origin: origins.of("acme", repository("shop")) };
 }
 

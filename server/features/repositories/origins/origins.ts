@@ -5,6 +5,7 @@ import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { baseOf } from "../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import type { Credentials } from "../../credentials/credentials.ts";
 import { NotInstalledError } from "../../integrations/github/app/app-errors.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { RejectedGitRequest } from "../../integrations/github/github-login.ts";
@@ -20,8 +21,7 @@ export interface OriginsOptions {
   readonly store: Pick<RepositoryStore, "read" | "all">;
   readonly folders: Pick<FolderAccess, "check">;
   readonly github: Pick<GithubIntegration, "apiUrl" | "gitToken" | "nextGitToken">;
-  /** Returns the value of a tenant's credential; null if it does not exist. */
-  readonly credential: (tenantId: string, name: string) => Promise<string | null>;
+  readonly credentials: Pick<Credentials, "find">;
 }
 
 /** Maximum number of former URLs of a repository that its sessions can use. Each adds to the environment of their programs. */
@@ -91,7 +91,7 @@ export class Origins {
   async token(origin: Origin): Promise<string | null> {
     const { tenantId, id, location, credential } = origin;
     if (credential !== null) {
-      const value = await this.#options.credential(tenantId, credential).catch((error: unknown) => {
+      const value = await this.#options.credentials.find(tenantId, credential).catch((error: unknown) => {
         throw error instanceof SealedSecretError ? new GatewayError("INVALID_STATE", error.message) : error;
       });
       if (value !== null) return value.trim();

@@ -34,7 +34,7 @@ export function pullRequestParts(
     branches,
     log,
   });
-  const pullRequests = new PullRequests({ storage, setFields: git.setFields, origins, hosts, pusher, devMode: config.devMode, now });
+  const pullRequests = new PullRequests({ storage, git, origins, hosts, pusher, devMode: config.devMode, now });
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
   const refresh = owners.define("session.pull_request", (session, { tenantId }) => pullRequests.refresh(tenantId, session));
   return {

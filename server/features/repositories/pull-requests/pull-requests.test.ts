@@ -55,7 +55,7 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
   const storage = { layout: new Layout(root), transact: async (_database: unknown, given: Statement[]) => statements.push(...given) };
   const service = new PullRequests({
     storage: stub(storage),
-    setFields: async (_tenantId, _sessionId, changed) => void Object.assign(record, changed),
+    git: { setFields: async (_tenantId, _sessionId, changed) => void Object.assign(record, changed) },
     origins: stub({ ofSession: async () => world.origin }),
     hosts: stub({ of: async () => host }),
     pusher: stub({ push }),
@@ -291,7 +291,7 @@ test("an automation commits only uncommitted work, publishes none of a user, and
         ofBranch: async () => ({ store, from: "base", checkpoint: { tree, head: OLD }, unpushed }),
         personalFiles: async () => personal,
       },
-      ...{ commits: { create }, pullRequests: service, storage, memberOf: async () => memberWithout() },
+      ...{ commits: { create }, pullRequests: service, storage, members: { current: async () => memberWithout() } },
     }),
   );
   const work = { tenantId: "acme", sessionId: "id", userId: "bob", correlationId: "run", title: "Fix", body: "Why", commit: NEW };

@@ -27,7 +27,7 @@ const MAX_RECENT_PUSHES = 1000;
 
 export interface PullRequestsOptions {
   readonly storage: Pick<Storage, "transact" | "layout">;
-  readonly setFields: SessionGit["setFields"];
+  readonly git: Pick<SessionGit, "setFields">;
   readonly origins: Pick<Origins, "ofSession">;
   readonly hosts: CodeHosts;
   readonly pusher: Pusher;
@@ -159,7 +159,7 @@ export class PullRequests {
   async #store(tenantId: string, session: SessionRuntime, pullRequest: SessionPullRequest): Promise<void> {
     if (session.deletion !== null || isDeepStrictEqual(pullRequest, session.record.pullRequest)) return;
     session.append([{ type: "pull_request.updated", pullRequest }]);
-    await this.#options.setFields(tenantId, session.record.id, { pullRequest });
+    await this.#options.git.setFields(tenantId, session.record.id, { pullRequest });
   }
 
   async #watch(tenantId: string, { id: sessionId, pullRequest, archived }: SessionRecord, isPushed: boolean): Promise<void> {

@@ -1,12 +1,13 @@
 import type { Logger } from "../../../core/observability/logger.ts";
 import { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import { type Diffs, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
+import { requireMember } from "../../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionKey, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { sessionMadePrivate } from "../../../sessions/session-not-found.ts";
@@ -26,7 +27,7 @@ export interface ProposalParts {
 
 interface Options extends ProposalParts {
   readonly storage: Pick<Storage, "transact">;
-  readonly memberOf: (tenantId: string, userId: string) => Promise<Member | null>;
+  readonly members: Pick<MemberDirectory, "current">;
   readonly log: Logger;
 }
 
@@ -54,10 +55,9 @@ function needsReview(cause: string): GatewayError {
   return new GatewayError("INVALID_STATE", safeMessage(`${cause} Review the changes of the session, and push them yourself.`));
 }
 
-export function unattendedProposals({ owners, diffs, commits, pullRequests, storage, memberOf, log }: Options): UnattendedProposals {
+export function unattendedProposals({ owners, diffs, commits, pullRequests, storage, members, log }: Options): UnattendedProposals {
   async function callFor(session: SessionRuntime, { tenantId, userId, correlationId }: SessionKey & Work): Promise<SessionCall> {
-    const membership = await memberOf(tenantId, userId);
-    if (membership === null) throw new GatewayError("FORBIDDEN", "The user is not a member of the tenant any more.");
+    const membership = await requireMember(members, { tenantId, userId });
     return Call.forMember({ membership, session, correlationId, log: () => log });
   }
   return {

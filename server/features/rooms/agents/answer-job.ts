@@ -9,6 +9,7 @@ import { requirePermission } from "../../../core/request/authorize.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
+import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { AgentTurnResult, AgentTurns } from "../../automations/agent-turns.ts";
 import { hasNothingToReport } from "../../automations/answer.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, ANSWER_JOB, beginTurn, endTurn, storeSession } from "./agent-store.ts";
@@ -36,8 +37,7 @@ export interface AnswerJobOptions {
   readonly store: Pick<AgentStore, "read" | "change">;
   readonly turns: Pick<AgentTurns, "run">;
   readonly agents: PlacedAgents;
-  /** Returns the member for whom the agents of a room work, with their current permissions; null if they have left the tenant. */
-  readonly ownerOf: (tenantId: string, room: RoomResource) => Promise<Member | null>;
+  readonly members: Pick<MemberDirectory, "current" | "list">;
   readonly now: () => number;
 }
 
@@ -133,7 +133,7 @@ class Answer {
   async #run({ resource, agent }: PlacedAgent, stop: AbortSignal): Promise<AgentTurnResult> {
     const { tenantId, job, signal } = this.#context;
     const { session, events } = this.#progress;
-    const owner = await this.#options.ownerOf(tenantId, resource);
+    const owner = await ownerOf(this.#options, tenantId, resource);
     if (owner === null) throw new GatewayError("FORBIDDEN", "The user who has added the agent is not a member of the tenant any more.");
     for (const permission of ["room:write", "session:write"] as const) {
       requirePermission(owner, permission, "The agent works for the user who has added it. ");
@@ -183,4 +183,11 @@ class Answer {
 
 function codeOf({ code }: RoomError): ErrorCode {
   return code in ERROR_CODES ? (code as ErrorCode) : "INVALID_MESSAGE";
+}
+
+/** Returns the member for whom the agents of a room work, with their current permissions; null if they have left the tenant. */
+async function ownerOf({ members }: AnswerJobOptions, tenantId: string, { agentsSetBy }: RoomResource): Promise<Member | null> {
+  // No user has added the agents of a predefined room.
+  const userId = agentsSetBy ?? (await members.list(tenantId)).find(({ role }) => role === "owner")?.user_id;
+  return userId === undefined ? null : members.current(tenantId, userId);
 }

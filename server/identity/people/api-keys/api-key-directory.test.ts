@@ -93,7 +93,7 @@ test("a link has the permissions that its key and its member have now, and a key
   await add("bob", "viewer");
   const bob = callOf(new Member("bob", "acme", "", "member"));
   const { id, key } = await create({ permissions: ["file:read", "file:write"], expiresAt: iso(clock.now + 2) }, bob);
-  const of = (keyId: string | null, userId = "bob", tenantId = "acme") => people.permissionsOf(stub({ tenantId, userId, keyId }));
+  const of = (keyId: string | null, userId = "bob", tenantId = "acme") => people.apiKeys.permissionsOf(stub({ tenantId, userId, keyId }));
   clock.now += 1;
   expect([await of(id), await of("unknown"), await of(null, "eve"), await of(null, "bob", "gone")]).toEqual([["file:read"], [], [], []]);
   expect(await of(null)).toContain("session:read");

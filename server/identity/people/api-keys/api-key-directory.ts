@@ -5,8 +5,10 @@ import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { CredentialAccess, type KeyAccess } from "../../../core/request/membership.ts";
 import { isSameSecret } from "../../../core/security/is-same-secret.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
+import type { Signer } from "../../../files/uploads/file-links.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import type { Authenticated } from "../access/open-access.ts";
 import { AttemptLimiter } from "../auth/attempt-limiter.ts";
@@ -20,7 +22,8 @@ import { keyIdOf } from "./key-text.ts";
 export interface ApiKeyDirectoryOptions {
   store: ApiKeyStore;
   files: KeyFiles;
-  members: Pick<MemberDirectory, "membership">;
+  storage: Storage;
+  members: Pick<MemberDirectory, "membership" | "current">;
   sessions: Pick<SessionDirectory, "openTenant" | "hasTenant">;
   /** The gateways on which failed attempts count together. */
   gateways?: Gateways;
@@ -61,6 +64,18 @@ export class ApiKeyDirectory implements KeyAuthenticator {
     if (id === null) return null;
     const isFault = (error: unknown) => error instanceof GatewayError && error.code === "AUTH_FAILED";
     return this.#attempts.hear(address, () => this.#authenticate(id, token, address), isFault);
+  }
+
+  /** Returns the current permissions of the member or API key that has signed a link; none if the member or the key is gone. */
+  async permissionsOf({ tenantId, userId, keyId }: Signer): Promise<readonly Permission[]> {
+    const { storage, store, members, now } = this.#options;
+    // Opening a tenant creates it, and its folder may have been removed.
+    if (!storage.hasRegistry(tenantId)) return [];
+    const own = (await members.current(tenantId, userId))?.identity.permissions ?? [];
+    if (keyId === null) return own;
+    const key = await store.read(tenantId, keyId);
+    if (key === null || (key.expiresAt !== null && key.expiresAt <= now())) return [];
+    return own.filter((permission) => key.permissions.includes(permission));
   }
 
   /** Forgets a key that was changed or deleted. Whoever still uses the earlier version loses all permissions. */

@@ -6,9 +6,9 @@ import { OpenAccess } from "../access/open-access.ts";
 import { SignInPolicy } from "./sign-in-policy.ts";
 
 function policyOf(rulesByName: Record<string, object>, access = new OpenAccess(() => 0)): SignInPolicy {
-  const providersOf = async () => Object.entries(rulesByName).map(([name, rules]) => ({ name, rules }));
+  const companies = { of: async () => Object.entries(rulesByName).map(([name, rules]) => ({ name, rules })) };
   const members = { list: async () => [{ user_id: "ada", role: "owner" }] };
-  return new SignInPolicy(stub({ providersOf, members, access, sessions: { isActive: (tenantId: string) => tenantId === "acme" } }));
+  return new SignInPolicy(stub({ companies, members, access, sessions: { isActive: (tenantId: string) => tenantId === "acme" } }));
 }
 
 test("a sign-in has the maximum age of its provider, and one at the gateway the lowest that is set", async () => {

@@ -6,10 +6,10 @@ import { type SignInRules, SSO_REQUIRED } from "../../provider/directory-protoco
 import type { OpenAccess } from "../access/open-access.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
 import { maxAgeOf, type StoredProvider } from "../providers/provider-store.ts";
+import type { SsoProviders } from "../providers/sso-providers.ts";
 
 export interface SignInPolicyOptions {
-  /** Returns the providers of an active tenant, from memory. */
-  readonly providersOf: (tenantId: string) => Promise<readonly StoredProvider[]>;
+  readonly companies: Pick<SsoProviders, "of">;
   readonly members: Pick<MemberDirectory, "list">;
   readonly sessions: Pick<SessionDirectory, "isActive">;
   readonly access: Pick<OpenAccess, "endOpen">;
@@ -56,6 +56,6 @@ export class SignInPolicy {
   }
 
   async #providers(tenantId: string): Promise<readonly StoredProvider[]> {
-    return this.#options.sessions.isActive(tenantId) ? this.#options.providersOf(tenantId) : [];
+    return this.#options.sessions.isActive(tenantId) ? this.#options.companies.of(tenantId) : [];
   }
 }

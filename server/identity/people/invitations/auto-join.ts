@@ -1,11 +1,11 @@
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
-import type { RoleGrant } from "../../../core/request/role-grant.ts";
 import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { grantOf, type MemberDirectory } from "../members/member-directory.ts";
 import { hasOwner, insertMember } from "../members/member-store.ts";
+import type { RoleChanges } from "../members/role-changes.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 import type { Invitations, Newcomer } from "./invitations.ts";
 
@@ -18,8 +18,7 @@ export interface AutoJoinOptions {
   readonly roles: Pick<RoleStore, "grant">;
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
-  /** Called at every gateway after somebody has joined. */
-  readonly onJoined: (tenantId: string, userId: string, role: RoleGrant) => void;
+  readonly roleChanges: Pick<RoleChanges, "apply">;
   readonly now: () => number;
 }
 
@@ -33,7 +32,7 @@ export class AutoJoin {
   constructor(options: AutoJoinOptions) {
     this.#options = options;
     options.gateways.subscribe(JOINED, ([tenantId, userId, role, permissions]: [string, string, string, string]) =>
-      options.onJoined(tenantId, userId, grantOf({ role, role_permissions: permissions })),
+      options.roleChanges.apply(tenantId, userId, grantOf({ role, role_permissions: permissions })),
     );
   }
 
@@ -50,7 +49,7 @@ export class AutoJoin {
   }
 
   async #add(tenantId: string, role: string, { userId, email, isVerified }: Newcomer): Promise<void> {
-    const { storage, gateways, index, roles, now, onJoined } = this.#options;
+    const { storage, gateways, index, roles, now, roleChanges } = this.#options;
     const grant = await roles.grant(tenantId, role);
     // The role may have been deleted.
     if (grant === null || !(await hasOwner(storage, tenantId))) return;
@@ -60,7 +59,7 @@ export class AutoJoin {
     await index.add(tenantId, userId);
     const [joined] = await storage.transact({ kind: "registry", tenantId }, [join, entry]);
     if (joined !== 1) return;
-    onJoined(tenantId, userId, grant);
+    roleChanges.apply(tenantId, userId, grant);
     // Within the queue, so that it comes before later changes of the member.
     await gateways.publish(JOINED, [tenantId, userId, role, JSON.stringify([...grant.permissions])]);
   }

@@ -23,20 +23,14 @@ export interface InvitationsOperationsOptions {
 
 /** REST endpoints of invitations. */
 export class InvitationsOperations implements rest.InvitationsOperations<Call> {
-  readonly #invitations: Invitations;
-  readonly #roles: Pick<RoleStore, "grant">;
-  readonly #mail: SendInvitation | null;
-  readonly #hasAccounts: boolean;
+  readonly #options: InvitationsOperationsOptions;
 
-  constructor({ invitations, roles, mail, hasAccounts }: InvitationsOperationsOptions) {
-    this.#invitations = invitations;
-    this.#roles = roles;
-    this.#mail = mail;
-    this.#hasAccounts = hasAccounts;
+  constructor(options: InvitationsOperationsOptions) {
+    this.#options = options;
   }
 
   async list(page: rest.InvitationsListInput, { membership }: Call) {
-    const rows = await this.#invitations.list(membership.tenantId);
+    const rows = await this.#options.invitations.list(membership.tenantId);
     const newestFirst = ({ created_at, id }: InvitationRow) => `${Number.MAX_SAFE_INTEGER - created_at} ${id}`;
     return listed(pageByKey(page, rows, newestFirst), toView);
   }
@@ -44,22 +38,22 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
   async create({ body }: rest.InvitationsCreateInput, call: Call) {
     const { tenantId, userId } = call.membership;
     const { email = null, role, expiresInHours } = body;
-    const grant = await this.#roles.grant(tenantId, role);
+    const grant = await this.#options.roles.grant(tenantId, role);
     if (grant === null) throw invalidField("/role", "must be a role of the tenant");
     for (const permission of neededToGrant(grant.permissions, call.membership.member)) requirePermission(call.membership, permission);
     if (role === "owner" && !mayManageOwners(call.membership)) throw new GatewayError("FORBIDDEN", "Only an owner can invite an owner.");
     const invitation = { tenantId, role, email, createdBy: userId, expiresInMs: expiresInHours * HOUR_MS };
-    const { row, token } = await this.#invitations.create(invitation, call.actor);
+    const { row, token } = await this.#options.invitations.create(invitation, call.actor);
     const link = joinLink(call.http.gatewayUrl, token, row.id);
     return { status: 201, body: { ...toView(row), token, link, mailed: await this.#deliver(row, link, call) } } as const;
   }
 
   /** Emails an invitation that is for an address. Returns whether the mail server has taken it. */
   async #deliver({ email, role, expires_at: expiresAt }: InvitationRow, link: string, call: Call): Promise<boolean> {
-    if (email === null || this.#mail === null) return false;
+    if (email === null || this.#options.mail === null) return false;
     const { tenantId, userId, email: ownEmail, hasUnverifiedEmail } = call.membership;
     try {
-      await this.#mail({ email, inviter: (!hasUnverifiedEmail && ownEmail) || userId, tenantId, role, expiresAt, link });
+      await this.#options.mail({ email, inviter: (!hasUnverifiedEmail && ownEmail) || userId, tenantId, role, expiresAt, link });
       return true;
     } catch (error) {
       call.log.warn({ error }, "sending an invitation email failed");
@@ -68,7 +62,7 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
   }
 
   async delete({ invitationId }: rest.InvitationsDeleteInput, call: Call) {
-    const isDeleted = await this.#invitations.delete(call.membership.tenantId, invitationId, call.actor);
+    const isDeleted = await this.#options.invitations.delete(call.membership.tenantId, invitationId, call.actor);
     if (!isDeleted) throw new GatewayError("NOT_FOUND", "The invitation does not exist, or was accepted.");
     return { status: 204 } as const;
   }
@@ -77,8 +71,8 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
     const { tenantId, userId, email, key } = membership;
     if (key !== null) throw new GatewayError("FORBIDDEN", "API keys cannot be used for this. Sign in.");
     const expected = { tenantId, id: invitationId };
-    const person = { token: body.token, userId, email, isVerified: !this.#hasAccounts };
-    return { status: 200, body: await this.#invitations.accept(person, expected, actor) } as const;
+    const person = { token: body.token, userId, email, isVerified: !this.#options.hasAccounts };
+    return { status: 200, body: await this.#options.invitations.accept(person, expected, actor) } as const;
   }
 }
 

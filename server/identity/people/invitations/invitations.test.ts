@@ -17,7 +17,7 @@ async function openInvitations() {
     roles: { grant: async (_tenantId, role) => predefinedGrant(role as "member") },
     index: { add: async () => undefined },
     changes: new SerialQueue(),
-    onJoined: async () => undefined,
+    roleChanges: { apply: () => undefined },
     now: Date.now,
   });
   const change = (sql: string) => storage.transact(REGISTRY, [{ sql, params: [] }]);

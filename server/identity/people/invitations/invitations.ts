@@ -13,6 +13,7 @@ import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import type { Grounds } from "../../provider/claim-protocol.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
 import { readMember, replaceMember, verifiedEmailOf } from "../members/member-store.ts";
+import type { RoleChanges } from "../members/role-changes.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 
 /** A stored invitation. Of its token, only a hash is stored. */
@@ -64,8 +65,7 @@ export interface InvitationsOptions {
   readonly index: Pick<MembershipIndex, "add">;
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
-  /** Called after somebody has joined. */
-  readonly onJoined: (tenantId: string, userId: string, role: RoleGrant) => void;
+  readonly roleChanges: Pick<RoleChanges, "apply">;
   readonly now: () => number;
 }
 
@@ -223,7 +223,7 @@ export class Invitations {
     { userId, email, isVerified }: Newcomer,
     actor: Actor,
   ): Promise<{ tenantId: string; role: string }> {
-    const { storage, members, index, now, onJoined } = this.#options;
+    const { storage, members, index, now, roleChanges } = this.#options;
     const member = await readMember(storage, tenantId, userId);
     if (member?.removed === 0) {
       if (member.email_unverified === 1 && row.email === email.toLowerCase()) {
@@ -237,7 +237,7 @@ export class Invitations {
     const isVouchedFor = row.email !== null || row.created_by === BY_OPERATOR;
     const join = replaceMember({ userId, email, hasUnverifiedEmail: !isVerified && !isVouchedFor, role: row.role }, now());
     await index.add(tenantId, userId);
-    onJoined(tenantId, userId, await this.#use(tenantId, row, { userId, role: row.role }, [join], actor));
+    roleChanges.apply(tenantId, userId, await this.#use(tenantId, row, { userId, role: row.role }, [join], actor));
     return { tenantId, role: row.role };
   }
 

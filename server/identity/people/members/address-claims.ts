@@ -1,4 +1,5 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
+import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { hasJoinedAsOperator, isOperator } from "../../../core/platform/operator-store.ts";
 import { platformEvent } from "../../../core/platform/platform-entry.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
@@ -14,8 +15,7 @@ export interface AddressClaimsOptions extends Pick<ModuleContext, "storage" | "p
   readonly invitedAddress: (token: string) => Promise<string | null>;
   /** See `Invitations.invitingTenant`. */
   readonly invitingTenant: (email: string, grounds: Grounds, roles: ReadonlyMap<string, string>) => Promise<string | null>;
-  /** Lists the existing tenants in which a person may be or have been a member. */
-  readonly tenantsOf: (userId: string) => Promise<readonly string[]>;
+  readonly index: Pick<MembershipIndex, "storedTenantsOf">;
   /** Deletes the API keys of a member, and closes what is open by them. */
   readonly deleteKeysOf: (tenantId: string, userId: string) => Promise<void>;
 }
@@ -27,7 +27,7 @@ export function claimAnswers(options: AddressClaimsOptions): ClaimAnswers {
   /** Returns the current and former memberships of a person, by tenant. */
   const rowsOf = async (userId: string): Promise<Map<string, MemberRow>> => {
     const rows = new Map<string, MemberRow>();
-    for (const tenantId of await options.tenantsOf(userId)) {
+    for (const tenantId of await options.index.storedTenantsOf(userId)) {
       const row = await members.read(tenantId, userId);
       if (row !== undefined) rows.set(tenantId, row);
     }

@@ -1,6 +1,10 @@
+import type { Config } from "../../../core/config/environment.ts";
 import { addJob } from "../../../core/jobs/add-job.ts";
 import type { JobDefinition, JobType } from "../../../core/jobs/job.ts";
 import type { Module } from "../../../core/modules/module.ts";
+import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
+import { isOperator } from "../../../core/platform/operator-store.ts";
+import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
@@ -19,9 +23,9 @@ export interface ErasuresOptions {
   readonly forgetInvitationsFor: (userId: string, email: string | null) => Statement;
   /** Null if people sign in elsewhere. */
   readonly accounts: ErasableAccounts | null;
-  /** Lists the existing tenants in which a person may be or have been a member. */
-  readonly tenantsOf: (userId: string) => Promise<readonly string[]>;
-  readonly isOperator: (userId: string) => Promise<boolean>;
+  readonly index: Pick<MembershipIndex, "storedTenantsOf">;
+  readonly platform: PlatformDatabase;
+  readonly config: Pick<Config, "operators">;
 }
 
 const ERASE_JOB: JobType<{ readonly userId: string }> = "member.erase";
@@ -60,8 +64,8 @@ export class Erasures {
 
   /** An account belongs to no tenant, so the last one that erases the person deletes it. */
   async #needsAccount(userId: string): Promise<boolean> {
-    const { members, tenantsOf, isOperator } = this.#options;
-    const rows = await Promise.all((await tenantsOf(userId)).map((tenantId) => members.read(tenantId, userId)));
-    return rows.some((row) => row !== undefined && !isErased(row)) || isOperator(userId);
+    const { members, index, platform, config } = this.#options;
+    const rows = await Promise.all((await index.storedTenantsOf(userId)).map((tenantId) => members.read(tenantId, userId)));
+    return rows.some((row) => row !== undefined && !isErased(row)) || config.operators?.includes(userId) || isOperator(platform, userId);
   }
 }

@@ -42,7 +42,7 @@ test("a removed owner does not count as one, keeps no role, and joins again as t
   await expect(members.update({ userId: "ada", body: { role: "admin" } }, callOf())).rejects.toMatchObject({ code: "LAST_OWNER" });
   await expect(members.read({ userId: "bob" }, callOf())).rejects.toMatchObject({ code: "MEMBER_NOT_FOUND" });
   await expect(people.departures.remove("acme", "bob", BY_GATEWAY)).rejects.toMatchObject({ code: "MEMBER_NOT_FOUND" });
-  expect([await people.memberOf("acme", "bob"), await people.memberOf("acme", "eve")]).toEqual([null, null]);
+  expect([await people.members.current("acme", "bob"), await people.members.current("acme", "eve")]).toEqual([null, null]);
   clock.now++;
   await members.create({ body: { userId: "bob", role: "viewer" } }, callOf());
   await members.update({ userId: "al", body: { role: "admin" } }, callOf());

@@ -2,6 +2,7 @@ import { Readable, Transform } from "node:stream";
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SOCKETS } from "../../../../generated/gateway/sockets.ts";
+import type { Metrics } from "../../../core/observability/metrics.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Authenticated } from "../../../identity/people/access/open-access.ts";
 import { SSE_TYPE } from "../../../sessions/event-streams.ts";
@@ -27,12 +28,11 @@ export interface AcpRoutesOptions {
   readonly binding: AcpRequests;
   /** Sends an error response. */
   readonly reject: (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
-  /** Called after each response, for metrics. */
-  readonly onOutcome: (outcome: { operation: string; status: number; durationMs: number }) => void;
+  readonly metrics: Metrics;
 }
 
 /** Adds the routes of the Agent Client Protocol over HTTP, as defined by its proposal "Streamable HTTP". */
-export function addAcp(app: FastifyInstance, { binding, reject, onOutcome }: AcpRoutesOptions): void {
+export function addAcp(app: FastifyInstance, { binding, reject, metrics }: AcpRoutesOptions): void {
   app.register(async (acp) => {
     const callers = new WeakMap<FastifyRequest, Authenticated | null>();
     const callerOf = (request: FastifyRequest) => callers.get(request) ?? null;
@@ -52,7 +52,7 @@ export function addAcp(app: FastifyInstance, { binding, reject, onOutcome }: Acp
       return limited(payload as Readable, most);
     });
     acp.addHook("onResponse", async (request, { statusCode, elapsedTime }) => {
-      onOutcome({ operation: `Acp.${request.method.toLowerCase()}`, status: statusCode, durationMs: elapsedTime });
+      metrics.recordRequest({ operation: `Acp.${request.method.toLowerCase()}`, status: statusCode, durationMs: elapsedTime });
     });
     acp.post(SOCKETS.acp, async (request, reply) => {
       const posted = { headers: request.headers, body: bodyOf(request), address: binding.addressOf(request.raw) };

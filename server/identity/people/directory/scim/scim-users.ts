@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { EmailDomains } from "../../../../core/platform/email-domains.ts";
+import type { MembershipIndex } from "../../../../core/platform/membership-index.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { found } from "../../../../core/request/resource.ts";
 import { journalEntry } from "../../../../core/storage/journal-entry.ts";
@@ -26,8 +27,7 @@ export interface ScimUsersOptions {
   readonly members: Pick<MemberDirectory, "read" | "storeEmail">;
   readonly directoryMembers: DirectoryMembers;
   readonly invitations: Pick<Invitations, "list">;
-  /** Lists the existing tenants in which a person may be or have been a member. */
-  readonly tenantsOf: (userId: string) => Promise<readonly string[]>;
+  readonly index: Pick<MembershipIndex, "storedTenantsOf">;
   readonly domains: Pick<EmailDomains, "confirmedDomains">;
   readonly accounts: DirectoryAccounts | null;
   readonly now: () => number;
@@ -145,9 +145,9 @@ export class ScimUsers implements ScimResources {
 
   /** Removes a member, and ends their sign-ins. @param further statements of the same transaction */
   async #remove(call: ScimCall, userId: string, further: readonly Statement[]): Promise<void> {
-    const { directoryMembers, members, tenantsOf, accounts } = this.#options;
+    const { directoryMembers, members, index, accounts } = this.#options;
     await directoryMembers.leave(call, userId, further);
-    const rows = await Promise.all((await tenantsOf(userId)).map((other) => members.read(other, userId)));
+    const rows = await Promise.all((await index.storedTenantsOf(userId)).map((other) => members.read(other, userId)));
     const hasOtherTenants = rows.some((row) => row?.removed === 0);
     await accounts?.command({ kind: "end-sign-ins", userId, tenantId: hasOtherTenants ? call.tenantId : null });
   }
