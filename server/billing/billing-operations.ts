@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type * as rest from "../../generated/gateway/operations.ts";
 import type { AgentConfig, AgentPricing, Budget } from "../../generated/gateway/types.ts";
-import type { Config } from "../core/config/environment.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
 import type { Call } from "../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../core/request/cursor.ts";
 import { hashVersion } from "../core/request/etag.ts";
@@ -9,7 +9,6 @@ import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { pageByOffset, paginate } from "../core/request/paging.ts";
 import { checkPreconditions, versioned } from "../core/request/resource.ts";
-import type { Storage } from "../core/storage/storage.ts";
 import type { Queue } from "../core/util/serial-queue.ts";
 import { uncoveredAgents } from "./budget.ts";
 import type { BudgetStore, StoredBudget } from "./budget-store.ts";
@@ -34,15 +33,12 @@ export interface BillingHooks {
   readonly isOperator: (membership: Membership) => Promise<boolean>;
 }
 
-export interface BillingOptions {
-  readonly storage: Storage;
+export interface BillingOptions extends Pick<ModuleContext, "config" | "storage" | "now"> {
   readonly budgets: BudgetStore;
   /** Runs changes of the budget of a tenant one after the other. */
   readonly changes: Queue;
-  readonly config: Pick<Config, "creditGrants">;
   readonly catalogues: PricedAgents;
   readonly hooks: BillingHooks;
-  readonly now: () => number;
 }
 
 /** REST endpoints of credits, usage and budgets. */

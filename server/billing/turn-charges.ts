@@ -1,6 +1,6 @@
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { ErrorCode, ModelUsage, TurnUsage } from "../../generated/gateway/types.ts";
-import type { Logger } from "../core/observability/logger.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { fromMicros, requestCost, type TurnCost } from "./credits.ts";
 
@@ -80,12 +80,11 @@ interface Account extends ChargedTurn {
   startedByAgent: boolean;
 }
 
-export interface TurnChargesOptions {
+export interface TurnChargesOptions extends Pick<ModuleContext, "log"> {
   /** Returns the credits with the agent's current price. */
   readonly credits: () => Promise<TurnCredits>;
   /** Called when no more credits can be reserved for a running turn. */
   readonly onUnfunded: (turnId: string, error: GatewayError) => void;
-  readonly log: Logger;
 }
 
 /** Charges the turns of one session: reserves credits while they run, and writes into their last event what they cost. */

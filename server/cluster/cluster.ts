@@ -2,7 +2,7 @@ import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterConfig } from "../core/config/cluster.ts";
-import type { Logger } from "../core/observability/logger.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
 import type { TenantGate } from "../core/platform/tenant-gate.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import type { Claim, CounterIncrement, Gateways, Peer, WindowCount } from "../core/util/gateways.ts";
@@ -31,7 +31,7 @@ import type { SharedStorage } from "./shared-storage.ts";
 import type { InheritedState } from "./succession.ts";
 
 /** The parts that `openCluster` has started. */
-export interface ClusterParts {
+export interface ClusterParts extends Pick<ModuleContext, "log"> {
   readonly id: string;
   readonly config: ClusterConfig;
   readonly database: Database;
@@ -42,7 +42,6 @@ export interface ClusterParts {
   readonly inheritance: InheritedState;
   /** Releases the lock of the data folder. */
   readonly unlock: () => void;
-  readonly log: Logger;
 }
 
 /** Topic of the news that a gateway has joined. */

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { StorageError, toStorageError } from "../../packages/event-log/storage-error.ts";
 import type { ClusterConfig } from "../core/config/cluster.ts";
-import type { Logger } from "../core/observability/logger.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
 import { lockFolder } from "../core/storage/folder-lock.ts";
 import { Layout } from "../core/storage/layout.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
-import type { FaultListener, StartThread } from "../core/storage/thread-client.ts";
+import type { StartThread } from "../core/storage/thread-client.ts";
 import { Cluster } from "./cluster.ts";
 import { prepareDatabase } from "./database/checks/check-database.ts";
 import { CONNECTIONS, Database } from "./database/database.ts";
@@ -23,14 +23,12 @@ import { PeerServer } from "./peers/peer-server.ts";
 import { SharedStorage } from "./shared-storage.ts";
 import { succeedFormer } from "./succession.ts";
 
-export interface OpenClusterOptions {
+export interface OpenClusterOptions extends Pick<ModuleContext, "log" | "onFault"> {
   readonly config: ClusterConfig;
   /** Whether the database also has to hold accounts; false by default. */
   readonly hasAccounts?: boolean;
   readonly dataDir: string;
   readonly version: string;
-  readonly log: Logger;
-  readonly onFault: FaultListener;
   /** Starts the storage threads. Default: as new worker threads. */
   readonly startThread?: StartThread | undefined;
 }

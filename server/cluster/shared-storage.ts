@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { LeftClusterError, StorageError } from "../../packages/event-log/storage-error.ts";
 import { encodeBatch, type SectionDraft } from "../../packages/event-log/wal-format.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { isDamage } from "../core/storage/copy-watch.ts";
 import type { DatabaseName } from "../core/storage/database-pool.ts";
@@ -20,11 +21,10 @@ import { Committer } from "./registries/committer.ts";
 import { Registries } from "./registries/registries.ts";
 import { selectTenantsWhere } from "./registries/tenants-where.ts";
 
-export interface SharedStorageOptions {
+export interface SharedStorageOptions extends Pick<ModuleContext, "log"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
-  readonly log: Logger;
 }
 
 /** Delay before new entries in journals are announced, so that many are announced together, in ms. */

@@ -1,18 +1,15 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
-import type { Gateways } from "../../core/util/gateways.ts";
 import type { AcpHttpBinding } from "../../transports/acp/transport/http-binding.ts";
 import { type Members, restoreCaller } from "../relay/relayed-caller.ts";
 import { type Answer, serveRequest } from "../relay/serve-request.ts";
 import type { AcpRequestHead } from "./acp-request-protocol.ts";
 
-export interface AcpRequestServerOptions {
+export interface AcpRequestServerOptions extends Pick<ModuleContext, "gateways" | "log"> {
   readonly binding: AcpHttpBinding;
-  readonly gateways: Pick<Gateways, "sync">;
   readonly members: Members;
-  readonly log: Logger;
 }
 
 /** Handles a request that another gateway passes on to a connection of this one. Never rejects. */

@@ -1,6 +1,6 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { AcpChannel, MessageRoute } from "../../transports/acp/acp-channel.ts";
 import type { AcpConnection } from "../../transports/acp/acp-connection.ts";
 import type { AcpGateway } from "../../transports/acp/acp-gateway.ts";
@@ -12,13 +12,11 @@ import { type Members, restoreCaller } from "../relay/relayed-caller.ts";
 import { type AcpLinkQuery, type FromOwner, sessionIn, type ToOwner } from "./acp-link-protocol.ts";
 import { ArrivalOrder } from "./arrival-order.ts";
 
-export interface RelayedAcpClientOptions {
+export interface RelayedAcpClientOptions extends Pick<ModuleContext, "gateways" | "log"> {
   readonly gateway: AcpGateway;
-  readonly gateways: Pick<Gateways, "sync">;
   readonly members: Members;
   /** The lifecycle of the peer port. */
   readonly lifecycle: Lifecycle;
-  readonly log: Logger;
 }
 
 /** An ACP client of another gateway, at the owner's end of a link. It is the channel and the routing of its connection. */

@@ -1,5 +1,5 @@
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { type Database, leftCluster, type Prepared } from "../database/database.ts";
@@ -12,11 +12,10 @@ import type { Entry, StoredChange } from "./entries.ts";
  * inserts an empty row for it. That waits for a transaction that has the number, or fills the gap that a failed one has left.
  */
 
-export interface ChangeLogOptions {
+export interface ChangeLogOptions extends Pick<ModuleContext, "log"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
-  readonly log: Logger;
 }
 
 /** Applies an entry. Later entries and requests wait for its promise, so it must neither sync nor commit. */

@@ -1,14 +1,13 @@
 import { type Change, CompactedError, ConnectionError, OutcomeUnknownError } from "#concordance-client";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { StoreClient, StoreWatch } from "../../features/settings/store-connection.ts";
 import { type HistoryPage, hasAll, isWithin, readHistory, rootOf } from "./history-page.ts";
 import type { StoreLink } from "./store-link.ts";
 
-export interface ChangeFeedOptions {
+export interface ChangeFeedOptions extends Pick<ModuleContext, "log"> {
   readonly link: StoreLink;
   /** Removes the entries whose time is over. */
   readonly expire: () => Promise<void>;
-  readonly log: Logger;
 }
 
 interface Follower {

@@ -1,9 +1,8 @@
 import { CompactedError } from "#concordance-client";
 import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
-import type { Gateways } from "../../core/util/gateways.ts";
 import type { ConnectStore } from "../../features/settings/store-connection.ts";
 import type { Database } from "../database/database.ts";
 import { ChangeFeed } from "./change-feed.ts";
@@ -11,10 +10,8 @@ import { DatabaseEntries, type HistoryBounds } from "./database-entries.ts";
 import { hasAll, isWithin, readHistory, rootOf } from "./history-page.ts";
 import { StoreLink } from "./store-link.ts";
 
-export interface DatabaseStoreOptions {
+export interface DatabaseStoreOptions extends Pick<ModuleContext, "gateways" | "log"> {
   readonly database: Pick<Database, "once">;
-  readonly gateways: Pick<Gateways, "publish" | "subscribe">;
-  readonly log: Logger;
   /** Defaults to the bounds of Concordance. */
   readonly bounds?: HistoryBounds;
   /** Returns the time limit of a call, in ms. `configTimeout` by default. */

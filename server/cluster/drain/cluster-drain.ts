@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
@@ -14,12 +14,11 @@ export interface GatewayConnections {
   evict(sessionId: string): void;
 }
 
-export interface ClusterDrainOptions {
+export interface ClusterDrainOptions extends Pick<ModuleContext, "log"> {
   readonly cluster: Cluster;
   readonly directory: SessionDirectory;
   /** See `DrainConfig.drainDelay`. */
   readonly delayMs: number;
-  readonly log: Logger;
 }
 
 interface Handover {

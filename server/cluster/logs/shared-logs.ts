@@ -1,7 +1,6 @@
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { Storage } from "../../core/storage/storage.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
@@ -14,16 +13,14 @@ import { partOf } from "../registries/registries.ts";
 import { joinPayloads, type LogCommit, type NumberedSection, readLog, writeTick } from "./log-table.ts";
 import type { SessionTally } from "./session-tally.ts";
 
-export interface SharedLogsOptions {
+export interface SharedLogsOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
   readonly changes: ChangeLog;
   readonly committer: Committer;
-  readonly storage: Pick<Storage, "query">;
   readonly local: LocalCopy;
   readonly disk: LocalDisk;
-  readonly log: Logger;
 }
 
 /** This gateway's copy of a log. */

@@ -1,4 +1,4 @@
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Peer } from "../../core/util/gateways.ts";
 import { CONNECTIONS, Database } from "../database/database.ts";
 import type { Fence } from "../fence.ts";
@@ -10,13 +10,12 @@ export interface Member extends Peer {
   readonly draining: boolean;
 }
 
-export interface MembershipOptions {
+export interface MembershipOptions extends Pick<ModuleContext, "log"> {
   readonly self: Peer;
   readonly version: string;
   readonly databaseUrl: string;
   readonly takeoverMs: number;
   readonly fence: Fence;
-  readonly log: Logger;
 }
 
 /** Returns the name of a gateway's connections to PostgreSQL. */

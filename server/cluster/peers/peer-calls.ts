@@ -2,17 +2,17 @@ import { once } from "node:events";
 import { Agent, type IncomingMessage, type ServerResponse, request as send } from "node:http";
 import { json } from "node:stream/consumers";
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { CALLS, type PeerServer } from "./peer-server.ts";
 
-export interface PeerCallsOptions {
+export interface PeerCallsOptions extends Pick<ModuleContext, "log"> {
   readonly id: string;
   readonly server: Pick<PeerServer, "calls" | "headers">;
   readonly sync: () => Promise<void>;
-  readonly log: Logger;
 }
 
 /** Body of the answer to a call. */

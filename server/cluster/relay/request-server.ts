@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { ROUTES } from "../../../generated/gateway/routes.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
-import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { Lifecycle } from "../../transports/pipeline/lifecycle.ts";
 import type { OpenResponse } from "../../transports/rest/open-response.ts";
 import type { HttpReply, OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
@@ -10,13 +10,11 @@ import { type Members, restoreCaller } from "./relayed-caller.ts";
 import type { RequestHead } from "./request-protocol.ts";
 import { type Answer, isDisconnect, serveRequest } from "./serve-request.ts";
 
-export interface RequestServerOptions {
-  readonly gateways: Pick<Gateways, "sync">;
+export interface RequestServerOptions extends Pick<ModuleContext, "gateways" | "log"> {
   readonly pipeline: Pick<OperationPipeline, "handle">;
   /** The lifecycle of the peer port. */
   readonly lifecycle: Lifecycle;
   readonly members: Members;
-  readonly log: Logger;
 }
 
 const ROWS = new Map(ROUTES.map((row) => [row.operation, row]));

@@ -1,8 +1,7 @@
-import type { Gateways } from "../../core/util/gateways.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 
-export interface WatchedTenantsOptions {
-  readonly gateways: Pick<Gateways, "publish" | "subscribe" | "onGone">;
+export interface WatchedTenantsOptions extends Pick<ModuleContext, "gateways"> {
   readonly broadcaster: Pick<Broadcaster, "watchers">;
   /** Reports the sessions of a tenant that was watched before this gateway knew it. Never rejects. */
   readonly catchUp: (tenantId: string) => Promise<void>;

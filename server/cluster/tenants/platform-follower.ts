@@ -1,6 +1,5 @@
 import type { TenantState } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
 import { type FlagsRow, SELECT_FLAGS, type StoredFlags, toStoredFlags } from "../../features/tenants/flag-store.ts";
 import type { FlagsOperations } from "../../features/tenants/flags-operations.ts";
@@ -11,15 +10,12 @@ import type { OpenAccess } from "../../identity/people/access/open-access.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
 import type { Registries } from "../registries/registries.ts";
 
-export interface PlatformFollowerOptions {
+export interface PlatformFollowerOptions extends Pick<ModuleContext, "gate" | "log"> {
   readonly read: Registries["read"];
-  readonly gate: Pick<TenantGate, "set">;
   readonly access: Pick<OpenAccess, "endClosedTenants">;
   readonly flags: Pick<FlagsOperations, "follow">;
   readonly lifecycle: Pick<TenantLifecycle, "follow">;
   readonly purges: Pick<Purges, "begin">;
-  /** Logs a failure that is not reported to a client. */
-  readonly log: Logger;
 }
 
 /** State of a tenant after each type of entry in the operators' journal. */

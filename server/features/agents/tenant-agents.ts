@@ -7,7 +7,7 @@ import { configOfProgram } from "../../agents/programs/agent-programs.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
 import type { TenantAgent, TenantAgentSource, TenantLimits } from "../../agents/tenant-agent.ts";
 import type { BillingOperations } from "../../billing/billing-operations.ts";
-import type { Config } from "../../core/config/environment.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
@@ -20,17 +20,15 @@ import type { AgentStore, StoredAgent } from "./agent-store.ts";
 import { checkAgent } from "./check-agent.ts";
 import { NEEDS_SANDBOX, resolveAgent } from "./resolve-agent.ts";
 
-export interface TenantAgentsOptions {
+export interface TenantAgentsOptions extends Pick<ModuleContext, "config" | "now"> {
   readonly store: AgentStore;
   readonly catalogue: Pick<AgentCatalogue, "entries">;
   readonly credentials: Pick<Credentials, "write">;
   readonly credentialUsers: Pick<CredentialUsers, "changed">;
   readonly billing: Pick<BillingOperations, "setPrice">;
   readonly limits: TenantLimits;
-  readonly config: Pick<Config, "devMode">;
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly outdateAgents: OutdateAgents;
-  readonly now: () => number;
 }
 
 type Caller = Pick<Call, "membership" | "actor">;

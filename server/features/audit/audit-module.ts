@@ -12,12 +12,13 @@ interface Needs {
   readonly settings: Settings;
 }
 
-export function auditModule({ storage, gateways, modules, log, now }: ModuleContext, needs: Needs) {
+export function auditModule(context: ModuleContext, needs: Needs) {
+  const { storage, gateways, modules, log } = context;
   const { streams } = needs.sessions;
   const { configStore } = needs.settings;
   const journal = new JournalReader(storage, () => modules.flatMap(({ auditNames = [] }) => auditNames));
   const journalStreams = new JournalStreams(journal, storage, streams, gateways);
-  const retention = new Retention({ storage, store: configStore, modules, now, log });
+  const retention = new Retention({ ...context, store: configStore });
   const denials = new Denials({ storage, log });
   return {
     denials,

@@ -1,18 +1,14 @@
 import { CompactedError } from "#concordance-client";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { ChangeRecorder, ChangeSource } from "../settings/change-recorder.ts";
 import type { StoredChange } from "../settings/store-connection.ts";
 import { type AuditedValue, changeEntry, recordedChange } from "./configuration-entries.ts";
 
-export interface ConfigurationRecorderOptions {
-  storage: Pick<Storage, "transact" | "query">;
-  log: Logger;
-}
+export type ConfigurationRecorderOptions = Pick<ModuleContext, "storage" | "log">;
 
 /** State of an entry after its latest recorded change. */
 interface KnownState {

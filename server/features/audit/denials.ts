@@ -1,12 +1,8 @@
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 
-export interface DenialsOptions {
-  storage: Pick<Storage, "transact">;
-  /** Logs a failure that is not reported to a client. */
-  log: Logger;
+export interface DenialsOptions extends Pick<ModuleContext, "storage" | "log"> {
   /** Time during which repeated denials are counted, in ms. */
   windowMs?: number;
 }

@@ -1,16 +1,9 @@
-import type { Module } from "../../core/modules/module.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { Storage } from "../../core/storage/storage.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { RETENTION_DAYS, readSetting } from "../settings/known-settings.ts";
 
-export interface RetentionOptions {
-  storage: Storage;
+export interface RetentionOptions extends Pick<ModuleContext, "storage" | "log" | "now" | "modules"> {
   store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
-  modules: readonly Module[];
-  /** Unix milliseconds. */
-  now: () => number;
-  log: Logger;
 }
 
 const DAY_MS = 24 * 60 * 60 * 1000;

@@ -2,10 +2,10 @@ import { v7 as uuidv7 } from "uuid";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { cancelJob } from "../../core/jobs/add-job.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { retryOnConflict } from "../../core/request/resource.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { findAutomation, findRun, requireActing, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import { toRun } from "./present-automation.ts";
@@ -14,13 +14,10 @@ import { withdrawQuestions } from "./run-notices.ts";
 import { asAdded, endRun, OPEN_RUNS, RUN_JOB, type RunStore, runsAhead } from "./run-store.ts";
 import type { StepStore } from "./steps/step-store.ts";
 
-export interface AutomationRunsOperationsOptions {
-  readonly storage: Pick<Storage, "query" | "transact">;
+export interface AutomationRunsOperationsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read" | "open">;
   readonly steps: Pick<StepStore, "list">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** `/api/v1/automation-runs` */

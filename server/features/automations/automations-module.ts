@@ -25,21 +25,12 @@ interface Needs {
   readonly settings: Settings;
 }
 
-export function automationsModule({ storage, gateways, secrets, log, now }: ModuleContext, needs: Needs) {
+export function automationsModule(context: ModuleContext, needs: Needs) {
+  const { storage, gateways, secrets, log, now } = context;
   const { directory, broadcaster, catalogues, owners, sessions, turns, background, sandboxPolicy } = needs.sessions;
   const { members } = needs.people;
   const { defaultAgent, hasProject } = needs.settings;
-  const agents = new AgentTurns({
-    owners,
-    turns,
-    broadcaster,
-    members,
-    log,
-    sessions,
-    background,
-    gateways,
-    storage,
-  });
+  const agents = new AgentTurns({ ...context, owners, turns, broadcaster, members, sessions, background });
   const decisions = new Decisions();
   if (gateways.isCluster) decisions.follow(storage);
   const stores = {

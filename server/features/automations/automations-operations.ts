@@ -11,6 +11,7 @@ import type {
   RecordedRun,
 } from "../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -18,7 +19,6 @@ import { listed, pageNewestFirst } from "../../core/request/paging.ts";
 import { checkPreconditions, created, rejectFixedFields, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { newToken } from "../../core/security/random-token.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { Definition, StoredAutomation } from "./automation.ts";
 import { findAutomation, requireActing, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
@@ -41,8 +41,7 @@ import { nextSlot, nextSlots, type Timetable } from "./schedule.ts";
 import { checkTriggers } from "./trigger-check.ts";
 import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
 
-export interface AutomationsOperationsOptions extends DefinitionChecks, HostChecks {
-  readonly storage: Pick<Storage, "query" | "transact">;
+export interface AutomationsOperationsOptions extends DefinitionChecks, HostChecks, Pick<ModuleContext, "storage"> {
   readonly automations: AutomationStore;
   readonly runs: RunStore;
   readonly webhooks: SealedWebhooks;

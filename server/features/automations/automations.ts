@@ -1,7 +1,7 @@
 import type { Holding } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { StoredAutomation } from "./automation.ts";
@@ -17,16 +17,13 @@ import type { SealedWebhooks } from "./webhook-secrets.ts";
 
 const TRANSFERRED = "Its former creator is not a member of the tenant any more. Review it, and resume it.";
 
-export interface AutomationsOptions {
-  readonly storage: Pick<Storage, "transact" | "query">;
+export interface AutomationsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: AutomationStore;
   readonly runs: RunStore;
   readonly steps: StepStore;
   readonly decisions: Decisions;
   readonly webhooks: SealedWebhooks;
   readonly directory: Pick<SessionDirectory, "hasTenant" | "openTenant" | "ofTenant" | "all">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** The automations of all tenants. */

@@ -3,11 +3,11 @@ import type { AutomationRun, RecordedRun } from "../../../generated/gateway/type
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
 import { subscriberLookup } from "../../core/jobs/routine-entries.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Member } from "../../core/request/membership.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { withoutPrivate } from "../../core/storage/session-visibility.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
@@ -18,14 +18,11 @@ import { causeOfEntry, chainAfter } from "./limits/causing-run.ts";
 import { toRun } from "./present-automation.ts";
 import { addRun, type RunStore } from "./run-store.ts";
 
-export interface EntryReaderOptions {
-  readonly storage: Pick<Storage, "query">;
+export interface EntryReaderOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "withEvents">;
   readonly runs: Pick<RunStore, "read">;
   readonly broadcaster: Pick<Broadcaster, "announceToEach">;
   readonly members: Pick<MemberDirectory, "current">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Returns the reader of the journal that starts automations at events, and notifies clients of their runs. */

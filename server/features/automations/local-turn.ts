@@ -1,9 +1,8 @@
 import { LaterError } from "../../core/jobs/job.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { toScaled } from "../../core/util/decimal.ts";
 import { readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
 import { upToDateQuery } from "../../sessions/history/session-query.ts";
@@ -21,11 +20,9 @@ import type { AgentTurn, AgentTurnResult } from "./agent-turns.ts";
 import { restoreSettings } from "./policy/restore-settings.ts";
 import { outcomeOf } from "./turn-outcome.ts";
 
-export interface LocalTurnOptions {
+export interface LocalTurnOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly turns: Pick<TurnsService, "acceptTurn">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
-  readonly storage: Pick<Storage, "applyWal" | "query" | "transact" | "layout">;
-  readonly log: Logger;
 }
 
 /** A turn in a session that exists. */

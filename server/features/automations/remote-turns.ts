@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { LaterError } from "../../core/jobs/job.ts";
-import { type Gateways, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import { requireMember } from "../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionKey } from "../../sessions/owners/owner-calls.ts";
@@ -8,9 +9,8 @@ import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import type { AgentTurnResult } from "./agent-turns.ts";
 import { type LocalTurn, type LocalTurnOptions, runLocalTurn } from "./local-turn.ts";
 
-export interface RemoteTurnsOptions extends LocalTurnOptions {
+export interface RemoteTurnsOptions extends LocalTurnOptions, Pick<ModuleContext, "gateways"> {
   readonly owners: Pick<OwnerCalls, "serve">;
-  readonly gateways: Pick<Gateways, "publish" | "subscribe">;
   readonly members: Pick<MemberDirectory, "current">;
 }
 

@@ -2,11 +2,11 @@ import { createHash } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isSameSecret } from "../../core/security/is-same-secret.ts";
 import { checkSignature, type SignatureScheme, type SignedRequest } from "../../core/security/signature-schemes.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
 import { pause } from "../../core/util/time-slice.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
@@ -18,14 +18,11 @@ import { addRun, expectRuns, type RunStore } from "./run-store.ts";
 import { textOfField } from "./template.ts";
 import type { SealedWebhooks, WebhookSecrets } from "./webhook-secrets.ts";
 
-export interface WebhookReceiverOptions {
-  readonly storage: Pick<Storage, "transact" | "query">;
+export interface WebhookReceiverOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly runs: Pick<RunStore, "ofDelivery">;
   readonly automations: Pick<AutomationStore, "read">;
   readonly webhooks: SealedWebhooks;
   readonly directory: Pick<SessionDirectory, "hasTenant" | "openTenant">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Answer to the request of another service. */

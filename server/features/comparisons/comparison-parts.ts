@@ -1,7 +1,6 @@
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
@@ -15,16 +14,13 @@ import type { ComparisonStore } from "./comparison-store.ts";
 import type { ComparisonKey, Requester } from "./stored-comparison.ts";
 
 /** Services that the endpoints and jobs of comparisons share. */
-export interface ComparisonParts {
+export interface ComparisonParts extends Pick<ModuleContext, "storage" | "log" | "now"> {
   readonly store: ComparisonStore;
-  readonly storage: Storage;
   readonly sessions: Sessions;
   readonly uploads: Uploads;
   /** Loads the code that reads and tests files. */
   readonly files: () => Promise<ComparisonFiles>;
   readonly members: Pick<MemberDirectory, "current">;
-  readonly log: Logger;
-  readonly now: () => number;
 }
 
 /** Returns a call by which a job continues a member's request. @throws GatewayError if they have lost their access since */

@@ -26,13 +26,14 @@ interface Needs {
 }
 
 /** Stores the credentials of tenants and members and the sign-ins of agents, and gives them to agents that start. */
-export function credentialsModule({ storage, platform, gateways, secrets, modules, log, now }: ModuleContext, needs: Needs) {
+export function credentialsModule(context: ModuleContext, needs: Needs) {
+  const { storage, gateways, secrets, modules, now } = context;
   const { directory, catalogues, mcpStore, outdateAgents } = needs.parts;
   const { operators, members } = needs.people;
   const { configStore } = needs.settings;
   const catalogue = catalogues.operator;
-  const credentials = new Credentials({ store: configStore, secrets, now, log });
-  const personal = new PersonalCredentials({ storage, secrets, now, log });
+  const credentials = new Credentials({ ...context, store: configStore });
+  const personal = new PersonalCredentials(context);
   const signInStore = new SignInStore(storage.layout, now);
   const lookup = new PersonalSecretsLookup(personal, signInStore, catalogue);
   const claim = async ({ tenantId, session: { id, agentType, createdBy, credentialScope } }: StartingSession) => {
@@ -43,7 +44,7 @@ export function credentialsModule({ storage, platform, gateways, secrets, module
   const allTypes = () => catalogue.list().map(({ agentType }) => agentType);
   const onChange = (owner: Person | null, agentTypes: readonly string[] = allTypes()) =>
     outdateAgents({ agentTypes, ...(owner === null ? {} : { tenantId: owner.tenantId, createdBy: owner.userId }) });
-  const signIns = new StoredSignIns({ store: signInStore, storage, platform, members, onChange, now });
+  const signIns = new StoredSignIns({ ...context, store: signInStore, members, onChange });
   const inColumns: SealedRecords = async (tenantId) => {
     const columns = modules.flatMap(({ encryptedColumns = [] }) => encryptedColumns);
     return (await Promise.all(columns.map((column) => sealedColumn(storage, column)(tenantId)))).flat();

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import type { Entry } from "#concordance-client";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
 import type { SealedRecords } from "../../core/security/sealed-record.ts";
-import type { SealedSecrets, SecretOwner } from "../../core/security/sealed-secrets.ts";
+import type { SecretOwner } from "../../core/security/sealed-secrets.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { credentialsNamespace, credentialUsesNamespace } from "../settings/namespaces.ts";
 
@@ -37,13 +37,8 @@ export interface CredentialChange {
   readonly check: (current: CredentialRecord | null) => void;
 }
 
-export interface CredentialsOptions {
+export interface CredentialsOptions extends Pick<ModuleContext, "secrets" | "log" | "now"> {
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
-  readonly secrets: SealedSecrets;
-  /** Unix milliseconds. */
-  readonly now: () => number;
-  /** Logs a failure that is not reported to any client. */
-  readonly log: Logger;
 }
 
 /** Time between two writes of the last use, in ms. */

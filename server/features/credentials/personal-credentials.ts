@@ -1,15 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { EncryptedColumn } from "../../core/modules/module.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { EncryptedColumn, ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
-import type { SealedSecrets, SecretOwner } from "../../core/security/sealed-secrets.ts";
+import type { SecretOwner } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, type Row } from "../../core/storage/columns.ts";
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { USE_INTERVAL_MS } from "./credentials.ts";
 
 /** A credential of a member. */
@@ -24,12 +22,7 @@ export interface PersonalCredential {
   readonly lastUsedAt: number | null;
 }
 
-export interface PersonalCredentialsOptions {
-  readonly storage: Pick<Storage, "query" | "transact">;
-  readonly secrets: SealedSecrets;
-  readonly now: () => number;
-  readonly log: Logger;
-}
+export type PersonalCredentialsOptions = Pick<ModuleContext, "storage" | "secrets" | "log" | "now">;
 
 export const PERSONAL_SECRETS: EncryptedColumn = { table: "personal_credentials", column: "value", path: "me/credentials", names: "id" };
 

@@ -2,13 +2,12 @@ import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import type { JobDefinition, JobType } from "../../core/jobs/job.ts";
-import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { platformEvent } from "../../core/platform/platform-entry.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { SignInChange, SignInKeeper } from "../../sessions/agent/agent-sign-ins.ts";
 import type { SignInStore, StoredSignIn } from "./sign-in-store.ts";
@@ -21,10 +20,8 @@ interface Removal {
 
 const REMOVAL_JOB: JobType<Removal> = "credential.remove_personal";
 
-export interface StoredSignInsOptions {
+export interface StoredSignInsOptions extends Pick<ModuleContext, "storage" | "platform" | "now"> {
   readonly store: SignInStore;
-  readonly storage: Pick<Storage, "transact">;
-  readonly platform: PlatformDatabase;
   readonly members: Pick<MemberDirectory, "current">;
   /**
    * Called when a sign-in has changed.
@@ -33,7 +30,6 @@ export interface StoredSignInsOptions {
    * @param agentTypes undefined for all
    */
   readonly onChange: (owner: Person | null, agentTypes?: readonly string[]) => Promise<void>;
-  readonly now: () => number;
 }
 
 /** Changes the stored sign-ins, and records that in the journal of the tenant or the operators. */

@@ -1,17 +1,15 @@
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { OperatorAuthority } from "../../core/platform/operator-authority.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
-import type { Storage } from "../../core/storage/storage.ts";
-import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
+import { Unreachable } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { KeyRotation, RotationResult } from "./key-rotation.ts";
 
-export interface TenantsRotationOptions {
+export interface TenantsRotationOptions extends Pick<ModuleContext, "storage" | "gateways"> {
   readonly rotation: KeyRotation;
-  readonly gateways: Pick<Gateways, "others" | "serve" | "call" | "isGone">;
-  readonly storage: Pick<Storage, "transact">;
   readonly operators: Pick<OperatorAuthority, "includes">;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "storedTenants" | "isActive">;
 }

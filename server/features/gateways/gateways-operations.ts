@@ -1,6 +1,6 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { GatewayStatus } from "../../../generated/gateway/types.ts";
-import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { platformEvent } from "../../core/platform/platform-entry.ts";
 import type { Call } from "../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
@@ -9,11 +9,8 @@ import { keyInCursor, listed, pageByKey, paginate } from "../../core/request/pag
 import { Unreachable } from "../../core/util/gateways.ts";
 import { type GatewayRegister, keyOf, type RegisteredGateway, type TakeoverPosition } from "./gateway-register.ts";
 
-export interface GatewaysOperationsOptions {
+export interface GatewaysOperationsOptions extends Pick<ModuleContext, "platform" | "now"> {
   readonly register: GatewayRegister;
-  readonly platform: PlatformDatabase;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** REST endpoints of gateways, claims and takeovers. */

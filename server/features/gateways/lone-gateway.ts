@@ -1,16 +1,15 @@
 import { randomUUID } from "node:crypto";
 import type { GatewayClaim } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { Drain } from "./drain.ts";
 import { type GatewayRegister, keyOf, type OwnedQuery, type RegisteredGateway } from "./gateway-register.ts";
 
-export interface LoneGatewayOptions {
+export interface LoneGatewayOptions extends Pick<ModuleContext, "now"> {
   readonly name: string;
   readonly version: string;
   readonly sessions: Pick<SessionDirectory, "tenants" | "ofTenant" | "all">;
   readonly drain: Pick<Drain, "begin" | "hasBegun">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** The register of a gateway that has its data to itself. It owns the sessions that it has in memory. */

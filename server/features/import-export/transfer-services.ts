@@ -1,9 +1,8 @@
 import type { Catalogues } from "../../agents/catalogues.ts";
 import type { JobContext } from "../../core/jobs/job.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import type { Storage } from "../../core/storage/storage.ts";
-import type { Gateways } from "../../core/util/gateways.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { RoleStore } from "../../identity/people/roles/role-store.ts";
@@ -24,9 +23,7 @@ import type { ExportedState } from "./exported-checkpoints.ts";
 import type { SessionStore } from "./session-store.ts";
 
 /** The parts of the gateway that exports read and imports write. */
-export interface TransferServices {
-  readonly storage: Storage;
-  readonly gateways: Pick<Gateways, "claim" | "release">;
+export interface TransferServices extends Pick<ModuleContext, "storage" | "gateways" | "now"> {
   /** Loads its code on first use. */
   readonly sessionStore: () => Promise<SessionStore>;
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage" | "quota">;
@@ -46,8 +43,6 @@ export interface TransferServices {
   readonly repositories: RepositoryRegistry;
   readonly clones: Pick<SessionRepositories, "findSource">;
   readonly automations: Pick<Automations["stores"], "automations" | "webhooks">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** One attempt of an export or import. */

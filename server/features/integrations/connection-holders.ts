@@ -1,21 +1,17 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type Gateways, OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { Connection, HookAnswer, Integration, ReceivedRequest } from "./integration.ts";
 import type { IntegrationStore } from "./integration-store.ts";
 
-export interface ConnectionHoldersOptions {
-  readonly gateways: Gateways;
+export interface ConnectionHoldersOptions extends Pick<ModuleContext, "gate" | "gateways" | "log"> {
   readonly store: Pick<IntegrationStore, "find">;
   readonly find: (name: string) => Integration;
   /** Returns a connection with its secrets; null if there is none, or if it cannot be read. */
   readonly connectionOf: (tenantId: string, name: string) => Promise<Connection | null>;
-  readonly gate: Pick<TenantGate, "isActive">;
-  readonly log: Logger;
 }
 
 /** Identifies the connection of a tenant to a service. */

@@ -10,9 +10,10 @@ export const INTEGRATION_SECRETS: EncryptedColumn = { table: "integrations", col
 
 export type Integrations = ReturnType<typeof integrationsModule>;
 
-export function integrationsModule({ storage, gateways, gate, config, secrets, log, now }: ModuleContext) {
+export function integrationsModule(context: ModuleContext) {
+  const { storage, config, secrets, now } = context;
   const store = new IntegrationStore(storage, secrets);
-  const service = new IntegrationsService({ store, gateways, gate, now, log });
+  const service = new IntegrationsService({ ...context, store });
   const github = new GithubIntegration(service, config.integrationNetworks, now);
   service.add(github);
   const journal = new GithubJournal(storage);

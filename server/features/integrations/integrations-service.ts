@@ -1,24 +1,17 @@
 import type { NewIntegration } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
-import type { Gateways } from "../../core/util/gateways.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
 import { ConnectionHolders } from "./connection-holders.ts";
 import type { Connection, HookAnswer, Integration, ReceivedRequest, SecretName } from "./integration.ts";
 import type { IntegrationStore, StoredConnection } from "./integration-store.ts";
 
-export interface IntegrationsServiceOptions {
+export interface IntegrationsServiceOptions extends Pick<ModuleContext, "gate" | "gateways" | "log" | "now"> {
   readonly store: IntegrationStore;
-  readonly gateways: Gateways;
-  readonly gate: Pick<TenantGate, "isActive">;
-  readonly now: () => number;
-  /** Logs a failure that is not reported to a client. */
-  readonly log: Logger;
 }
 
 /** Connects tenants to other services, and remembers whether the connections work. */

@@ -1,6 +1,7 @@
 import type { NotificationChannel, NotificationKind } from "../../../generated/gateway/types.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
 import type { JobContext, JobDefinition, JobType } from "../../core/jobs/job.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
@@ -14,7 +15,7 @@ import { findRequest } from "./requests/open-request.ts";
 import { routesOf } from "./settings/routing.ts";
 import type { NotificationSettingsStore } from "./settings/settings-store.ts";
 
-export interface DeliveryOptions {
+export interface DeliveryOptions extends Pick<ModuleContext, "now"> {
   readonly inbox: InboxStore;
   readonly settings: Pick<NotificationSettingsStore, "read">;
   /** Channels outside of the gateway. */
@@ -22,8 +23,6 @@ export interface DeliveryOptions {
   readonly members: Pick<MemberDirectory, "read">;
   readonly links: Pick<AnswerLinks, "sign">;
   readonly sessions: Pick<BackgroundSessions, "summary">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Sends an item of an inbox by one channel. */

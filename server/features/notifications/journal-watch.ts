@@ -1,8 +1,7 @@
 import type { JournalData } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
-import type { Gateways } from "../../core/util/gateways.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
@@ -16,11 +15,9 @@ import type { Reminders } from "./requests/reminders.ts";
 import { routesOf } from "./settings/routing.ts";
 import type { NotificationSettingsStore } from "./settings/settings-store.ts";
 
-export interface JournalWatchOptions {
-  readonly storage: Pick<Storage, "query">;
+export interface JournalWatchOptions extends Pick<ModuleContext, "storage" | "gateways"> {
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly broadcaster: Pick<Broadcaster, "participants">;
-  readonly gateways: Pick<Gateways, "isCluster">;
   readonly sessions: Pick<BackgroundSessions, "summary">;
   readonly settings: Pick<NotificationSettingsStore, "read">;
   readonly inbox: InboxStore;

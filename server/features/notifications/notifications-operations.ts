@@ -1,11 +1,11 @@
 import { randomUUID } from "node:crypto";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { NotificationChannel, NotificationSettings } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { actorOf } from "../settings/actor.ts";
 import type { EmailChannel } from "./channels/email-channel.ts";
 import type { Channel } from "./channels/message.ts";
@@ -15,15 +15,12 @@ import { insertItem } from "./inbox/inbox-store.ts";
 import { isTimeZone } from "./settings/quiet-hours.ts";
 import { complete, type NotificationSettingsStore } from "./settings/settings-store.ts";
 
-export interface NotificationsOperationsOptions {
+export interface NotificationsOperationsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly settings: NotificationSettingsStore;
   readonly channels: { readonly email: EmailChannel; readonly push: PushChannel; readonly webhook: Channel };
-  readonly storage: Pick<Storage, "transact">;
   readonly pushKeys: Pick<PushKeys, "get">;
   /** Whether the host of a URL may be contacted, as far as that is known without a look-up. */
   readonly isPermitted: (url: URL) => boolean;
-  /** Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Reason why a person cannot be reached by a channel. */

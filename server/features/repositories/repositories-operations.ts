@@ -4,6 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Repository, RepositoryPatch } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { hashVersion } from "../../core/request/etag.ts";
@@ -28,15 +29,13 @@ import type { Origins } from "./origins/origins.ts";
 import type { RepositoryFields, RepositoryStore } from "./origins/repository-store.ts";
 import { checkSettings, defaultName, type Registration } from "./registration.ts";
 
-export interface RepositoriesOptions {
+export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly store: RepositoryStore;
   readonly registration: Registration;
   readonly origins: Origins;
   readonly mirrors: Mirrors;
   readonly removal: Pick<MirrorRemoval, "removeUnused">;
   readonly credentials: Pick<Credentials, "find">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Time for which a request waits for a folder or server before it answers with what is known, in ms. */

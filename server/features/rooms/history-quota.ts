@@ -5,17 +5,16 @@ import { ANY_EVENT, type EventDefinition, storedEvents } from "../../../packages
 import { seqOf } from "../../../packages/rooms/src/core/events.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import { type Quota, quotaExceeded } from "../../files/uploads/quota.ts";
 import type { RoomLogs } from "./room-logs.ts";
 
-export interface HistoryQuotaOptions {
+export interface HistoryQuotaOptions extends Pick<ModuleContext, "log"> {
   readonly tenantId: string;
   readonly quota: Quota;
   readonly rooms: Rooms;
   readonly logs: RoomLogs;
-  readonly log: Logger;
 }
 
 /** Minimum time between an event and the measurement of its room, in ms. */

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { RoomCounts } from "../../core/observability/metrics.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type Gateways, OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { RoomLogs, RoomLogsOptions } from "./room-logs.ts";
 import type { TenantRooms, TenantRoomsOptions } from "./tenant-rooms.ts";
@@ -16,9 +16,7 @@ export interface SharedRooms {
   purge(tenantId: string): Promise<void>;
 }
 
-export interface RoomDirectoryOptions extends TenantRoomsOptions {
-  readonly gate: Pick<TenantGate, "check" | "isActive">;
-  readonly gateways: Gateways;
+export interface RoomDirectoryOptions extends TenantRoomsOptions, Pick<ModuleContext, "gate" | "gateways"> {
   /** Null if the gateway is alone. */
   readonly shared: SharedRooms | null;
 }

@@ -8,21 +8,17 @@ import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { ANY_EVENT, definitionOf, type RoomDefinition, storedEvents } from "../../../packages/rooms/src/core/definitions.ts";
 import { headOf, seqOf } from "../../../packages/rooms/src/core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "../../../packages/rooms/src/core/storage.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { DatabaseName } from "../../core/storage/database-pool.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { RoomSelection, SelectedEvents } from "../../core/storage/room-database.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { pageLength } from "./page-length.ts";
 
-export interface RoomLogsOptions {
-  readonly storage: Storage;
+export interface RoomLogsOptions extends Pick<ModuleContext, "storage" | "gate" | "now"> {
   readonly eventLog: EventLog;
   /** Publishes the commits of all rooms. */
   readonly broadcaster: LogBroadcaster;
-  readonly gate: Pick<TenantGate, "check">;
-  /** Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** A log in the database. */

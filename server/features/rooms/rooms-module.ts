@@ -27,30 +27,26 @@ interface Needs {
   readonly shared: SharedRooms | null;
 }
 
-export function roomsModule({ storage, gate, gateways, config, metrics, unlessFenced, log, now }: ModuleContext, needs: Needs) {
+export function roomsModule(context: ModuleContext, needs: Needs) {
+  const { storage, gateways, metrics, unlessFenced, now } = context;
   const { eventLog, owners, streams, catalogues } = needs.sessions;
   const { members, access } = needs.people;
   const { configStore } = needs.settings;
   const { predefined, shared } = needs;
   const broadcaster = new LogBroadcaster();
   const rooms = new RoomDirectory({
-    storage,
+    ...context,
     eventLog,
     broadcaster,
     store: configStore,
     predefined,
     quota: needs.files.uploads.quota,
-    gate,
-    gateways,
     shared,
     members,
-    config,
-    log,
-    now,
   });
   metrics.countRooms = () => rooms.count();
   const store = new AgentStore(storage, gateways.queue("room-agents"));
-  const agents = new RoomAgents({ directory: rooms, gateways, sessions: owners, store, log, now });
+  const agents = new RoomAgents({ ...context, directory: rooms, sessions: owners, store });
   const answering = answerJob({ store, turns: needs.automations.agentTurns, agents, members, now });
   return {
     rooms,

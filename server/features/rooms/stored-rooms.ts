@@ -7,7 +7,7 @@ import { roomNotFound } from "../../../packages/rooms/src/core/room.ts";
 import { RoomError } from "../../../packages/rooms/src/core/room-error.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { DefinitionStore } from "../../../packages/rooms/src/core/storage.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { currentActor } from "../../core/request/current-actor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
@@ -22,16 +22,13 @@ import type { RecordedDefinition, RoomRecord } from "./room-resource.ts";
 import type { MemberUser } from "./room-user.ts";
 import { isRoomId, violationsOf } from "./room-violations.ts";
 
-export interface StoredRoomsOptions {
+export interface StoredRoomsOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly tenantId: string;
   readonly store: ConfigStore;
   /** Returns the rooms that follow the store. */
   readonly rooms: () => Rooms;
   /** IDs of predefined rooms, which hide stored ones. */
   readonly hidden: ReadonlySet<string>;
-  /** Unix milliseconds. */
-  readonly now: () => number;
-  readonly log: Logger;
 }
 
 /** Delay before the rooms are read again after a failure, in ms. */

@@ -2,8 +2,7 @@ import { crc32 } from "node:zlib";
 import type { Room, RoomsFile } from "../../../generated/gateway/types.ts";
 import { isInbox, type Room as LiveRoom, userOf as ownerOf } from "../../../packages/rooms/src/core/room.ts";
 import { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
-import type { Config } from "../../core/config/environment.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Quota } from "../../files/uploads/quota.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
@@ -14,14 +13,12 @@ import { definitionOf, toResource } from "./room-resource.ts";
 import { GUEST, type MemberUser, permits } from "./room-user.ts";
 import { StoredRooms } from "./stored-rooms.ts";
 
-export interface TenantRoomsOptions extends RoomLogsOptions {
+export interface TenantRoomsOptions extends RoomLogsOptions, Pick<ModuleContext, "config" | "log"> {
   readonly store: ConfigStore;
   readonly quota: Quota;
   /** Content of `ROOMS_FILE`. */
   readonly predefined: RoomsFile;
   readonly members: Pick<MemberDirectory, "read">;
-  readonly config: Pick<Config, "devMode">;
-  readonly log: Logger;
 }
 
 /** Time for which a log without a room is kept, in ms. The room may be missing by mistake, for example in `ROOMS_FILE`. */

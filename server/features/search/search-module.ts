@@ -14,15 +14,13 @@ interface Needs {
 }
 
 export function searchModule(context: ModuleContext, { files, settings, sharedIndexes }: Needs) {
-  const { storage, gate, config, onFault, log } = context;
+  const { storage, config, onFault } = context;
   const search = new SearchService({
-    storage,
+    ...context,
     uploads: files.uploads,
     store: settings.configStore,
-    gate,
     embedding: config.embedding,
     indexes: sharedIndexes?.(context) ?? sqliteIndexes(storage, onFault),
-    log,
   });
   return {
     operations: { search: new SearchOperations(search, storage) },

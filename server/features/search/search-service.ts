@@ -1,9 +1,8 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { EmbeddingConfig } from "../../core/config/embedding.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { LazyThread } from "../../core/storage/lazy-thread.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { hiddenSubjects } from "./current-hits.ts";
 import { EmbeddingModel } from "./embedding/embedding-model.ts";
 import type { FindRequest, QueryCalls, QueryRequest, ResultPage } from "./index/calls.ts";
@@ -11,9 +10,7 @@ import type { Indexes } from "./index/indexes.ts";
 import { Sources, type SourcesOptions } from "./sources.ts";
 import { TenantIndexer, type TenantIndexerOptions } from "./tenant-indexer.ts";
 
-export interface SearchServiceOptions extends Omit<SourcesOptions, "storage"> {
-  readonly storage: Storage;
-  readonly gate: Pick<TenantGate, "isActive" | "check">;
+export interface SearchServiceOptions extends Omit<SourcesOptions, "storage">, Pick<ModuleContext, "storage" | "gate"> {
   readonly embedding: EmbeddingConfig | null;
   readonly indexes: Indexes;
 }

@@ -3,9 +3,8 @@ import { stat } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { PRIVATE_AMONG } from "../../core/storage/session-visibility.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { DocumentReader } from "../../files/documents/document-reader.ts";
 import { toUploadedFile } from "../../files/uploads/file-rows.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
@@ -17,11 +16,9 @@ import { SkillStore } from "../skills/skill-store.ts";
 import { ATTACHMENTS } from "./index/attachments.ts";
 import { BLANK, type Document, ownerAudience, restrictedAudience } from "./index/document.ts";
 
-export interface SourcesOptions {
-  readonly storage: Pick<Storage, "query" | "tenantsWhere" | "layout">;
+export interface SourcesOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
-  readonly log: Logger;
 }
 
 /** Loads the documents of everything except sessions and the journal, which the index thread reads by itself. */

@@ -1,8 +1,7 @@
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { Storage } from "../../core/storage/storage.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { EmbeddingModel } from "./embedding/embedding-model.ts";
 import type { IndexCalls, StepRequest, StepResult } from "./index/calls.ts";
@@ -10,13 +9,11 @@ import type { Document } from "./index/document.ts";
 import type { Indexes, IndexState } from "./index/indexes.ts";
 import type { Sources } from "./sources.ts";
 
-export interface TenantIndexerOptions {
-  readonly storage: Pick<Storage, "applyWal">;
+export interface TenantIndexerOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly indexes: Indexes;
   readonly sources: Pick<Sources, "load">;
   /** Null if none is configured. */
   readonly model: EmbeddingModel | null;
-  readonly log: Logger;
 }
 
 /** Delay between a change and its indexing, in ms. It collects the changes of a busy tenant; a search does not wait for it. */

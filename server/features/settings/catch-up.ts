@@ -1,15 +1,14 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { CompactedError } from "#concordance-client";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { readPages } from "./namespace-reading.ts";
 import type { Changes, StoreClient, StoreHistory } from "./store-connection.ts";
 import type { Subscription } from "./subscription.ts";
 import type { WatchedNamespace } from "./watched-namespace.ts";
 
-export interface CatchUpOptions {
+export interface CatchUpOptions extends Pick<ModuleContext, "log"> {
   readonly client: StoreClient;
   readonly reader: StoreHistory;
-  readonly log: Logger;
 }
 
 /** Delay before a failed read is retried, in ms. */

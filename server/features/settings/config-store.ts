@@ -2,7 +2,7 @@ import { access } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Config } from "../../core/config/environment.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
@@ -15,15 +15,12 @@ import type { OwnConcordance } from "./own-concordance.ts";
 import type { ConnectStore } from "./store-connection.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
-export interface ConfigStoreOptions {
+export interface ConfigStoreOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly config: Pick<Config, "concordance" | "dataDir">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   /** Loads the store that a cluster has in place of the embedded Concordance; null without a cluster. */
   readonly clusterStore?: (() => Promise<ConnectStore>) | null;
-  /** Unix milliseconds. */
-  readonly now: () => number;
-  readonly log: Logger;
   /** Records every change. */
   readonly recorder: ChangeRecorder;
 }

@@ -10,7 +10,7 @@ import type {
   ConfigUnsubscribeReceived,
 } from "../../../generated/gateway/method-handlers.ts";
 import type { ConfigPage } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { SessionFinder } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
@@ -25,11 +25,9 @@ import { type Access, type ConfigTarget, locate, mustBeWritable, type ResolvedSc
 import { SubscriptionRegister } from "./subscription-register.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
-export interface ConfigurationServiceOptions {
+export interface ConfigurationServiceOptions extends Pick<ModuleContext, "log"> {
   readonly store: ConfigStore;
   readonly sessions: SessionFinder<unknown>;
-  /** Logs a failure that is not reported to any client. */
-  readonly log: Logger;
 }
 
 /** Actor recorded when the gateway removes entries of a deleted resource. */

@@ -1,5 +1,4 @@
-import type { Logger } from "../../core/observability/logger.ts";
-import type { Gateways } from "../../core/util/gateways.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { actorFinder } from "./actor-finder.ts";
 import { ChangeActors } from "./change-actors.ts";
 import type { ChangeRecorder, ChangeSource } from "./change-recorder.ts";
@@ -9,12 +8,8 @@ import type { ConnectStore, StoreConnection } from "./store-connection.ts";
 import { toGatewayError } from "./store-errors.ts";
 import { TenantConfiguration } from "./tenant-configuration.ts";
 
-export interface OpenStoreOptions {
+export interface OpenStoreOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {
   readonly connect: ConnectStore;
-  readonly gateways: Gateways;
-  /** Unix milliseconds. */
-  readonly now: () => number;
-  readonly log: Logger;
   readonly recorder: ChangeRecorder;
 }
 

@@ -4,16 +4,16 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { directFetch } from "../../../packages/network/fetch.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { KeptProcess } from "../../core/util/kept-process.ts";
 import { parsedRecord } from "../../core/util/parsed-json.ts";
 import type { OwnKeys } from "./own-keys.ts";
 
-export interface OwnConcordanceOptions {
+export interface OwnConcordanceOptions extends Pick<ModuleContext, "log"> {
   /** Data folder. */
   readonly folder: string;
   readonly keys: OwnKeys;
-  readonly log: Logger;
 }
 
 /** The program, flag and variables that `concordance/main.ts` starts; run directly, it spares every gateway a second start. */

@@ -39,9 +39,10 @@ interface Needs {
 }
 
 /** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
-export function settingsModule({ storage, config, gateways, log, now }: ModuleContext, { parts, recorder, clusterStore }: Needs) {
+export function settingsModule(context: ModuleContext, { parts, recorder, clusterStore }: Needs) {
+  const { storage, config, log, now } = context;
   const { records, catalogues, approvers, broadcaster } = parts;
-  const store = new ConfigStore({ config, gateways, clusterStore, now, log, recorder });
+  const store = new ConfigStore({ ...context, clusterStore, recorder });
   const configuration = new ConfigurationService({ store, sessions: records, log });
   broadcaster.onRestriction((restriction) => configuration.restrict(restriction));
   return {

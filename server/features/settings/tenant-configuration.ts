@@ -12,7 +12,7 @@ import type {
   SetOptions,
 } from "#concordance-client";
 import { LIMITS } from "../../../generated/concordance/limits.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { ChangeActors } from "./change-actors.ts";
 import { inTime } from "./config-errors.ts";
@@ -25,7 +25,7 @@ import { toGatewayError } from "./store-errors.ts";
 import { TenantSubscriptions } from "./tenant-subscriptions.ts";
 import { TenantWatch } from "./tenant-watch.ts";
 
-export interface TenantConfigurationOptions {
+export interface TenantConfigurationOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly client: StoreClient;
   /** Shared with other tenants. */
   readonly reader: StoreHistory;
@@ -42,9 +42,6 @@ export interface TenantConfigurationOptions {
   readonly isShared: boolean;
   /** Returns whether the store is reachable. */
   readonly isReachable: () => boolean;
-  /** Unix milliseconds. */
-  readonly now: () => number;
-  readonly log: Logger;
 }
 
 /** Result of a read. */

@@ -1,5 +1,5 @@
 import type { Change } from "#concordance-client";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { CatchUp } from "./catch-up.ts";
 import type { ConfigCaller } from "./config-caller.ts";
 import { compacted, inTime } from "./config-errors.ts";
@@ -11,11 +11,10 @@ import { Subscription } from "./subscription.ts";
 import type { TenantWatch } from "./tenant-watch.ts";
 import { WatchedNamespace } from "./watched-namespace.ts";
 
-export interface TenantSubscriptionsOptions {
+export interface TenantSubscriptionsOptions extends Pick<ModuleContext, "log"> {
   readonly client: StoreClient;
   readonly reader: StoreHistory;
   readonly watch: () => TenantWatch;
-  readonly log: Logger;
 }
 
 /** Subscriptions of a tenant, all fed by its single watch. A subscription with `since` first reads the changes that it has missed. */

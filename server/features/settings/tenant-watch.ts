@@ -1,9 +1,9 @@
 import type { Change } from "#concordance-client";
 import { Backoff } from "../../../packages/async/backoff.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { StoreClient, StoreWatch } from "./store-connection.ts";
 
-export interface TenantWatchOptions {
+export interface TenantWatchOptions extends Pick<ModuleContext, "log"> {
   readonly client: StoreClient;
   readonly namespace: string;
   /** Receives every change once, in order. */
@@ -13,7 +13,6 @@ export interface TenantWatchOptions {
    * rejects.
    */
   readonly onGap: () => Promise<number>;
-  readonly log: Logger;
 }
 
 /** Delays before a failed watch is reopened. */

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { excludeSkills } from "../../files/workspace/git-exclusions.ts";
 import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../../files/workspace/placed-skills.ts";
@@ -11,13 +11,12 @@ import { readPacked } from "./archive.ts";
 import { SKILL_FILE } from "./file-rules.ts";
 import type { SkillRecord } from "./skill-store.ts";
 
-export interface PlacementOptions {
+export interface PlacementOptions extends Pick<ModuleContext, "log"> {
   readonly layout: Layout;
   readonly tenantId: string;
   readonly sessionId: string;
   /** Folder of the workspace in which the agent looks for skills. */
   readonly folder: string;
-  readonly log: Logger;
 }
 
 /**

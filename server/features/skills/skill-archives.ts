@@ -1,18 +1,17 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { syncUpTo } from "../../core/util/sync-files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SkillFiles } from "./skill-files.ts";
 import { packSkill } from "./skill-tasks.ts";
 
-export interface SkillArchivesOptions {
+export interface SkillArchivesOptions extends Pick<ModuleContext, "log"> {
   readonly layout: Layout;
   /** Returns the hashes of all skills of a tenant. */
   readonly usedHashes: (tenantId: string) => Promise<ReadonlySet<string>>;
-  readonly log: Logger;
 }
 
 /** Extension of a file that marks an archive whose skill is being changed. */

@@ -1,5 +1,5 @@
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
 import type { ProvisionSource } from "../../sessions/agent/provisions.ts";
@@ -7,11 +7,10 @@ import { SKILL_FILE } from "./file-rules.ts";
 import { placeSkills } from "./placement.ts";
 import type { SkillsService } from "./skills-service.ts";
 
-export interface SkillsProvisionOptions {
+export interface SkillsProvisionOptions extends Pick<ModuleContext, "log"> {
   readonly skills: Pick<SkillsService, "enabledIn">;
   readonly layout: Layout;
   readonly catalogue: Pick<AgentCatalogue, "skillsFolder">;
-  readonly log: Logger;
 }
 
 /**

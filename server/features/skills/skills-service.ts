@@ -1,6 +1,6 @@
 import { access } from "node:fs/promises";
 import type { Skill } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { checkPreconditions, found, isWriteConflict, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
@@ -12,14 +12,11 @@ import type { SkillFiles } from "./skill-files.ts";
 import { changeSetting, type Scope, seenFrom } from "./skill-settings.ts";
 import { type SkillRecord, SkillStore, type StoredSkill } from "./skill-store.ts";
 
-export interface SkillsServiceOptions {
+export interface SkillsServiceOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly store: ConfigStore;
   /** Runs changes of a tenant one after the other: an archive must not be removed while another skill with the same files is added. */
   readonly changes: Queue;
   readonly layout: Layout;
-  readonly log: Logger;
-  /** Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Maker of a change. */

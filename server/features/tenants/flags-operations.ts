@@ -3,6 +3,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import { serializeFlagsChanged } from "../../../generated/gateway/serializers.ts";
 import type { Flag } from "../../../generated/gateway/types.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { checkPreconditions, versioned } from "../../core/request/resource.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
@@ -11,14 +12,12 @@ import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import { enabledFlags, normalizeFlags } from "./flag-rules.ts";
 import type { FlagStore, StoredFlags } from "./flag-store.ts";
 
-export interface FlagsOperationsOptions {
+export interface FlagsOperationsOptions extends Pick<ModuleContext, "now"> {
   readonly store: FlagStore;
   /** Runs changes of the flags one after the other. */
   readonly changes: Queue;
   readonly broadcaster: Pick<Broadcaster, "members" | "announceToEach">;
   readonly sessions: Pick<SessionDirectory, "tenants">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** REST endpoints of flags. */

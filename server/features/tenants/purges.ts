@@ -1,30 +1,20 @@
 import type { PurgeProgress } from "../../../generated/gateway/types.ts";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
-import type { PurgeStep } from "../../core/modules/module.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import type { ModuleContext, PurgeStep } from "../../core/modules/module.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
-import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
+import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { TenantLifecycle } from "./tenant-lifecycle.ts";
 import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
 
-export interface PurgesOptions {
-  readonly platform: PlatformDatabase;
-  readonly gateways: Pick<Gateways, "claim" | "release" | "adopt" | "publish" | "subscribe">;
+export interface PurgesOptions extends Pick<ModuleContext, "platform" | "gate" | "gateways" | "log" | "now"> {
   readonly store: Pick<TenantStore, "read" | "states">;
-  readonly gate: Pick<TenantGate, "set">;
   readonly lifecycle: Pick<TenantLifecycle, "stop">;
   /** Returns the steps in their order. */
   readonly steps: () => readonly PurgeStep[];
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
-  /** Logs a failure that is not reported to a client. */
-  readonly log: Logger;
 }
 
 /** Name of the step that precedes the stored ones. */

@@ -1,24 +1,21 @@
 import { mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { deleteEmailDomains } from "../../core/platform/email-domains.ts";
 import type { MembershipIndex } from "../../core/platform/membership-index.ts";
 import { deleteMemberships, indexedUsers } from "../../core/platform/membership-index.ts";
 import { deleteOperatorInvitations } from "../../core/platform/operator-invitations.ts";
 import { isOperator } from "../../core/platform/operator-store.ts";
-import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { deleteAnswersAbout } from "../../core/storage/kept-answer.ts";
 import { trashedSession } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import { allSessionIds } from "../../sessions/session-store.ts";
 
-export interface TenantDataOptions {
-  readonly storage: Storage;
-  readonly platform: PlatformDatabase;
+export interface TenantDataOptions extends Pick<ModuleContext, "storage" | "platform"> {
   readonly index: Pick<MembershipIndex, "tenantsOf">;
   readonly sessions: Pick<SessionDirectory, "isStored">;
   readonly members: Pick<MemberDirectory, "read">;

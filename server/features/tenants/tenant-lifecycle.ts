@@ -1,11 +1,9 @@
 import type { TenantState, TenantTotals } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
+import { Unreachable } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
 import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
@@ -20,17 +18,10 @@ export interface TenantPart {
   readonly resume?: ((tenantId: string) => Promise<void>) | undefined;
 }
 
-export interface TenantLifecycleOptions {
-  readonly platform: PlatformDatabase;
-  readonly gateways: Gateways;
+export interface TenantLifecycleOptions extends Pick<ModuleContext, "platform" | "gate" | "gateways" | "log" | "now"> {
   readonly store: TenantStore;
-  readonly gate: Pick<TenantGate, "set">;
   /** Returns the parts of the gateway in the order in which they stop. They resume in the opposite order. */
   readonly parts: () => readonly TenantPart[];
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
-  /** Logs a failure that is not reported to a client. */
-  readonly log: Logger;
 }
 
 /** Type of the entry in the operators' journal for each state that an operator can request. */

@@ -1,8 +1,7 @@
 import type { TenantState, TenantTotals } from "../../../generated/gateway/types.ts";
-import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { firstJoin } from "../../identity/people/members/member-store.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 
@@ -23,9 +22,7 @@ export interface StoredTenant {
   readonly version: number;
 }
 
-export interface TenantStoreOptions {
-  readonly platform: PlatformDatabase;
-  readonly storage: Pick<Storage, "query" | "hasRegistry" | "listsRegistry" | "registryCreatedAt">;
+export interface TenantStoreOptions extends Pick<ModuleContext, "storage" | "platform"> {
   readonly sessions: Pick<SessionDirectory, "storedTenants">;
 }
 

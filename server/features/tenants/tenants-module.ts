@@ -41,7 +41,7 @@ const REQUESTS_MS = 30_000;
 
 /** Lets operators manage tenants and flags. Calls the tenant hooks and purge steps of all modules. */
 export function tenantsModule(context: ModuleContext, { parts: sessions, people, jobs: { runner, journalReaders }, ...options }: Needs) {
-  const { storage, platform, gate, gateways, config, log, now } = context;
+  const { storage, platform, gateways, config, now } = context;
   const { directory, broadcaster } = sessions;
   const { operators, invitations, members, memberships: index } = people;
   const store = new TenantStore({ platform, storage, sessions: directory });
@@ -54,9 +54,9 @@ export function tenantsModule(context: ModuleContext, { parts: sessions, people,
     people,
     data: new TenantData({ storage, platform, index, members, sessions: directory }),
   };
-  const lifecycle = new TenantLifecycle({ platform, gateways, store, gate, parts: () => tenantParts(parts), now, log });
+  const lifecycle = new TenantLifecycle({ ...context, store, parts: () => tenantParts(parts) });
   const steps = purgeSteps(parts);
-  const purges = new Purges({ platform, gateways, store, gate, lifecycle, steps, now, log });
+  const purges = new Purges({ ...context, store, lifecycle, steps });
   const flags = new FlagStore(platform);
   const hasAccounts = config.builtinIdentity !== null;
   return {

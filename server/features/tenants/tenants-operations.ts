@@ -1,8 +1,8 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Tenant } from "../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { joinLink } from "../../core/platform/join-link.ts";
 import type { OperatorAuthority } from "../../core/platform/operator-authority.ts";
-import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
 import { platformEntry, platformEvent } from "../../core/platform/platform-entry.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -16,8 +16,7 @@ import type { Purges } from "./purges.ts";
 import type { TenantLifecycle } from "./tenant-lifecycle.ts";
 import { newTenant, type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
 
-export interface TenantsOperationsOptions {
-  readonly platform: PlatformDatabase;
+export interface TenantsOperationsOptions extends Pick<ModuleContext, "platform" | "now"> {
   readonly store: TenantStore;
   readonly lifecycle: TenantLifecycle;
   readonly purges: Pick<Purges, "begin" | "progressOf">;
@@ -27,8 +26,6 @@ export interface TenantsOperationsOptions {
   readonly sessions: Pick<SessionDirectory, "openTenant">;
   /** Whether people have their accounts at the gateway, where only members of a tenant get a token. */
   readonly hasAccounts: boolean;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Time for which the link for a first owner works, in ms. */

@@ -1,7 +1,7 @@
 import type { ErrorCode, TurnRequest, TurnResult } from "../../../generated/gateway/types.ts";
 import { startTimeout } from "../../../packages/async/timeout.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
 import { upToDateQuery } from "../../sessions/history/session-query.ts";
 import { readTurnReport, type TurnReport } from "../../sessions/history/turn-report.ts";
@@ -16,12 +16,10 @@ import { correctionPrompt } from "./output/prompts.ts";
 import { answerRequests, type RequestPolicy } from "./request-policy.ts";
 import { type CallStart, turnResult } from "./turn-result.ts";
 
-export interface TurnCallOptions {
+export interface TurnCallOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly turns: Pick<TurnsService, "acceptTurn">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
-  readonly storage: Pick<Storage, "applyWal" | "query">;
   readonly checker: Pick<OutputChecker, "check" | "checkSchema">;
-  readonly now: () => number;
 }
 
 /** The fields of a request that matter once its turn is accepted. */

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { OpenRequest } from "../../../packages/network/fetch.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
 import { retryTime } from "../../core/util/retry-time.ts";
@@ -29,11 +30,9 @@ export interface EndpointAnswer {
   readonly retryAt: number | null;
 }
 
-export interface EndpointClientOptions {
+export interface EndpointClientOptions extends Pick<ModuleContext, "now"> {
   /** Opens requests to permitted addresses only, and does not follow redirects. */
   readonly open: OpenRequest;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
   /** `ANSWER_MS` by default. */
   readonly answerMs?: number;
 }

@@ -1,6 +1,7 @@
 import { addJob, cancelJob, runJobsNow } from "../../core/jobs/add-job.ts";
 import { MAX_ATTEMPTS, retryDelay } from "../../core/jobs/backoff.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../../core/jobs/job.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -21,16 +22,13 @@ import { afterFailure, FAILURES_BEFORE_REST } from "./endpoint-health.ts";
 import { signatureHeaders } from "./signature.ts";
 import { disableWebhook, markWorking, type StoredWebhook, storeHealth, type WebhookStore } from "./webhook-store.ts";
 
-export interface WebhookSenderOptions {
-  readonly storage: Pick<Storage, "query" | "transact">;
+export interface WebhookSenderOptions extends Pick<ModuleContext, "storage" | "now"> {
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   readonly webhooks: WebhookStore;
   readonly deliveries: DeliveryStore;
   readonly journal: Pick<JournalReader, "find">;
   readonly client: EndpointClient;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Input of the jobs that send deliveries. */

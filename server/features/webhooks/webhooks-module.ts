@@ -8,12 +8,13 @@ import { transferWebhook, WebhookStore } from "./webhook-store.ts";
 import { WebhooksOperations } from "./webhooks-operations.ts";
 import { webhooksReader } from "./webhooks-reader.ts";
 
-export function webhooksModule({ storage, gateways, config, secrets, now }: ModuleContext) {
+export function webhooksModule(context: ModuleContext) {
+  const { storage, config, secrets, now } = context;
   const networks = config.webhookNetworks;
   const webhooks = new WebhookStore(storage, secrets);
   const deliveries = new DeliveryStore(storage);
   const client = new EndpointClient({ open: restrictedRequest(networks), now });
-  const sender = new WebhookSender({ storage, gateways, webhooks, deliveries, journal: new JournalReader(storage), client, now });
+  const sender = new WebhookSender({ ...context, webhooks, deliveries, journal: new JournalReader(storage), client });
   return {
     operations: { webhooks: new WebhooksOperations({ storage, webhooks, deliveries, sender, isPermitted: permittedHost(networks), now }) },
     jobs: [sender.job],

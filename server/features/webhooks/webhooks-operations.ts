@@ -3,6 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Webhook, WebhookDelivery } from "../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -10,7 +11,6 @@ import { listed, pageNewestFirst } from "../../core/request/paging.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { isoTime } from "../../core/util/iso-time.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
 import { addDeliveryOfNewest, type DeliveryStore, type StoredDelivery, storeAttempt } from "./delivery-store.ts";
@@ -18,15 +18,12 @@ import { newSecret } from "./signature.ts";
 import { afterSuccess, cancelAll, deliverable, sendNow, type WebhookSender, withoutJob } from "./webhook-sender.ts";
 import type { NewWebhookRow, StoredWebhook, WebhookSettings, WebhookStore } from "./webhook-store.ts";
 
-export interface WebhooksOptions {
-  readonly storage: Pick<Storage, "transact" | "query">;
+export interface WebhooksOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly webhooks: WebhookStore;
   readonly deliveries: DeliveryStore;
   readonly sender: WebhookSender;
   /** Whether the host of a URL may be contacted, as far as that is known without a look-up. */
   readonly isPermitted: (url: URL) => boolean;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Time for which the secret before a rotation signs, too, in ms. */

@@ -1,7 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { type Condition, deletion, type FileRow, isPresent, purge } from "./file-rows.ts";
 import type { ResumableUploads } from "./resumable-uploads.ts";
@@ -14,11 +13,9 @@ const UNUSED = "used_at IS NULL";
 /** Number of files that one transaction changes. */
 const BATCH = 500;
 
-export interface FileSweepOptions extends Pick<UploadsOptions, "log" | "now"> {
-  readonly storage: Storage;
+export interface FileSweepOptions extends Pick<UploadsOptions, "log" | "now">, Pick<ModuleContext, "storage" | "gate"> {
   readonly uploads: Uploads;
   readonly resumable: ResumableUploads;
-  readonly gate: Pick<TenantGate, "isActive">;
 }
 
 /** Removes files, uploads and content whose time is over. */

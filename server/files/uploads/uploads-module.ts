@@ -20,12 +20,13 @@ interface Needs {
 }
 
 /** Stores the files that members upload, and serves links to them. */
-export function uploadsModule({ storage, config, gate, gateways, encryptionKeys, log, now }: ModuleContext, { hooks }: Needs) {
+export function uploadsModule(context: ModuleContext, { hooks }: Needs) {
+  const { storage, config, gate, gateways, encryptionKeys, log, now } = context;
   const { quotaOf, permissionsOf } = hooks;
   const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, quotaOf, log, now });
   const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, gateways, permissionsOf });
   const resumable = new ResumableUploads(storage, uploads, now, gateways);
-  const sweep = new FileSweep({ storage, uploads, resumable, gate, log, now });
+  const sweep = new FileSweep({ ...context, uploads, resumable });
   return {
     uploads,
     operations: { files: new FilesOperations(uploads, fileLinks), fileLinks, uploads: new UploadsOperations(resumable) },

@@ -3,7 +3,7 @@ import { open, rm } from "node:fs/promises";
 import type { FileUsage, UploadedFile } from "../../../generated/gateway/types.ts";
 import { isConditionFailure, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { BucketConfig } from "../../core/config/objects.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { cleanFileName } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -43,17 +43,13 @@ export interface LocalFile extends Omit<NewFile, "mimeType">, ContentFacts {
   readonly quota: "counted" | "reserved" | "exempt";
 }
 
-export interface UploadsOptions {
-  storage: Storage;
+export interface UploadsOptions extends Pick<ModuleContext, "storage" | "log" | "now"> {
   /** Bucket for the content. By default it is in the data folder. */
   bucket?: BucketConfig | null;
   gate?: TenantGate;
   gateways?: Gateways;
   /** Returns the quota of a tenant in bytes. */
   quotaOf: (tenantId: string) => Promise<number>;
-  log: Logger;
-  /** Unix milliseconds. */
-  now: () => number;
 }
 
 /**

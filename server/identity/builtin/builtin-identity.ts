@@ -1,5 +1,5 @@
 import type { BuiltinIdentityConfig } from "../../core/config/builtin-identity.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Claims } from "../../core/request/membership.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
@@ -13,16 +13,12 @@ import { AUDIENCE, AUTH_PATH, KEYS_PATH } from "../provider/protocol.ts";
 import { identityFolder } from "./identity-folder.ts";
 import { type IdentityAnswers, OwnIdentity } from "./own-identity.ts";
 
-export interface BuiltinIdentityOptions {
+export interface BuiltinIdentityOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {
   readonly config: BuiltinIdentityConfig;
   /** Folder of the files that all gateways share. */
   readonly filesDir: string;
   /** Database of the cluster; null if the gateway is alone. */
   readonly databaseUrl: string | null;
-  readonly gateways: Gateways;
-  readonly log: Logger;
-  /** Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Dependencies that exist only after the verifier. */

@@ -1,27 +1,23 @@
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { joinLink } from "../../core/platform/join-link.ts";
 import type { MembershipIndex } from "../../core/platform/membership-index.ts";
 import type { NewOperator, OperatorInvitations, Person } from "../../core/platform/operator-invitations.ts";
 import { predefinedGrant } from "../../core/request/role-grant.ts";
 import { BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
 import { makeOwner } from "../people/members/member-store.ts";
 import type { RoleChanges } from "../people/members/role-changes.ts";
 
-export interface OperatorsOptions {
+export interface OperatorsOptions extends Pick<ModuleContext, "storage" | "log" | "now"> {
   readonly invitations: OperatorInvitations;
-  readonly storage: Pick<Storage, "transact">;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "isActive" | "isStored">;
   readonly members: Pick<MemberDirectory, "read">;
   readonly index: Pick<MembershipIndex, "isEmpty">;
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
   readonly roleChanges: Pick<RoleChanges, "apply">;
-  readonly now: () => number;
-  readonly log: Logger;
 }
 
 /** Tenant of a new gateway. */

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { startTimeout } from "../../../packages/async/timeout.ts";
 import { networkVariables } from "../../../packages/network/variables.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { KeptProcess } from "../../core/util/kept-process.ts";
 import { parsedRecord } from "../../core/util/parsed-json.ts";
@@ -18,13 +19,13 @@ export type IdentityAnswers = {
 
 export interface OwnIdentityOptions
   extends Pick<
-    IdentitySettings,
-    "publicUrl" | "folder" | "databaseUrl" | "smtpUrl" | "mailFrom" | "isOpen" | "providerNetworks" | "socialClients"
-  > {
+      IdentitySettings,
+      "publicUrl" | "folder" | "databaseUrl" | "smtpUrl" | "mailFrom" | "isOpen" | "providerNetworks" | "socialClients"
+    >,
+    Pick<ModuleContext, "log"> {
   readonly answers: IdentityAnswers;
   /** Called with each session that has ended. */
   readonly onEnded: (sessionId: string) => void;
-  readonly log: Logger;
 }
 
 const PROGRAM = fileURLToPath(new URL("../provider/main.ts", import.meta.url));

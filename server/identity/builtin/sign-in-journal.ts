@@ -1,11 +1,10 @@
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Actor, BY_GATEWAY, type EntryDraft, eventEntry } from "../../core/storage/journal-entry.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { SignInEvent } from "../provider/protocol.ts";
 import type { Memberships } from "./memberships.ts";
 
-export interface SignInJournalOptions {
-  readonly storage: Pick<Storage, "transact">;
+export interface SignInJournalOptions extends Pick<ModuleContext, "storage"> {
   readonly memberships: Pick<Memberships, "of">;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "isUsable">;
 }

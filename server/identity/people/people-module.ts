@@ -72,10 +72,8 @@ interface Needs {
   readonly identity: (AccountNames & ErasableAccounts & DirectoryAccounts & { companiesChanged(): void }) | null;
 }
 
-export function peopleModule(
-  { storage, platform, gate, gateways, config, secrets, modules, log, now }: ModuleContext,
-  { parts, verifier, identity }: Needs,
-) {
+export function peopleModule(context: ModuleContext, { parts, verifier, identity }: Needs) {
+  const { storage, platform, gate, gateways, config, secrets, log, now } = context;
   const { directory: sessions, broadcaster } = parts;
   const hasAccounts = config.builtinIdentity !== null;
   const access = new OpenAccess(now, gate);
@@ -100,22 +98,13 @@ export function peopleModule(
     log,
   });
   const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys) };
-  const apiKeys = new ApiKeyDirectory({ ...keys, storage, members, sessions, gateways, now, log });
+  const apiKeys = new ApiKeyDirectory({ ...context, ...keys, members, sessions });
   const roles = new RoleStore(storage);
   const changes = gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
   const onRemoved = (tenantId: string, userId: string) => void apiKeys.forgetOwner(tenantId, userId);
-  const departures = new Departures({ storage, members, roleChanges, modules, changes, onRemoved, now });
-  const erasures = new Erasures({
-    forgetInvitationsFor,
-    storage,
-    members,
-    modules,
-    accounts: identity,
-    index,
-    platform,
-    config,
-  });
+  const departures = new Departures({ ...context, members, roleChanges, changes, onRemoved });
+  const erasures = new Erasures({ ...context, forgetInvitationsFor, members, accounts: identity, index });
   const service = new MembersService({
     storage,
     members,
@@ -129,7 +118,7 @@ export function peopleModule(
     now,
   });
   const invitations = new Invitations({ storage, sessions, members, roles, index, changes, now, roleChanges });
-  const autoJoin = new AutoJoin({ storage, gateways, members, index, roles, invitations, changes, roleChanges, now });
+  const autoJoin = new AutoJoin({ ...context, members, index, roles, invitations, changes, roleChanges });
   const providers = { store: new ProviderStore(storage, secrets), domains: new EmailDomains(platform, now) };
   const companies = new SsoProviders({ ...providers, sessions, autoJoin, log });
   const policy = new SignInPolicy({ companies, members, sessions, access });
@@ -140,7 +129,8 @@ export function peopleModule(
   };
   const providerChanges = gateways.queue("sign-in-providers");
   const directory = directoryParts({
-    ...{ storage, gate, gateways, sessions, log, now, members, index, roles, roleChanges, departures, changes },
+    ...context,
+    ...{ sessions, members, index, roles, roleChanges, departures, changes },
     ...{ ...providers, policy, invitations, providerChanges, accounts: identity, onChange: onProviders },
   });
   return {
@@ -162,7 +152,10 @@ export function peopleModule(
     scim: directory.scim,
     directoryAnswers: directory.answers,
     claimAnswers: claimAnswers({
-      ...{ storage, platform, modules, log, now, members, sessions, index },
+      ...context,
+      members,
+      sessions,
+      index,
       invitedAddress: (token) => invitations.addressOf(token),
       invitingTenant: (email, grounds, held) => invitations.invitingTenant(email, grounds, held),
       async deleteKeysOf(tenantId, userId) {

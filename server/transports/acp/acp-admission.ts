@@ -1,16 +1,16 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { ConfigurationService } from "../../features/settings/configuration-service.ts";
 import { Expiry } from "../../identity/people/access/expiry.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { AcpConnection } from "./acp-connection.ts";
 
-export interface AcpAdmissionOptions {
+export interface AcpAdmissionOptions extends Pick<ModuleContext, "now"> {
   readonly broadcaster: Broadcaster;
   readonly access: OpenAccess;
   readonly configuration: Pick<ConfigurationService, "leave">;
-  readonly now: () => number;
 }
 
 /** Keeps track of all ACP connections: enforces the authentication timeout, assigns connections to members, and closes them. */

@@ -6,8 +6,7 @@ import { methodNamed } from "../../../generated/gateway/methods.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import { resultFrame } from "../../../generated/runtime/rpc.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { Metrics } from "../../core/observability/metrics.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { canonicalId, requirePermissionOrOwn } from "../../core/request/authorize.ts";
 import { currentActor } from "../../core/request/current-actor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -23,14 +22,12 @@ import type { PromptMethods } from "./prompt-methods.ts";
 import { rejectionFrame } from "./rpc-error.ts";
 import { announcedCommands, type SessionMethods } from "./session-methods.ts";
 
-export interface AcpCallsOptions {
+export interface AcpCallsOptions extends Pick<ModuleContext, "metrics" | "log"> {
   readonly agent: AgentMethods;
   readonly sessions: SessionMethods;
   readonly prompts: PromptMethods;
   readonly config: StreamMethods<ConfigCaller>;
   readonly lifecycle: Lifecycle;
-  readonly log: Logger;
-  readonly metrics: Metrics;
   /** Records calls that were rejected for lack of a permission. */
   readonly denials: Pick<Denials, "add">;
 }

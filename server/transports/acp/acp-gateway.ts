@@ -1,5 +1,5 @@
 import type { ServerInfo } from "../../../generated/gateway/types.ts";
-import type { Metrics } from "../../core/observability/metrics.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { ConfigurationService } from "../../features/settings/configuration-service.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
@@ -16,15 +16,13 @@ import { PromptMethods } from "./prompt-methods.ts";
 import { SessionMethods, type SessionMethodsOptions } from "./session-methods.ts";
 
 /** Dependencies of `AcpGateway`. */
-export interface AcpGatewayOptions extends SessionMethodsOptions {
+export interface AcpGatewayOptions extends SessionMethodsOptions, Pick<ModuleContext, "metrics" | "now"> {
   readonly authenticator: Authenticator;
   readonly access: OpenAccess;
   readonly configuration: ConfigurationService;
   readonly lifecycle: Lifecycle;
   readonly server: ServerInfo;
   readonly devMode: boolean;
-  readonly now: () => number;
-  readonly metrics: Metrics;
   readonly denials: Pick<Denials, "add">;
   /** Creates the routing for a client of this gateway. Absent if the gateway is alone. */
   readonly routingFor?: ((connection: AcpConnection) => AcpRouting) | undefined;

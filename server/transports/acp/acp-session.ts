@@ -2,7 +2,7 @@ import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import type { Committed } from "../../../packages/event-log/event-log.ts";
 import { type EventSource, planReplay, Replay, type ReplayPlan } from "../../../packages/event-log/replay.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { LogRange } from "../../sessions/history/history.ts";
@@ -22,7 +22,7 @@ import { Prompts } from "./prompts.ts";
 const PAGE_BYTES = 256 * 1024;
 const PAGE_EVENTS = 5000;
 
-export interface AcpSessionOptions {
+export interface AcpSessionOptions extends Pick<ModuleContext, "log"> {
   readonly session: SessionRuntime;
   readonly client: AcpConnection;
   /** The member that the client belongs to. */
@@ -30,8 +30,6 @@ export interface AcpSessionOptions {
   readonly broadcaster: Broadcaster;
   readonly events: EventSource;
   readonly history: HistoryService;
-  /** Logs an error that is not reported to the client. */
-  readonly log: Logger;
 }
 
 /** Parameters for opening a session. */

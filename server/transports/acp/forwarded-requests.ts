@@ -2,7 +2,7 @@ import type { CreateElicitationResponse, RequestPermissionRequest, RequestPermis
 import type { ClientMethod } from "../../../generated/acp/methods.ts";
 import type { PermissionRequested, QuestionRequested } from "../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
@@ -14,14 +14,13 @@ import { elicitation, elicitationAnswer, permissionAnswer } from "./mapping/requ
 /** A question or permission request of an agent. */
 export type UserRequest = PermissionRequested | QuestionRequested;
 
-export interface ForwardedRequestsOptions {
+export interface ForwardedRequestsOptions extends Pick<ModuleContext, "log"> {
   readonly session: SessionRuntime;
   readonly client: AcpConnection;
   /** The member that answers. */
   readonly member: Membership;
   /** Creates the ACP request for a permission. */
   readonly permissionRequest: (request: PermissionRequested) => RequestPermissionRequest;
-  readonly log: Logger;
   /** Whether no client can answer a request, so that it has to be dismissed. */
   readonly isUnanswerable: (request: UserRequest) => boolean;
 }

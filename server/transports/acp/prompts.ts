@@ -1,5 +1,5 @@
 import type { AcpPromptMeta, Attachment } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { TurnEnd } from "../../sessions/history/history.ts";
@@ -13,12 +13,11 @@ export interface PromptInput extends AcpPromptMeta {
   readonly attachments: Attachment[];
 }
 
-export interface PromptsOptions {
+export interface PromptsOptions extends Pick<ModuleContext, "log"> {
   readonly session: SessionRuntime;
   /** The member that the client belongs to. */
   readonly member: Membership;
   readonly history: HistoryService;
-  readonly log: Logger;
   /** File and terminal access provided by the client; null if it provides none. */
   readonly host: ClientHost | null;
   /** Called with the ID of each turn that the client starts. */

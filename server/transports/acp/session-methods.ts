@@ -20,6 +20,7 @@ import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import type { Catalogues } from "../../agents/catalogues.ts";
 import { checkMcpAddresses } from "../../agents/mcp/mcp-addresses.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
@@ -46,7 +47,7 @@ const PAGE = 50;
 const PATH_LENGTH = 4096;
 const SESSION_ID = new RegExp(SCALARS.SessionId.pattern);
 
-export interface SessionMethodsOptions {
+export interface SessionMethodsOptions extends Pick<ModuleContext, "log"> {
   readonly sessions: SessionsService;
   readonly directory: SessionFinder<SessionRuntime>;
   readonly catalogues: Catalogues;
@@ -56,7 +57,6 @@ export interface SessionMethodsOptions {
   readonly broadcaster: Broadcaster;
   readonly events: EventSource;
   readonly history: HistoryService;
-  readonly log: Logger;
 }
 
 /** Common parameters of `session/new`, `session/load` and `session/resume`. */

@@ -1,9 +1,9 @@
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
 import type { Handlers } from "../../../generated/gateway/handlers.ts";
 import { serializeError } from "../../../generated/gateway/serializers.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Metrics } from "../../core/observability/metrics.ts";
-import type { Tracing } from "../../core/observability/tracing.ts";
 import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -45,12 +45,10 @@ export interface MessageRouter<Connection> {
   route(connection: Connection, frame: Buffer, decoded: DecodedMessage, handle: () => Promise<string>): Promise<string>;
 }
 
-export interface MessagePipelineOptions<Connection> {
+export interface MessagePipelineOptions<Connection> extends Pick<ModuleContext, "tracing" | "log"> {
   handlers: Handlers<Call<SessionRuntime, Connection>>;
   sessions: SessionFinder<SessionRuntime>;
   lifecycle: Lifecycle;
-  tracing: Tracing;
-  log: Logger;
   /** Null for the clients of another gateway, which counts their messages. */
   metrics: Metrics | null;
   /** Records messages that were rejected for lack of a permission. */

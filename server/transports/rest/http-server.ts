@@ -6,12 +6,11 @@ import Fastify, { type FastifyError, type FastifyInstance, type FastifyReply, ty
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
 import { isSocketIoPath } from "../../../packages/rooms/src/socket-io/path.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import type { Metrics } from "../../core/observability/metrics.ts";
 import type { Span, Tracing } from "../../core/observability/tracing.ts";
 import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Gateways } from "../../core/util/gateways.ts";
 import { pauseIfLarge } from "../../core/util/time-slice.ts";
 import type { RequestAnswers } from "../../features/notifications/requests/answers.ts";
 import { applyTus } from "../../files/uploads/tus-protocol.ts";
@@ -41,7 +40,7 @@ import type { OperationPipeline } from "./operation-pipeline.ts";
 import type { RequestLimits } from "./request-limits.ts";
 import { addFavicon } from "./welcome.ts";
 
-export interface HttpServerOptions {
+export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "metrics" | "tracing" | "log"> {
   /** Accepts the connections. */
   server: Server;
   pipeline: Pick<OperationPipeline, "authenticate" | "handle">;
@@ -60,15 +59,11 @@ export interface HttpServerOptions {
   hooks: HookReceivers;
   /** Answers to agents by links. */
   answers: RequestAnswers;
-  gateways: Pick<Gateways, "sync">;
-  log: Logger;
-  tracing: Tracing;
   webSockets: readonly WebSocketEndpoint[];
   /** Serves Socket.IO, whose engine answers polling requests and upgrades by itself. */
   socketIo: Pick<SocketIoEndpoint, "request" | "upgrade">;
   /** Takes all requests for the hosts of previews. */
   previews: PreviewServer;
-  metrics: Metrics;
 }
 
 /** Per-request state. */

@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import type { McpTool } from "../../../generated/gateway/mcp-tools.ts";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
-import type { Metrics } from "../../core/observability/metrics.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -9,11 +9,10 @@ import { toProblem } from "../http/problem.ts";
 import type { HttpRequest, OperationPipeline } from "./operation-pipeline.ts";
 import type { RequestLimits } from "./request-limits.ts";
 
-export interface ToolCallOptions {
+export interface ToolCallOptions extends Pick<ModuleContext, "metrics"> {
   /** Returns the pipeline of REST requests, which in a cluster passes them on to the owner of their subject. */
   readonly pipeline: () => Pick<OperationPipeline, "handle">;
   readonly limits: Pick<RequestLimits, "count">;
-  readonly metrics: Metrics;
 }
 
 /** A tool with its endpoint. */

@@ -4,8 +4,8 @@ import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { ByteStream, OperationResult, ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call, type HttpContext } from "../../core/request/call.ts";
 import { currentActor } from "../../core/request/current-actor.ts";
@@ -58,7 +58,7 @@ export interface HandledRequest {
   replied: () => void;
 }
 
-export interface OperationPipelineOptions {
+export interface OperationPipelineOptions extends Pick<ModuleContext, "gate"> {
   operations: Operations<SessionCall>;
   authenticator: Authenticator;
   members: { userIdOf(tenantId: string, reference: string): Promise<string> };
@@ -66,7 +66,6 @@ export interface OperationPipelineOptions {
   devMode: boolean;
   sessions: SessionFinder<SessionRuntime>;
   lifecycle: Lifecycle;
-  gate: Pick<TenantGate, "track">;
   idempotency: Idempotency;
   /** Records requests that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;

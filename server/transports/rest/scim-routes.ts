@@ -1,5 +1,6 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
@@ -19,11 +20,10 @@ import { nothingHere, translate } from "../http/send-problem.ts";
 import { parseJsonInSlices } from "../pipeline/decode.ts";
 import type { RequestLimits } from "./request-limits.ts";
 
-export interface ScimRoutesOptions {
+export interface ScimRoutesOptions extends Pick<ModuleContext, "log"> {
   readonly scim: Scim;
   readonly limits: Pick<RequestLimits, "countScim">;
   readonly proxies: ReverseProxies;
-  readonly log: Logger;
 }
 
 type Handler = (call: ScimCall, request: FastifyRequest, reply: FastifyReply) => Promise<object | undefined>;

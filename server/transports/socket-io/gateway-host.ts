@@ -8,8 +8,8 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Failure } from "../../../packages/rooms/src/protocol.ts";
 import { type Admission, type Connection, ConnectionRejected, SocketIoBinding } from "../../../packages/rooms/src/socket-io/binding.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import { closedTenant, type TenantGate } from "../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import { closedTenant } from "../../core/platform/tenant-gate.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
@@ -23,18 +23,16 @@ import type { Lifecycle } from "../pipeline/lifecycle.ts";
 import type { UpgradeGuard } from "../websocket/upgrade-guard.ts";
 import type { SocketIoPeers } from "./socket-io-peers.ts";
 
-export interface GatewayHostOptions {
+export interface GatewayHostOptions extends Pick<ModuleContext, "gate" | "log"> {
   readonly guard: UpgradeGuard;
   readonly rooms: RoomDirectory;
   readonly access: OpenAccess;
-  readonly gate: Pick<TenantGate, "closedState">;
   readonly lifecycle: Lifecycle;
   /** Records requests that were rejected for lack of a permission. */
   readonly denials: Pick<Denials, "add">;
   readonly devMode: boolean;
   /** Null if the gateway is alone. */
   readonly peers: SocketIoPeers | null;
-  readonly log: Logger;
   /** Returns the IP address of the client that has opened a connection with a request. */
   readonly addressOf: (request: IncomingMessage) => string;
 }

@@ -1,16 +1,15 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeError } from "../../../generated/gateway/serializers.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { Expiry } from "../../identity/people/access/expiry.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { ClientConnection } from "./client-connection.ts";
 
-export interface AdmissionOptions {
+export interface AdmissionOptions extends Pick<ModuleContext, "now"> {
   readonly broadcaster: Broadcaster;
   readonly access: OpenAccess;
-  /** Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Closes connections that do not authenticate in time, and assigns the others to their members. */

@@ -9,6 +9,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeError } from "../../../generated/gateway/serializers.ts";
 import { type EventSource, planReplay } from "../../../packages/event-log/replay.ts";
 import { isDelayed, StorageError } from "../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
@@ -18,12 +19,11 @@ import type { Admission } from "./admission.ts";
 import type { ClientCall } from "./client-call.ts";
 import type { ClientConnection } from "./client-connection.ts";
 
-export interface ConnectionServiceOptions {
+export interface ConnectionServiceOptions extends Pick<ModuleContext, "now"> {
   authenticator: Authenticator;
   admission: Admission;
   broadcaster: Broadcaster;
   events: EventSource;
-  now: () => number;
 }
 
 /** Handles messages about the connection itself: authentication, joining and leaving sessions, pings. */

@@ -1,14 +1,13 @@
 import type { IncomingMessage } from "node:http";
-import type { Gateways } from "../../core/util/gateways.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import type { OriginPolicy } from "../http/origin-policy.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
 
-export interface UpgradeGuardOptions {
+export interface UpgradeGuardOptions extends Pick<ModuleContext, "gateways"> {
   authenticator: Authenticator;
-  gateways: Pick<Gateways, "isCluster" | "sync">;
   lifecycle: Lifecycle;
   /** Whether every client is accepted as the developer. */
   devMode: boolean;

@@ -14,7 +14,7 @@ import { SOCKETS } from "../../../generated/gateway/sockets.ts";
 import type { ServerInfo } from "../../../generated/gateway/types.ts";
 import { SUPPORTED_VERSIONS } from "../../../generated/gateway/versions.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
-import type { Metrics } from "../../core/observability/metrics.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { MessagePipeline } from "../pipeline/message-pipeline.ts";
@@ -28,14 +28,12 @@ import { limitPayload } from "./payload-limit.ts";
 import type { UpgradeGuard } from "./upgrade-guard.ts";
 import type { AcceptedUpgrade, WebSocketEndpoint } from "./websocket-routes.ts";
 
-export interface WebSocketServerOptions {
+export interface WebSocketServerOptions extends Pick<ModuleContext, "metrics" | "now"> {
   pipeline: MessagePipeline<ClientConnection>;
   guard: UpgradeGuard;
   admission: Admission;
   heartbeat: Heartbeat;
   server: ServerInfo;
-  now: () => number;
-  metrics: Metrics;
 }
 
 /** Serves the gateway's protocol on `/ws`: accepts upgrades, reads messages and closes connections. */

@@ -1,10 +1,10 @@
 import type { ErrorCode } from "../../../../generated/gateway/types.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
@@ -16,14 +16,11 @@ import { GithubThread } from "./github-thread.ts";
 import type { PostInput } from "./post-result.ts";
 import { type StoredPost, setPost } from "./stored-post.ts";
 
-export interface PostAttemptOptions {
-  readonly storage: Pick<Storage, "transact">;
+export interface PostAttemptOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly steps: Pick<StepStore, "list">;
   readonly github: Pick<GithubIntegration, "ask">;
   readonly proposals: UnattendedProposals;
   readonly members: Pick<MemberDirectory, "current">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** A result to be posted. */

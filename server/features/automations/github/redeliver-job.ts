@@ -1,7 +1,7 @@
 import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import type { JobDefinition } from "../../../core/jobs/job.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { GithubRequest } from "../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { StoredAutomation } from "../automation.ts";
@@ -9,12 +9,9 @@ import type { AutomationStore } from "../automation-store.ts";
 import { catchesUp, type DeliveryAttempt, LOOK_MS, missedDeliveries, REDELIVER_JOB, watchDeliveries } from "./missed-deliveries.ts";
 import { subjectOf } from "./webhook-subject.ts";
 
-export interface RedeliverJobOptions {
-  readonly storage: Pick<Storage, "query">;
+export interface RedeliverJobOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
   readonly github: Pick<GithubIntegration, "askQuietly">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 type Ask = <Answer>(request: GithubRequest<Answer>) => Promise<Answer>;

@@ -1,7 +1,7 @@
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { renewRun } from "../repeats/repeat-run.ts";
@@ -10,11 +10,8 @@ import { startRun } from "../run-store.ts";
 import { type BrakeStore, countRun, holdRun } from "./brake-store.ts";
 import { costLimit, DAY_MS, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
 
-export interface AdmissionOptions {
-  readonly storage: Pick<Storage, "transact">;
+export interface AdmissionOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly brakes: Pick<BrakeStore, "dailyUse">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** Delay before a run is tried again while other runs have reserved the credits of the day, in ms. */

@@ -3,9 +3,9 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { RunError } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { retryDelay } from "../../../core/jobs/backoff.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { type AutomationStore, pauseAutomation } from "../automation-store.ts";
 import { isOverload } from "../repeats/is-overload.ts";
@@ -15,13 +15,10 @@ import { endRun, expectRuns, type RunEnd, type RunStore } from "../run-store.ts"
 import { type BrakeStore, countCost, countFailure, forgetFailures } from "./brake-store.ts";
 import { dayOf } from "./daily-limits.ts";
 
-export interface FinishOptions {
-  readonly storage: Pick<Storage, "transact">;
+export interface FinishOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read" | "failures">;
   readonly brakes: Pick<BrakeStore, "failures">;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /**

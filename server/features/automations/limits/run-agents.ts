@@ -1,13 +1,12 @@
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { type BackgroundSessions, nullIfDeleted } from "../../../sessions/owners/background-sessions.ts";
 import type { AgentTurn, AgentTurnResult, AgentTurns } from "../agent-turns.ts";
 import type { StepStore } from "../steps/step-store.ts";
 
-export interface RunAgentsOptions {
+export interface RunAgentsOptions extends Pick<ModuleContext, "log"> {
   readonly agents: Pick<AgentTurns, "run">;
   readonly steps: Pick<StepStore, "list">;
   readonly background: Pick<BackgroundSessions, "closeUnusedAgent">;
-  readonly log: Logger;
 }
 
 /** Longest wait for the gateway that owns a session, in ms. */

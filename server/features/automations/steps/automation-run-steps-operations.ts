@@ -1,10 +1,10 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { runJobNow } from "../../../core/jobs/add-job.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { journalEntry } from "../../../core/storage/journal-entry.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import { findAutomation, findRun, runsSeenBy } from "../automation-access.ts";
 import type { AutomationStore } from "../automation-store.ts";
 import { toRun } from "../present-automation.ts";
@@ -13,14 +13,11 @@ import { RUN_JOB, type RunStore, resumeRun } from "../run-store.ts";
 import type { Decisions } from "./decisions.ts";
 import { decideStep, type StepStore } from "./step-store.ts";
 
-export interface AutomationRunStepsOperationsOptions {
-  readonly storage: Pick<Storage, "query" | "transact">;
+export interface AutomationRunStepsOperationsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read">;
   readonly steps: Pick<StepStore, "list">;
   readonly decisions: Decisions;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** `/api/v1/automation-runs/{runId}/steps` */

@@ -3,10 +3,10 @@ import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { AgentStep, AutomationStep, RunError } from "../../../../generated/gateway/types.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import { fromScaled, toScaled } from "../../../core/util/decimal.ts";
 import { excerpt } from "../../../core/util/excerpt.ts";
 import { shortened } from "../../../core/util/shortened.ts";
@@ -35,13 +35,10 @@ import {
 } from "./step-store.ts";
 import { type StoredStep, stepsBefore, workedMs } from "./stored-step.ts";
 
-export interface WorkflowOptions {
-  readonly storage: Pick<Storage, "transact">;
+export interface WorkflowOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly steps: Pick<StepStore, "list">;
   readonly agents: Pick<AgentTurns, "run">;
   readonly decisions: Decisions;
-  /** Returns the time in Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** A run of a workflow, and everything that it needs. */

@@ -4,7 +4,7 @@ import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
 import { startBySpawner } from "../../../agents/sandbox/runner/spawner.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { removeFile } from "../../../files/workspace/staged-restore.ts";
@@ -27,12 +27,11 @@ import { setEntries } from "../../repositories/deliveries/overlay-tree.ts";
 import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 
-export interface RunServices extends Pick<SessionParts, "provisions" | "catalogues"> {
+export interface RunServices extends Pick<SessionParts, "provisions" | "catalogues">, Pick<ModuleContext, "log"> {
   readonly git: Pick<SessionParts["git"], "sandboxes">;
   readonly layout: Layout;
   readonly filler: Pick<WorkspaceFiller, "fill">;
   readonly repositories: Pick<SessionRepositories, "end">;
-  readonly log: Logger;
 }
 
 /** Keeps runners from watching files, writing snapshots and printing colours. */

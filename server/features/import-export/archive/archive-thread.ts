@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { MessageChannel, type MessagePort } from "node:worker_threads";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { TransferredError } from "../../../core/storage/fault.ts";
 import type { Folders } from "../../../core/storage/layout.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
@@ -36,10 +37,9 @@ export type ThreadCall<Target> = <Name extends keyof Target & string>(
   ...args: Target[Name] extends (...args: infer Args) => unknown ? Args : never
 ) => Promise<Target[Name] extends (...args: never) => infer Result ? Awaited<Result> : never>;
 
-export interface ArchiveThreadOptions {
+export interface ArchiveThreadOptions extends Pick<ModuleContext, "storage"> {
   /** The folders of the gateway. */
   readonly root: Folders;
-  readonly storage: Storage;
   readonly limits: ArchiveLimits;
   /** Receives what the thread finds. */
   readonly tally: Tally;

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { InlineAttachment } from "../../../../generated/gateway/types.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
 import { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -22,7 +22,7 @@ import type { Participants } from "./participants.ts";
 import { requestPost, typedAnswer } from "./request-post.ts";
 import type { ThreadFollowers } from "./thread-followers.ts";
 
-export interface ConversationsOptions {
+export interface ConversationsOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly tenantId: string;
   /** Name of the integration. */
   readonly name: string;
@@ -35,8 +35,6 @@ export interface ConversationsOptions {
   readonly followers: ThreadFollowers;
   readonly sessions: Pick<SessionsService, "createSession">;
   readonly background: Pick<BackgroundSessions, "summary" | "runTurn" | "answer" | "stopTurn">;
-  readonly log: Logger;
-  readonly now: () => number;
 }
 
 /** Maximum number of files of a turn. */

@@ -1,19 +1,17 @@
 import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import { Backoff } from "../../../../packages/async/backoff.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import type { IncomingMessage } from "./channel.ts";
 import type { ConversationStore } from "./conversation-store.ts";
 
-export interface MessageInboxOptions {
+export interface MessageInboxOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly store: Pick<ConversationStore, "ofThread" | "receive" | "handled" | "unhandled">;
   /** Handles a message. Called again if it fails for a reason that may pass. */
   readonly handle: (message: IncomingMessage) => Promise<void>;
   /** Called when a message cannot be handled. Must not reject. */
   readonly onFailure: (message: IncomingMessage, error: unknown) => Promise<void>;
-  readonly log: Logger;
-  readonly now: () => number;
 }
 
 /** Number of attempts to handle a message, and the delays between them. */

@@ -1,7 +1,6 @@
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { Catalogues } from "../../../agents/catalogues.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import type { BackgroundSessions } from "../../../sessions/owners/background-sessions.ts";
@@ -18,8 +17,7 @@ import { Participants } from "./participants.ts";
 import { ThreadFollowers } from "./thread-followers.ts";
 
 /** Parts of the gateway that conversations use. */
-export interface ConversationParts {
-  readonly storage: Storage;
+export interface ConversationParts extends Pick<ModuleContext, "storage" | "log" | "now"> {
   readonly members: MemberDirectory;
   readonly owners: OwnerCalls;
   readonly broadcaster: Broadcaster;
@@ -31,8 +29,6 @@ export interface ConversationParts {
   readonly integrations: Pick<IntegrationsService, "failed" | "worked">;
   /** URL of the gateway; null if it is not known. */
   readonly publicUrl: string | null;
-  readonly log: Logger;
-  readonly now: () => number;
 }
 
 /** Connects the threads of a channel to the sessions of a tenant. @param name name of the integration */

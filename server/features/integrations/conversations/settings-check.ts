@@ -1,19 +1,16 @@
 import type { Catalogues } from "../../../agents/catalogues.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { addFact, replaceFact } from "../../../core/platform/gateway-facts.ts";
-import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { neededToGrant } from "../../../core/request/role-grant.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { IntegrationSettings } from "../integration.ts";
 
-export interface SettingsCheckOptions {
+export interface SettingsCheckOptions extends Pick<ModuleContext, "storage" | "platform"> {
   readonly catalogues: Catalogues;
   readonly members: Pick<MemberDirectory, "read" | "membership">;
-  readonly platform: PlatformDatabase;
-  readonly storage: Pick<Storage, "query">;
 }
 
 /** Checks the settings of services in which people talk to agents. */

@@ -1,5 +1,4 @@
-import type { Config } from "../../../core/config/environment.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import { verifiedEmailOf } from "../../../identity/people/members/member-store.ts";
@@ -7,10 +6,8 @@ import type { SendEmail } from "../../../identity/provider/email.ts";
 import { emailOf } from "./email.ts";
 import type { Channel, Message, Recipient } from "./message.ts";
 
-export interface EmailChannelOptions {
-  readonly config: Pick<Config, "mail" | "publicUrl">;
+export interface EmailChannelOptions extends Pick<ModuleContext, "config" | "log"> {
   readonly members: Pick<MemberDirectory, "read">;
-  readonly log: Logger;
 }
 
 /** Notifies people by email. */

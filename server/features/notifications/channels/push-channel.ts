@@ -1,5 +1,5 @@
 import type { PushSubscription } from "web-push";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
 import type { Channel, Message, Recipient } from "./message.ts";
@@ -7,14 +7,13 @@ import { pushDevices } from "./push-devices.ts";
 import type { PushKeys } from "./push-keys.ts";
 import { pushMessageOf, topicOf } from "./push-message.ts";
 
-export interface PushChannelOptions {
+export interface PushChannelOptions extends Pick<ModuleContext, "log"> {
   readonly store: ConfigStore;
   readonly keys: Pick<PushKeys, "get">;
   /** Devices name the URLs of their push services themselves, so it must contact none in private networks. */
   readonly fetch: typeof fetch;
   /** Address of the gateway, which identifies the sender to push services; null if it is unknown. */
   readonly publicUrl: string | null;
-  readonly log: Logger;
 }
 
 /** Time for which push services keep a message for a device that is off, in seconds: as long as its answer links are valid. */

@@ -1,17 +1,16 @@
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
 import type { NotificationSettingsStore } from "../settings/settings-store.ts";
 import type { Channel, Message, Recipient } from "./message.ts";
 import { webhookBodyOf } from "./webhook-body.ts";
 
-export interface WebhookChannelOptions {
+export interface WebhookChannelOptions extends Pick<ModuleContext, "log"> {
   readonly settings: Pick<NotificationSettingsStore, "read">;
   /** Contacts no private networks, unless the operator permits them. */
   readonly fetch: typeof fetch;
   /** Address of the gateway; null if it is unknown. */
   readonly publicUrl: string | null;
-  readonly log: Logger;
 }
 
 /** Notifies people by a request to their own URL, such as an incoming webhook of a chat. */

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { type BulkheadPolicy, bulkhead } from "cockatiel";
 import type { SessionSource } from "../../../../generated/gateway/types.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
@@ -13,12 +13,11 @@ import type { GitFields, SessionRecord } from "../../../sessions/session-record.
 import { isUnconfigured } from "./clone-config.ts";
 import type { WorkspaceFiller } from "./workspace-filler.ts";
 
-export interface CloneQueueOptions {
+export interface CloneQueueOptions extends Pick<ModuleContext, "log"> {
   readonly filler: Pick<WorkspaceFiller, "fill">;
   readonly directory: Pick<SessionDirectory, "find">;
   readonly git: Pick<SessionGit, "checkpoints" | "setFields">;
   readonly layout: Layout;
-  readonly log: Logger;
 }
 
 interface RunningClone {

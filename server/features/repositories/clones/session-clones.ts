@@ -5,9 +5,8 @@ import { LIVE_SESSION_STATUS } from "../../../../generated/gateway/state-machine
 import type { RepositoryReference, SessionRepository, SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { ProvisionSource, StartingSession } from "../../../sessions/agent/provisions.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror } from "../../../sessions/git/session-base.ts";
@@ -25,8 +24,7 @@ import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
 import { storeUncommitted } from "./uncommitted.ts";
 
-export interface SessionClonesOptions {
-  readonly storage: Storage;
+export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly origins: Origins;
   readonly mirrors: Mirrors;
   readonly remotes: Remotes;
@@ -35,7 +33,6 @@ export interface SessionClonesOptions {
   readonly github: Pick<GithubIntegration, "ask">;
   /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
   readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
-  readonly log: Logger;
 }
 
 /** Instruction for the agent of a session that began with uncommitted files. */

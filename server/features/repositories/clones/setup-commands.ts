@@ -3,7 +3,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ProcessExited } from "../../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
@@ -13,12 +13,11 @@ import { runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
 import { readSetup, writeSetup } from "./setup-record.ts";
 
-export interface SetupCommandsOptions {
+export interface SetupCommandsOptions extends Pick<ModuleContext, "log"> {
   readonly layout: Layout;
   readonly directory: Pick<SessionDirectory, "find">;
   readonly catalogue: Pick<AgentCatalogue, "driven" | "runsCommands">;
   readonly isDevelopment: boolean;
-  readonly log: Logger;
 }
 
 type Exit = Pick<ProcessExited, "exitCode" | "message">;

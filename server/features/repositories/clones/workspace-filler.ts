@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readMember } from "../../../identity/people/members/member-store.ts";
@@ -29,8 +29,7 @@ import { UNKNOWN_REF } from "./source-finder.ts";
 import { addSubmodules } from "./submodules.ts";
 import { readUncommitted } from "./uncommitted.ts";
 
-export interface WorkspaceFillerOptions {
-  readonly storage: Storage;
+export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage"> {
   readonly origins: Pick<Origins, "ofSession">;
   readonly mirrors: Pick<Mirrors, "refresh" | "defaultBranch">;
   readonly remotes: Pick<Remotes, "forSession" | "forGateway">;

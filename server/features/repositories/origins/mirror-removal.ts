@@ -1,9 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { rename } from "node:fs/promises";
 import { basename, join } from "node:path";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import { namesIn, nullIfAbsent } from "../../../core/util/missing-files.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { baseOf } from "../../../sessions/git/session-base.ts";
@@ -11,12 +10,10 @@ import { originsOfSessions } from "../../../sessions/session-store.ts";
 import { mirrorKey } from "./mirrors.ts";
 import type { RepositoryStore } from "./repository-store.ts";
 
-export interface MirrorRemovalOptions {
-  readonly storage: Storage;
+export interface MirrorRemovalOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly store: Pick<RepositoryStore, "all">;
   /** The queue of `Mirrors`. */
   readonly queue: Queue;
-  readonly log: Logger;
 }
 
 /** Removes the mirrors that neither a registered repository nor a session has. */

@@ -3,7 +3,7 @@ import { type BulkheadPolicy, bulkhead } from "cockatiel";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Repository } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { CoalescedTask } from "../../../core/util/coalesced-task.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
@@ -12,11 +12,10 @@ import { createMirror, headOf, updateMirror } from "./mirror-git.ts";
 import type { Origin } from "./origin.ts";
 import type { Remotes } from "./remotes.ts";
 
-export interface MirrorsOptions {
+export interface MirrorsOptions extends Pick<ModuleContext, "log"> {
   readonly remotes: Pick<Remotes, "forGateway">;
   /** Orders the writers of a mirror on all gateways. */
   readonly queue: Queue;
-  readonly log: Logger;
   /** By default `cloneBytes`. */
   readonly maxBytes?: number;
 }

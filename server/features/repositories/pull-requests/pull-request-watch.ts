@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import { addJob, runJobNow } from "../../../core/jobs/add-job.ts";
 import { type JobDefinition, type JobType, LaterError } from "../../../core/jobs/job.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
@@ -21,13 +22,12 @@ const MAX_DELAY_MS = 600_000;
 const MAX_REST_MS = 7 * 86_400_000;
 const TIME_LIMIT_MS = 120_000;
 
-export interface WatchOptions {
+export interface WatchOptions extends Pick<ModuleContext, "now"> {
   readonly records: Pick<SessionRecords, "find">;
   /** Reads a pull request from its host, without loading the session. */
   readonly read: (tenantId: string, record: SessionRecord, known: SessionPullRequest) => Promise<SessionPullRequest>;
   /** Updates the pull request on the gateway that owns its session. */
   readonly refresh: (session: SessionKey, signal: AbortSignal) => Promise<unknown>;
-  readonly now: () => number;
 }
 
 /** Returns the time until the next read, which grows with the time since the last activity; null if there is none. Pure. */

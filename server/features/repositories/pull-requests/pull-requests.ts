@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { NewPush, PullRequestProposal, PushReceipt, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
@@ -25,14 +25,12 @@ import type { Pusher } from "./push/pusher.ts";
 const LAG_MS = 60_000;
 const MAX_RECENT_PUSHES = 1000;
 
-export interface PullRequestsOptions {
-  readonly storage: Pick<Storage, "transact" | "layout">;
+export interface PullRequestsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly git: Pick<SessionGit, "setFields">;
   readonly origins: Pick<Origins, "ofSession">;
   readonly hosts: CodeHosts;
   readonly pusher: Pusher;
   readonly devMode: boolean;
-  readonly now: () => number;
 }
 
 export interface Proposed {

@@ -1,8 +1,7 @@
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import { type Diffs, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { treeOf } from "../../../sessions/changes/store-queries.ts";
@@ -25,10 +24,8 @@ export interface ProposalParts {
   readonly pullRequests: Pick<PullRequests, "propose">;
 }
 
-interface Options extends ProposalParts {
-  readonly storage: Pick<Storage, "transact">;
+interface Options extends ProposalParts, Pick<ModuleContext, "storage" | "log"> {
   readonly members: Pick<MemberDirectory, "current">;
-  readonly log: Logger;
 }
 
 /** The work of a session. */

@@ -2,19 +2,18 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ANY_EVENT } from "../../../../packages/rooms/src/core/definitions.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../../packages/rooms/src/core/rooms.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, storeBacklog } from "./agent-store.ts";
 import { NO_EVENTS, withEvents } from "./backlog.ts";
 import { AGENT, readLog } from "./read-log.ts";
 
-export interface AgentListenerOptions {
+export interface AgentListenerOptions extends Pick<ModuleContext, "log"> {
   readonly tenantId: string;
   readonly key: AgentKey;
   readonly rooms: Pick<Rooms, "on">;
   readonly room: Room;
   readonly store: Pick<AgentStore, "change">;
-  readonly log: Logger;
 }
 
 /** Names of the events that start turns. */

@@ -5,6 +5,7 @@ import type { ErrorCode, RoomAgent, RoomAgentError, Room as RoomResource } from 
 import { ANY_EVENT } from "../../../../packages/rooms/src/core/definitions.ts";
 import { RoomError } from "../../../../packages/rooms/src/core/room-error.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../../../core/jobs/job.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
@@ -33,12 +34,11 @@ export interface PlacedAgents {
   whileSeated<Result>(tenantId: string, key: AgentKey, run: (removed: AbortSignal) => Promise<Result>): Promise<Result>;
 }
 
-export interface AnswerJobOptions {
+export interface AnswerJobOptions extends Pick<ModuleContext, "now"> {
   readonly store: Pick<AgentStore, "read" | "change">;
   readonly turns: Pick<AgentTurns, "run">;
   readonly agents: PlacedAgents;
   readonly members: Pick<MemberDirectory, "current" | "list">;
-  readonly now: () => number;
 }
 
 /** Name of the event that reports a failure, in rooms that accept it. */

@@ -1,7 +1,6 @@
 import type { RoomAgentState, Room as RoomResource } from "../../../../generated/gateway/types.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
-import type { Gateways } from "../../../core/util/gateways.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { nullIfDeleted, stopTurn } from "../../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
 import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";
@@ -13,14 +12,10 @@ import type { PlacedAgent, PlacedAgents } from "./answer-job.ts";
 import { AGENT } from "./read-log.ts";
 import { type AgentEvent, sendOnce } from "./room-answer.ts";
 
-export interface RoomAgentsOptions {
+export interface RoomAgentsOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {
   readonly directory: Pick<RoomDirectory, "use" | "onOpen">;
-  readonly gateways: Gateways;
   readonly sessions: Pick<OwnerCalls, "define">;
   readonly store: AgentStore;
-  /** Logs a failure that is not reported to a client. */
-  readonly log: Logger;
-  readonly now: () => number;
 }
 
 /** Topic of the news that an agent was removed from a room, with the result of `idOf`. */

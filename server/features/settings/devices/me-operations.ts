@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Device } from "../../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../../core/request/resource.ts";
@@ -11,10 +12,8 @@ import { listRecords, readRecord, removeRecord, writeRecord } from "../indexed-r
 import { locate } from "../scopes.ts";
 import { deviceOf, devicePlaces } from "./device-records.ts";
 
-export interface MeOperationsOptions {
+export interface MeOperationsOptions extends Pick<ModuleContext, "now"> {
   readonly store: ConfigStore;
-  /** Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** `/api/v1/me`: the caller's identity, preferences and devices. */

@@ -3,6 +3,7 @@ import type { Entry } from "#concordance-client";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Project } from "../../../../generated/gateway/types.ts";
 import type { Catalogues } from "../../../agents/catalogues.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Membership } from "../../../core/request/membership.ts";
@@ -16,12 +17,10 @@ import { listRecords, type RecordPlaces, readRecord, removeRecord, writeRecord }
 import { projectNamespace, projectsNamespace } from "../namespaces.ts";
 import type { TenantConfiguration } from "../tenant-configuration.ts";
 
-export interface ProjectsOperationsOptions {
+export interface ProjectsOperationsOptions extends Pick<ModuleContext, "now"> {
   readonly store: ConfigStore;
   readonly catalogues: Catalogues;
   readonly approvers: Pick<Approvers, "admit">;
-  /** Unix milliseconds. */
-  readonly now: () => number;
 }
 
 /** `/api/v1/projects` */

@@ -4,11 +4,9 @@ import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { BucketConfig } from "../../../core/config/objects.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
-import type { TenantGate } from "../../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { DiskStore } from "./disk-store.ts";
 import type { ObjectStore, ReadOptions } from "./object-store.ts";
@@ -26,15 +24,12 @@ export class MissingObjectError extends GatewayError {
   }
 }
 
-export interface ObjectsOptions {
+export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" | "log"> {
   readonly layout: Layout;
   /** Null if objects are kept on the disk. */
   readonly bucket: BucketConfig | null;
-  readonly gateways: Pick<Gateways, "isCluster" | "queue">;
-  readonly gate: Pick<TenantGate, "check" | "isActive">;
   /** Whether a file of the tenant, which may be deleted, has this content. */
   readonly isUsed: (tenantId: string, hash: string) => Promise<boolean>;
-  readonly log: Logger;
 }
 
 /**

@@ -15,6 +15,7 @@ import { Upload } from "@aws-sdk/lib-storage";
 import { outgoingAgent } from "../../../../packages/network/agents.ts";
 import { hasProxy } from "../../../../packages/network/variables.ts";
 import type { BucketConfig } from "../../../core/config/objects.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/content-hash.ts";
@@ -29,10 +30,8 @@ const CONNECT_MS = 3000;
 /** Suggested delay before a request is retried, in ms. */
 const RETRY_MS = 2000;
 
-export interface S3StoreOptions {
+export interface S3StoreOptions extends Pick<ModuleContext, "log"> {
   readonly bucket: BucketConfig;
-  /** Receives the cause of a failure, which clients do not see. */
-  readonly log: Logger;
   /** Longest time for which the store may be silent, in ms. */
   readonly timeoutMs?: number;
 }

@@ -1,11 +1,10 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../../generated/gateway/types.ts";
 import { AddressRanges } from "../../../../packages/network/address-ranges.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { CredentialAccess, type KeyAccess } from "../../../core/request/membership.ts";
 import { isSameSecret } from "../../../core/security/is-same-secret.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Signer } from "../../../files/uploads/file-links.ts";
@@ -19,18 +18,13 @@ import type { ApiKeyStore, StoredKey } from "./api-key-store.ts";
 import type { KeyFiles } from "./key-files.ts";
 import { keyIdOf } from "./key-text.ts";
 
-export interface ApiKeyDirectoryOptions {
+export interface ApiKeyDirectoryOptions extends Pick<ModuleContext, "storage" | "log" | "now"> {
   store: ApiKeyStore;
   files: KeyFiles;
-  storage: Storage;
   members: Pick<MemberDirectory, "membership" | "current">;
   sessions: Pick<SessionDirectory, "openTenant" | "hasTenant">;
   /** The gateways on which failed attempts count together. */
   gateways?: Gateways;
-  /** Returns the time in Unix milliseconds. */
-  now: () => number;
-  /** Logs a failure that is not reported to any client. */
-  log: Logger;
 }
 
 /** Time between two writes of `lastUsedAt`, in ms. */

@@ -3,6 +3,7 @@ import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { ApiKey } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { isAddressRange } from "../../../../packages/network/address-ranges.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
@@ -16,15 +17,13 @@ import type { ApiKeyStore, KeySettings, StoredKey } from "./api-key-store.ts";
 import type { KeyFiles } from "./key-files.ts";
 import { newKeyId, newKeyText } from "./key-text.ts";
 
-export interface ApiKeysOptions {
+export interface ApiKeysOptions extends Pick<ModuleContext, "now"> {
   store: ApiKeyStore;
   files: KeyFiles;
   directory: ApiKeyDirectory;
   access: OpenAccess;
   /** Runs changes of the members and roles of a tenant one after the other, so that no key is added while its owner is removed. */
   changes: Queue;
-  /** Returns the time in Unix milliseconds. */
-  now: () => number;
 }
 
 const MINUTE_MS = 60_000;

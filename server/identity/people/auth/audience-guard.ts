@@ -1,11 +1,12 @@
 import type { AuthenticationConfig } from "../../../core/config/authentication.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { type RememberedAudiences, readAudiences, writeAudiences } from "./audience-file.ts";
 import { authFailed } from "./token-claims.ts";
 
-export interface AudienceGuardOptions {
+export interface AudienceGuardOptions extends Pick<ModuleContext, "log"> {
   /** Accepted audiences; `*` accepts any; null accepts those of the first accepted token. */
   configured: AuthenticationConfig["authAudience"];
   issuer: string;
@@ -13,7 +14,6 @@ export interface AudienceGuardOptions {
   file: string;
   /** Gateways that share the file; `ALONE` by default. */
   gateways?: Gateways | undefined;
-  log: Logger;
   /** Returns monotonic time in ms. */
   clock: () => number;
 }

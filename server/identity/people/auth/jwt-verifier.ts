@@ -1,5 +1,6 @@
 import { errors, type JWTPayload, jwtVerify } from "jose";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims } from "../../../core/request/membership.ts";
 import { truncate } from "../../../core/security/error-message.ts";
@@ -12,7 +13,7 @@ import type { IssuerKeys } from "./issuer-keys.ts";
 import { TokenCache } from "./token-cache.ts";
 import { audiencesOf, authFailed, CLOCK_TOLERANCE_S, type ClaimNames, readClaims, readSignIn } from "./token-claims.ts";
 
-export interface JwtVerifierOptions {
+export interface JwtVerifierOptions extends Pick<ModuleContext, "now"> {
   issuer: string;
   keys: IssuerKeys;
   audience: AudienceGuard;
@@ -25,8 +26,6 @@ export interface JwtVerifierOptions {
   hasSignIn?: boolean;
   /** The gateways on which failed attempts count together. */
   gateways?: Gateways | undefined;
-  /** Unix milliseconds. */
-  now: () => number;
 }
 
 /** Accepted signature algorithms: asymmetric ones only. */

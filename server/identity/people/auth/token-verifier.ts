@@ -1,5 +1,5 @@
 import type { AuthenticationConfig, IssuerConfig } from "../../../core/config/authentication.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import { audienceFile } from "./audience-file.ts";
 import { AudienceGuard } from "./audience-guard.ts";
@@ -8,17 +8,14 @@ import { IssuerKeys } from "./issuer-keys.ts";
 import { IssuerRouter } from "./issuer-router.ts";
 import { JwtVerifier } from "./jwt-verifier.ts";
 
-export interface TokenVerifierOptions {
+export interface TokenVerifierOptions extends Pick<ModuleContext, "log" | "now"> {
   issuer: string;
   config: Omit<AuthenticationConfig, "authUrl">;
   /** Folder of the stored audiences: `FILES_DIR` in a cluster. */
   dataDir: string;
   gateways?: Gateways;
-  log: Logger;
   /** Whether to fetch the keys immediately, in the background. */
   isPrepared?: boolean;
-  /** Unix milliseconds. */
-  now: () => number;
   /** Returns monotonic time in ms. */
   clock?: () => number;
 }

@@ -1,10 +1,8 @@
-import type { TenantGate } from "../../../core/platform/tenant-gate.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isSameSecret } from "../../../core/security/is-same-secret.ts";
 import { hashOfToken } from "../../../core/security/random-token.ts";
 import type { Actor } from "../../../core/storage/journal-entry.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
-import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import { AttemptLimiter } from "../auth/attempt-limiter.ts";
@@ -12,12 +10,9 @@ import type { ProviderStore, StoredProvider } from "../providers/provider-store.
 import type { Directory } from "./directory-members.ts";
 import { DirectoryStore } from "./directory-store.ts";
 
-export interface DirectoriesOptions {
-  readonly storage: Pick<Storage, "query" | "transact">;
+export interface DirectoriesOptions extends Pick<ModuleContext, "storage" | "gate" | "gateways"> {
   readonly store: Pick<ProviderStore, "read">;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "isStored" | "isActive">;
-  readonly gate: Pick<TenantGate, "check">;
-  readonly gateways: Pick<Gateways, "sync" | "publish" | "subscribe">;
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
 }

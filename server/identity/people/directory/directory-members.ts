@@ -1,5 +1,5 @@
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { predefinedGrant, type RoleGrant } from "../../../core/request/role-grant.ts";
 import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
@@ -21,14 +21,12 @@ export interface Directory {
   readonly actor: Actor;
 }
 
-export interface DirectoryMembersOptions {
+export interface DirectoryMembersOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly index: Pick<MembershipIndex, "add">;
   readonly roles: Pick<RoleStore, "grant">;
   readonly roleChanges: Pick<RoleChanges, "apply">;
   readonly departures: Pick<Departures, "remove" | "defaultSuccessor">;
-  readonly log: Logger;
-  readonly now: () => number;
 }
 
 /** Adds and removes members and sets their roles for a directory. Call its methods in the queue of the tenant's member changes. */

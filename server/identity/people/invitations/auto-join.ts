@@ -1,7 +1,6 @@
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
-import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { grantOf, type MemberDirectory } from "../members/member-directory.ts";
 import { hasOwner, insertMember } from "../members/member-store.ts";
@@ -9,17 +8,14 @@ import type { RoleChanges } from "../members/role-changes.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 import type { Invitations, Newcomer } from "./invitations.ts";
 
-export interface AutoJoinOptions {
+export interface AutoJoinOptions extends Pick<ModuleContext, "storage" | "gateways" | "now"> {
   readonly invitations: Pick<Invitations, "admit">;
-  readonly storage: Pick<Storage, "query" | "transact">;
-  readonly gateways: Pick<Gateways, "publish" | "subscribe">;
   readonly members: Pick<MemberDirectory, "read">;
   readonly index: Pick<MembershipIndex, "add">;
   readonly roles: Pick<RoleStore, "grant">;
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
   readonly roleChanges: Pick<RoleChanges, "apply">;
-  readonly now: () => number;
 }
 
 /** Topic of the news that somebody has joined. The entry in the journal does not show whether the tenant is notified of it. */

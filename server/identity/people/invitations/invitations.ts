@@ -1,13 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { neededToGrant, type RoleGrant } from "../../../core/request/role-grant.ts";
 import { hashOfToken, newToken } from "../../../core/security/random-token.ts";
 import { type Actor, byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import type { Grounds } from "../../provider/claim-protocol.ts";
@@ -57,8 +57,7 @@ export interface Newcomer {
   readonly invitation?: string | null;
 }
 
-export interface InvitationsOptions {
-  readonly storage: Storage;
+export interface InvitationsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly sessions: Pick<SessionDirectory, "openTenant" | "isUsable">;
   readonly members: Pick<MemberDirectory, "storeEmail">;
   readonly roles: Pick<RoleStore, "grant">;
@@ -66,7 +65,6 @@ export interface InvitationsOptions {
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
   readonly roleChanges: Pick<RoleChanges, "apply">;
-  readonly now: () => number;
 }
 
 /** Maker of the invitation for a tenant's first owner, which works only while the tenant has no members. No user has this ID. */

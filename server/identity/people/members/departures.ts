@@ -2,26 +2,22 @@ import type { Holding, Permission } from "../../../../generated/gateway/types.ts
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { addJob } from "../../../core/jobs/add-job.ts";
 import type { JobDefinition } from "../../../core/jobs/job.ts";
-import type { Module } from "../../../core/modules/module.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { grantOf, type MemberDirectory } from "./member-directory.ts";
 import { lastOwner, notAMember } from "./member-errors.ts";
 import { type MemberRow, removeMember } from "./member-store.ts";
 import type { RoleChanges } from "./role-changes.ts";
 
-export interface DeparturesOptions {
-  readonly storage: Pick<Storage, "transact">;
+export interface DeparturesOptions extends Pick<ModuleContext, "storage" | "now" | "modules"> {
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly roleChanges: Pick<RoleChanges, "applyRemoval">;
-  readonly modules: readonly Module[];
   /** Runs changes of the members and roles of a tenant one after the other. */
   readonly changes: Queue;
   /** Called after a member was removed. */
   readonly onRemoved: (tenantId: string, userId: string) => void;
-  readonly now: () => number;
 }
 
 export interface Removal {

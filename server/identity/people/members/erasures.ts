@@ -1,13 +1,10 @@
-import type { Config } from "../../../core/config/environment.ts";
 import { addJob } from "../../../core/jobs/add-job.ts";
 import type { JobDefinition, JobType } from "../../../core/jobs/job.ts";
-import type { Module } from "../../../core/modules/module.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { isOperator } from "../../../core/platform/operator-store.ts";
-import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { MemberDirectory } from "./member-directory.ts";
 import { eraseMember, isErased, type MemberRow, verifiedEmailOf } from "./member-store.ts";
 
@@ -16,16 +13,12 @@ export interface ErasableAccounts {
   erase(tenantId: null, userIds: readonly string[]): Promise<void>;
 }
 
-export interface ErasuresOptions {
-  readonly storage: Pick<Storage, "transact">;
+export interface ErasuresOptions extends Pick<ModuleContext, "config" | "storage" | "platform" | "modules"> {
   readonly members: Pick<MemberDirectory, "read">;
-  readonly modules: readonly Module[];
   readonly forgetInvitationsFor: (userId: string, email: string | null) => Statement;
   /** Null if people sign in elsewhere. */
   readonly accounts: ErasableAccounts | null;
   readonly index: Pick<MembershipIndex, "storedTenantsOf">;
-  readonly platform: PlatformDatabase;
-  readonly config: Pick<Config, "operators">;
 }
 
 const ERASE_JOB: JobType<{ readonly userId: string }> = "member.erase";

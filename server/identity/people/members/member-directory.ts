@@ -1,12 +1,11 @@
 import type { Permission, Role } from "../../../../generated/gateway/types.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { type Claims, Member } from "../../../core/request/membership.ts";
 import { customGrant, isPredefined, NO_ROLE, predefinedGrant, type RoleGrant } from "../../../core/request/role-grant.ts";
 import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import { notAMember } from "./member-errors.ts";
@@ -28,8 +27,7 @@ const UNCONFIRMED = "A member claims this email address, but nobody has confirme
 
 type Person = Required<Omit<NewMember, "role">>;
 
-export interface MemberDirectoryOptions {
-  storage: Storage;
+export interface MemberDirectoryOptions extends Pick<ModuleContext, "storage" | "log" | "now"> {
   sessions: Pick<SessionDirectory, "openTenant">;
   gateways?: Pick<Gateways, "sync">;
   index: Pick<MembershipIndex, "add">;
@@ -42,9 +40,6 @@ export interface MemberDirectoryOptions {
   hasAccounts?: boolean;
   /** Accepts the invitation for the address of a user who is about to get `autoJoinRole`. Returns false if there is none. */
   admitInvited?: (tenantId: string, user: { userId: string; email: string }) => Promise<boolean>;
-  now: () => number;
-  /** Logs a failure that is not reported to any client. */
-  log: Logger;
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { ManageMembersReceived, MembersHandlers } from "../../../../generated/gateway/handlers.ts";
 import type { Member as MemberView, Permission } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
@@ -9,7 +10,6 @@ import { limitPageBytes } from "../../../core/request/limit-page-bytes.ts";
 import { customGrant, isPredefined, neededToGrant, predefinedGrant, type RoleGrant, roleFields } from "../../../core/request/role-grant.ts";
 import { type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import { canSucceed, type Departures, SUCCESSOR_NEEDS } from "./departures.ts";
 import type { Erasures } from "./erasures.ts";
@@ -19,8 +19,7 @@ import { addMember, type MemberRow, setRole } from "./member-store.ts";
 import type { RoleChanges } from "./role-changes.ts";
 import type { AccountNames } from "./users-operations.ts";
 
-export interface MembersServiceOptions {
-  storage: Storage;
+export interface MembersServiceOptions extends Pick<ModuleContext, "storage" | "now"> {
   members: MemberDirectory;
   index: Pick<MembershipIndex, "add">;
   roleChanges: RoleChanges;
@@ -32,7 +31,6 @@ export interface MembersServiceOptions {
   erasures: Erasures;
   /** Null if people sign in elsewhere. */
   accounts: AccountNames | null;
-  now: () => number;
 }
 
 /** Lists, adds and removes members and sets their roles. Changes apply immediately, also to open connections. */

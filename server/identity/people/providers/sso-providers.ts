@@ -1,17 +1,15 @@
-import type { Logger } from "../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { EmailDomains } from "../../../core/platform/email-domains.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import type { SsoProviders as Found, SignedInPerson, SsoProvider } from "../../provider/protocol.ts";
 import type { AutoJoin } from "../invitations/auto-join.ts";
 import { maxAgeOf, type ProviderStore, type StoredProvider } from "./provider-store.ts";
 
-export interface SsoProvidersOptions {
+export interface SsoProvidersOptions extends Pick<ModuleContext, "log"> {
   readonly store: ProviderStore;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "isUsable" | "storedTenants" | "isActive">;
   readonly domains: Pick<EmailDomains, "confirmedDomains">;
   readonly autoJoin: Pick<AutoJoin, "join">;
-  /** Logs a failure that is not reported to any client. */
-  readonly log: Logger;
 }
 
 /** Returns the ID of a provider among those of all tenants. Tenants may contain dots, names do not. */

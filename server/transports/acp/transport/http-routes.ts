@@ -2,7 +2,7 @@ import { Readable, Transform } from "node:stream";
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SOCKETS } from "../../../../generated/gateway/sockets.ts";
-import type { Metrics } from "../../../core/observability/metrics.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Authenticated } from "../../../identity/people/access/open-access.ts";
 import { SSE_TYPE } from "../../../sessions/event-streams.ts";
@@ -24,11 +24,10 @@ export type AcpRequests = Pick<AcpHttpBinding, "authenticate" | "addressOf" | "p
   readonly [Name in "bodyLimit" | "get" | "delete"]: Awaitable<AcpHttpBinding[Name]>;
 };
 
-export interface AcpRoutesOptions {
+export interface AcpRoutesOptions extends Pick<ModuleContext, "metrics"> {
   readonly binding: AcpRequests;
   /** Sends an error response. */
   readonly reject: (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
-  readonly metrics: Metrics;
 }
 
 /** Adds the routes of the Agent Client Protocol over HTTP, as defined by its proposal "Streamable HTTP". */

@@ -1,5 +1,6 @@
 import type { KeyObject } from "node:crypto";
 import { SignJWT } from "jose";
+import type { ModuleContext } from "../../../../core/modules/module.ts";
 import { GithubClient, GithubRejection, type GithubRequest } from "../github-client.ts";
 import { appRejection } from "./app-errors.ts";
 
@@ -8,14 +9,13 @@ const VALIDITY = { before: 60, after: 540 };
 /** Difference between the clocks from which it may be the reason of a rejection, in ms. */
 const NOTABLE_DRIFT_MS = 30_000;
 
-export interface AppOptions {
+export interface AppOptions extends Pick<ModuleContext, "now"> {
   /** App ID or client ID. */
   readonly appId: string;
   readonly key: KeyObject;
   readonly apiUrl: string;
   /** Private networks in which GitHub may be. */
   readonly networks: readonly string[];
-  readonly now: () => number;
 }
 
 /** Asks GitHub as the App itself, which can only find its installations and get their tokens. */

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { NewPush } from "../../../../../generated/gateway/types.ts";
-import type { Logger } from "../../../../core/observability/logger.ts";
+import type { ModuleContext } from "../../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../../core/storage/layout.ts";
 import { isAncestor, isSessionCommit, resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
@@ -22,12 +22,11 @@ import { updateTrackingBranch } from "./tracking-branch.ts";
 /** Maximum duration of a push, in ms. */
 const PUSH_MS = 3 * LIMITS.cloneTimeout;
 
-export interface PusherOptions extends BranchSources {
+export interface PusherOptions extends BranchSources, Pick<ModuleContext, "log"> {
   readonly layout: Layout;
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take">;
   readonly remotes: Pick<Remotes, "forGateway">;
   readonly sandboxes: Pick<GitSandboxes, "use">;
-  readonly log: Logger;
 }
 
 export interface PushRequest extends NewPush {

@@ -1,13 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import type { ModuleContext } from "../../../../core/modules/module.ts";
 import type { EmailDomains } from "../../../../core/platform/email-domains.ts";
 import type { MembershipIndex } from "../../../../core/platform/membership-index.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { found } from "../../../../core/request/resource.ts";
 import { journalEntry } from "../../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../../core/storage/requests.ts";
-import type { Storage } from "../../../../core/storage/storage.ts";
 import { yieldIfBusy } from "../../../../core/util/time-slice.ts";
 import type { DirectoryAccounts } from "../../../provider/directory-protocol.ts";
 import { deleteInvitation, type Invitations } from "../../invitations/invitations.ts";
@@ -22,15 +22,13 @@ import { ScimError } from "./messages.ts";
 import { type ScimCall, type ScimQuery, type ScimResources, toResource } from "./resources.ts";
 import { addressOf, displayNameOf, isActive } from "./user-attributes.ts";
 
-export interface ScimUsersOptions {
-  readonly storage: Pick<Storage, "query">;
+export interface ScimUsersOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly members: Pick<MemberDirectory, "read" | "storeEmail">;
   readonly directoryMembers: DirectoryMembers;
   readonly invitations: Pick<Invitations, "list">;
   readonly index: Pick<MembershipIndex, "storedTenantsOf">;
   readonly domains: Pick<EmailDomains, "confirmedDomains">;
   readonly accounts: DirectoryAccounts | null;
-  readonly now: () => number;
 }
 
 /** Number of users that a search without an index reads at once. */
