@@ -9,10 +9,12 @@ test("an instance that cannot be deleted does not keep the others running", asyn
   const deleted = Promise.withResolvers<string>();
   const records = new InstanceRecords({
     folder,
-    sessionFolder: (sessionId) => join(folder, sessionId),
-    deleteInstance: async (instanceId) => {
-      if (instanceId === "stuck") throw new Error("HTTP status 500");
-      deleted.resolve(instanceId);
+    layout: { session: (sessionId) => join(folder, sessionId) },
+    client: {
+      deleteInstance: async (instanceId) => {
+        if (instanceId === "stuck") throw new Error("HTTP status 500");
+        deleted.resolve(instanceId);
+      },
     },
   });
   await records.add("first", "stuck");
@@ -30,10 +32,12 @@ test("gateways that share the folder delete each other's instances, and only tho
     new InstanceRecords({
       folder: join(folder, "podium"),
       isShared: true,
-      sessionFolder: (sessionId) => (sessionId === "deleted" ? join(folder, "missing") : folder),
-      deleteInstance: async (instanceId) => {
-        if (!isPodiumUp) throw new Error("HTTP status 500");
-        deleted.push(instanceId);
+      layout: { session: (sessionId) => (sessionId === "deleted" ? join(folder, "missing") : folder) },
+      client: {
+        deleteInstance: async (instanceId) => {
+          if (!isPodiumUp) throw new Error("HTTP status 500");
+          deleted.push(instanceId);
+        },
       },
     });
   const [lost, other] = [gateway(false), gateway(true)];

@@ -3,9 +3,11 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { Backoff } from "../../../packages/async/backoff.ts";
+import type { Layout } from "../../core/storage/layout.ts";
 import { parsedRecord } from "../../core/util/parsed-json.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import type { PodiumClient } from "./podium-client.ts";
 
 /** An instance that the gateway has started. */
 interface InstanceRecord {
@@ -18,10 +20,9 @@ interface InstanceRecord {
 export interface InstanceRecordsOptions {
   /** Folder with a file for each instance. */
   readonly folder: string;
-  /** Returns the folder of a session, which exists as long as the session. */
-  readonly sessionFolder: (sessionId: string) => string;
-  /** Deletes an instance on Podium. */
-  readonly deleteInstance: (instanceId: string) => Promise<void>;
+  /** The folder of a session exists as long as the session. */
+  readonly layout: Pick<Layout, "session">;
+  readonly client: Pick<PodiumClient, "deleteInstance">;
   /** Whether other gateways use the folder, too. */
   readonly isShared?: boolean;
   /** First delay before a failed deletion is repeated, in ms. */
@@ -54,7 +55,8 @@ export class InstanceRecords {
     await (this.#options.isShared ? this.#read(new Set()) : this.#load());
     for (const record of [...this.#records.values()]) {
       // Not written: other gateways may find the same record at the same time.
-      if (!existsSync(this.#options.sessionFolder(record.sessionId))) this.#records.set(record.instanceId, { ...record, isReleased: true });
+      if (!existsSync(this.#options.layout.session(record.sessionId)))
+        this.#records.set(record.instanceId, { ...record, isReleased: true });
     }
     this.#deleteReleased();
   }
@@ -69,7 +71,7 @@ export class InstanceRecords {
     if (!this.#options.isShared) return;
     await this.#load();
     for (const { instanceId } of this.#of(sessionId)) {
-      await this.#options.deleteInstance(instanceId);
+      await this.#options.client.deleteInstance(instanceId);
       await this.#forget(instanceId);
     }
   }
@@ -145,7 +147,7 @@ export class InstanceRecords {
       for (const { instanceId, isReleased } of [...this.#records.values()]) {
         if (!isReleased || this.#isClosed) continue;
         try {
-          await this.#options.deleteInstance(instanceId);
+          await this.#options.client.deleteInstance(instanceId);
         } catch {
           // `/ready` shows that Podium is not available.
           isComplete = false;

@@ -19,13 +19,7 @@ export class Podium implements PodiumAccess {
   /** @param dataDir folder with the files of sessions: `FILES_DIR` if it is shared with other gateways */
   constructor(config: PodiumConfig, dataDir: string, { isShared = false } = {}) {
     this.config = config;
-    const layout = new Layout(dataDir);
     this.client = new PodiumClient(config);
-    this.records = new InstanceRecords({
-      folder: join(dataDir, "podium"),
-      isShared,
-      sessionFolder: (sessionId) => layout.session(sessionId),
-      deleteInstance: (instanceId) => this.client.deleteInstance(instanceId),
-    });
+    this.records = new InstanceRecords({ folder: join(dataDir, "podium"), isShared, layout: new Layout(dataDir), client: this.client });
   }
 }
