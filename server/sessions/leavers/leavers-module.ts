@@ -8,8 +8,8 @@ import type { Peer } from "../../core/util/gateways.ts";
 import { nullIfDeleted } from "../owners/background-sessions.ts";
 import type { SessionParts } from "../session-parts.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
+import { openTurnsOf, stopTurns } from "../stop-turns.ts";
 import { hasLeft, userOfTurn } from "./has-left.ts";
-import { openTurnsOf, stopTurns } from "./stop-turns.ts";
 
 interface Needs {
   readonly parts: SessionParts;

@@ -5,11 +5,11 @@ import { type Readers, readersOf } from "../../core/request/session-access.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { ActivityFeed } from "../activity/activity-feed.ts";
 import { hasLostAccess } from "../leavers/has-left.ts";
-import { stopTurns } from "../leavers/stop-turns.ts";
 import type { Broadcaster, Restriction } from "../log/broadcaster.ts";
 import type { SessionCall } from "../session-call.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
+import { stopTurns } from "../stop-turns.ts";
 
 /** Returns statements for the transaction after which only some users can see a session. Rejects to prevent the change. */
 type RestrictionHook = (restriction: Restriction) => Promise<readonly Statement[]>;

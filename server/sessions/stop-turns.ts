@@ -1,7 +1,7 @@
-import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import { stopTurn } from "../owners/background-sessions.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
-import { SYSTEM_USER } from "../state/session-state.ts";
+import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
+import { stopTurn } from "./owners/background-sessions.ts";
+import type { SessionRuntime } from "./session-runtime.ts";
+import { SYSTEM_USER } from "./state/session-state.ts";
 
 /** Returns the queued turns of a session, and then the running one. */
 export function openTurnsOf({ state: { queue, active } }: SessionRuntime): AcceptedTurn[] {
