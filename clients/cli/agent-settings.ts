@@ -1,5 +1,6 @@
 import type { SettingValues } from "#sdk";
-import { type Options, UsageError } from "./arguments.ts";
+import type { Options } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 
 /** Options that choose the settings of an agent. */
 export const SETTING_OPTIONS = {

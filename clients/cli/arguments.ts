@@ -1,9 +1,5 @@
 import { parseArgs } from "node:util";
-
-/** Invalid command-line arguments. The message says why. */
-export class UsageError extends Error {
-  override readonly name = "UsageError";
-}
+import { UsageError } from "./errors.ts";
 
 /** An option of a command, as taken by `parseArgs`, with its help. */
 export interface Option {

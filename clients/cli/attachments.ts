@@ -1,5 +1,6 @@
 import type { Attachment, RestClient } from "#sdk";
-import { type Options, UsageError } from "./arguments.ts";
+import type { Options } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 import { type LocalFile, localFile, uploadLocalFile } from "./local-file.ts";
 
 export const ATTACH_OPTION = {

@@ -1,9 +1,10 @@
 import { DiminuendoClient, type Identity, type JoinedSession } from "#sdk";
-import { checkUrl, UsageError } from "./arguments.ts";
+import { checkUrl } from "./arguments.ts";
 import { clientsOf } from "./clients.ts";
 import { connect } from "./connection.ts";
 import { Conversation } from "./conversation.ts";
 import { defaultAgent } from "./default-agent.ts";
+import { UsageError } from "./errors.ts";
 import { failureOf } from "./failure.ts";
 import { heading } from "./listings.ts";
 import { withLocalGateway } from "./local-gateway.ts";

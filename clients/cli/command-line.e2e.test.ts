@@ -2,9 +2,10 @@ import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { testWith } from "../../scripts/test/needs.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
-import { checkUrl, UsageError } from "./arguments.ts";
+import { checkUrl } from "./arguments.ts";
 import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
+import { UsageError } from "./errors.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
 
 const ID = "126cc517-ba80-4473-b59d-b0de11420f13";

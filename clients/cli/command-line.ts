@@ -1,5 +1,6 @@
 import { parseArgs } from "node:util";
-import { type Option, type Options, UsageError } from "./arguments.ts";
+import type { Option, Options } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 import { checkSessionReference } from "./session-reference.ts";
 
 /** An argument of a command. */

@@ -3,11 +3,6 @@ import type { Clients } from "./clients.ts";
 import type { Argument, CommandLine } from "./command-line.ts";
 import type { Result } from "./output.ts";
 
-/** A command cannot do what it was asked for. The message says why, and what to do. */
-export class CommandError extends Error {
-  override readonly name = "CommandError";
-}
-
 /** Input of a handler. Commands with the option `--url` also get the clients of that gateway. */
 type Input<Own extends Options, Known extends readonly Argument[]> = CommandLine<Own, Known> & {
   readonly commands: readonly Command[];

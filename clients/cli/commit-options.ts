@@ -1,7 +1,6 @@
 import type { ChangedFilePage, RestClient } from "#sdk";
-import { UsageError } from "./arguments.ts";
 import { formatPaths } from "./changed-files.ts";
-import { CommandError } from "./command.ts";
+import { CommandError, UsageError } from "./errors.ts";
 
 /** Values of `--commit` and `--replaces`: `HEAD`, a hash, or its first digits. */
 interface CommitOptions {

@@ -1,5 +1,5 @@
 import { createInterface } from "node:readline/promises";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 
 /** Asks a question in the terminal. Returns whether the answer is yes. @throws UsageError without a terminal */
 export async function isConfirmed(question: string): Promise<boolean> {

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 
 /** Reads a JSON file as editors save it. @throws UsageError */
 export function readJson(path: string): unknown {

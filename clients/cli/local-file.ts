@@ -5,7 +5,7 @@ import { basename, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { RestClient, UploadedFile, UploadOptions, UploadSource } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
-import { CommandError } from "./command.ts";
+import { CommandError } from "./errors.ts";
 import { oneLine } from "./style.ts";
 
 const NAME_LENGTH = 40;

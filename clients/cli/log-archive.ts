@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { isAgentLog } from "#sdk/view/agent-logs";
-import { CommandError } from "./command.ts";
+import { CommandError } from "./errors.ts";
 import { showProgress } from "./local-file.ts";
 
 /**

@@ -1,7 +1,8 @@
-import { checkUrl, gatewayOf, UsageError } from "./arguments.ts";
+import { checkUrl, gatewayOf } from "./arguments.ts";
 import { type Command, groupsOf } from "./command.ts";
 import { type CommandLine, readCommandLine, withSessionIds } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
+import { UsageError } from "./errors.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
 import { userDataFolder, withLocalGateway, workingTreeOf } from "./local-gateway.ts";

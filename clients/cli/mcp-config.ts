@@ -1,5 +1,5 @@
 import type { McpServerConfig, McpTransport } from "#sdk";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 import { readJson } from "./json-file.ts";
 
 /** Options of `mcp add` that describe the server. */

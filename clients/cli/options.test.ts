@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 import { readOptions } from "./options.ts";
 
 const DEFAULTS = { url: "http://127.0.0.1:8080", token: null, sessionId: null, agentType: null, name: null, repository: null };

@@ -1,7 +1,8 @@
 import type { RepositoryReference, SettingValues } from "#sdk";
 import { readSettings } from "./agent-settings.ts";
-import { gatewayOf, parseArguments, UsageError } from "./arguments.ts";
+import { gatewayOf, parseArguments } from "./arguments.ts";
 import { CHAT_OPTIONS } from "./commands/chat.ts";
+import { UsageError } from "./errors.ts";
 import { readRepository } from "./repository.ts";
 import { sessionOptionOf } from "./session-reference.ts";
 import { checkSource, type SourceValues } from "./source.ts";

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import type { Readable } from "node:stream";
 import { SCALARS } from "../../generated/gateway/scalars.ts";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 
 /** Time in which input has to begin, in ms. Many programs start commands with a pipe that they neither use nor close. */
 const TIMEOUT_MS = 3000;

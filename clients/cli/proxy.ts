@@ -1,5 +1,5 @@
 import { hasProxy } from "../../packages/network/variables.ts";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 
 let lastFailure: Error | null = null;
 

@@ -1,5 +1,5 @@
 import type { RepositoryReference } from "#sdk";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 
 /** Reads the value of `--repository`. @throws UsageError */
 export function readRepository(text: string): RepositoryReference {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { decodeText, TextFileError } from "../../packages/text-files/decode-text.ts";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 
 /** Reads a secret without the byte order mark and the line end that editors add. @param option name of the option with the path @throws UsageError */
 export function secretIn(option: string, path: string): string {

@@ -1,6 +1,6 @@
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "./errors.ts";
 import { EXIT } from "./exit-codes.ts";
 
 /** Discards what the terminal would echo. */

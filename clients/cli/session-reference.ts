@@ -1,7 +1,7 @@
 import type { RestClient } from "#sdk";
-import { type Options, UsageError } from "./arguments.ts";
+import type { Options } from "./arguments.ts";
 import { collect } from "./collect.ts";
-import { CommandError } from "./command.ts";
+import { CommandError, UsageError } from "./errors.ts";
 import { oneLine } from "./style.ts";
 
 export const FULL_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;

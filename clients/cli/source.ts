@@ -1,8 +1,7 @@
 import { realpath } from "node:fs/promises";
 import type { Repository, RestClient, SourceReference } from "#sdk";
-import { UsageError } from "./arguments.ts";
 import { collect } from "./collect.ts";
-import { CommandError } from "./command.ts";
+import { CommandError, UsageError } from "./errors.ts";
 import { workingTreeOf } from "./local-gateway.ts";
 
 /** Values of `SOURCE_OPTIONS`. */

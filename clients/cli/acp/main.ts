@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../errors.ts";
 import { withLocalGateway } from "../local-gateway.ts";
 import { obeyProxyVariables } from "../proxy.ts";
 import { acpAddress } from "./address.ts";

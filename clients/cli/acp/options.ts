@@ -1,5 +1,6 @@
-import { gatewayOf, parseArguments, UsageError } from "../arguments.ts";
+import { gatewayOf, parseArguments } from "../arguments.ts";
 import { ACP_OPTIONS } from "../commands/acp.ts";
+import { UsageError } from "../errors.ts";
 
 /** Options of the bridge. */
 export interface BridgeSettings {

@@ -1,8 +1,9 @@
 import type { AuditEntry, RestClient } from "#sdk";
-import { type Options, UsageError } from "../arguments.ts";
+import type { Options } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
+import { UsageError } from "../errors.ts";
 import { print, printBody, printEach, type Result, styleOf } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { timeOf } from "../time-option.ts";

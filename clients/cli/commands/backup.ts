@@ -1,5 +1,5 @@
-import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { HOST_OPTIONS } from "../shared-options.ts";
 
 export const COMMANDS = [

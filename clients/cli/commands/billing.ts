@@ -1,6 +1,6 @@
 import type { LedgerEntry } from "#sdk";
-import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { memberNames } from "../member-names.ts";
 import { listing, printBody } from "../output.ts";
 import { COMMON } from "../shared-options.ts";

@@ -1,8 +1,9 @@
 import type { ConfigClient, ConfigItem, ConfigSubscription, RestClient } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
-import { type Options, UsageError } from "../arguments.ts";
-import { CommandError, command } from "../command.ts";
+import type { Options } from "../arguments.ts";
+import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
+import { CommandError, UsageError } from "../errors.ts";
 import { printable, printEach } from "../output.ts";
 import { findSession } from "../session-reference.ts";
 import { COMMON } from "../shared-options.ts";

@@ -1,6 +1,6 @@
 import type { DirectoryRules, GroupRole, ProviderDirectory } from "#sdk";
-import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import type { Result } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";

@@ -1,6 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { collect } from "../collect.ts";
-import { CommandError, command } from "../command.ts";
+import { command } from "../command.ts";
+import { CommandError } from "../errors.ts";
 import { files } from "../listings.ts";
 import { printable, styleOf } from "../output.ts";
 import { COMMON, OUTPUT_OPTION, SESSION } from "../shared-options.ts";

@@ -1,6 +1,6 @@
 import type { Flag, RestClient } from "#sdk";
-import { UsageError } from "../arguments.ts";
-import { CommandError, command } from "../command.ts";
+import { command } from "../command.ts";
+import { CommandError, UsageError } from "../errors.ts";
 import { listing } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { GatewayStatus, RestClient, Takeover } from "#sdk";
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
-import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
-import { CommandError, command } from "../command.ts";
+import { command } from "../command.ts";
+import { CommandError, UsageError } from "../errors.ts";
 import { gatewaysNamed } from "../gateway-names.ts";
 import { listing, type Result } from "../output.ts";
 import { COMMON, DATA_DIR_OPTION } from "../shared-options.ts";

@@ -1,8 +1,8 @@
 import type { Job } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
-import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { listing, type Result } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";

@@ -1,7 +1,7 @@
 import type { ApiKey, Permission } from "#sdk";
-import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { listing, type Result } from "../output.ts";
 import { COMMON, PERMISSION_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { GATEWAY_OPTIONS, HELP_OPTION, UsageError } from "../arguments.ts";
+import { GATEWAY_OPTIONS, HELP_OPTION } from "../arguments.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { LoginFile, post, renew } from "../logins.ts";
 import { print, type Result } from "../output.ts";
 

@@ -1,8 +1,9 @@
 import type { McpServer } from "#sdk";
-import { type Options, UsageError } from "../arguments.ts";
+import type { Options } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
+import { UsageError } from "../errors.ts";
 import { mcpServerOf } from "../mcp-config.ts";
 import { listing } from "../output.ts";
 import { readSecret } from "../secret-input.ts";

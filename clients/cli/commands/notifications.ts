@@ -1,7 +1,7 @@
 import type { NotificationChannel, NotificationSettings } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
-import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { type Result } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 

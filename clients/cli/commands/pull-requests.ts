@@ -1,8 +1,8 @@
 import type { NewPush, RestClient, SessionPullRequest } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
-import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { changesOf, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
+import { UsageError } from "../errors.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
 

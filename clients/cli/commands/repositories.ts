@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import type { NewRepository, Repository } from "#sdk";
-import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { listing, type Result } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { findRepository } from "../source.ts";

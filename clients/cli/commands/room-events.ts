@@ -1,7 +1,7 @@
 import { text } from "node:stream/consumers";
 import type { JoinedRoom, RoomEvent } from "#sdk";
-import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
 import { printable, printEach, type Result, styleOf } from "../output.ts";
 import { COMMON } from "../shared-options.ts";

@@ -1,10 +1,11 @@
 import type { NewRoom, Room, RoomAgent, RoomAgentState, RoomEventDefinition } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
-import { type Options, UsageError } from "../arguments.ts";
+import type { Options } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
 import { isConfirmed } from "../confirmation.ts";
+import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
 import { readJson } from "../json-file.ts";
 import { memberNames } from "../member-names.ts";

@@ -1,9 +1,10 @@
 import { fstatSync } from "node:fs";
 import { text as textOf } from "node:stream/consumers";
 import { readSettings } from "../agent-settings.ts";
-import { type Options, UsageError } from "../arguments.ts";
+import type { Options } from "../arguments.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../attachments.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { readPipedInput, withInput } from "../piped-input.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../session-reference.ts";

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MarkedText, RestClient, SearchHit, SearchPage } from "#sdk";
-import { type Options, UsageError } from "../arguments.ts";
+import type { Options } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
+import { UsageError } from "../errors.ts";
 import { memberNames, type NameOf } from "../member-names.ts";
 import { styleOf } from "../output.ts";
 import { COMMON } from "../shared-options.ts";

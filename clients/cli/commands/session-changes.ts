@@ -1,8 +1,8 @@
 import type { ChangedFilePage, CommitSummary, DeliveryReceipt } from "#sdk";
-import { UsageError } from "../arguments.ts";
 import { formatChangedFiles, formatPath, formatPaths, formatTotals } from "../changed-files.ts";
 import { command } from "../command.ts";
 import { changesOf, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
+import { UsageError } from "../errors.ts";
 import { printBody } from "../output.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";

@@ -1,6 +1,6 @@
-import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
+import { UsageError } from "../errors.ts";
 import { listing } from "../output.ts";
 import { secretIn } from "../secret-file.ts";
 import { COMMON } from "../shared-options.ts";

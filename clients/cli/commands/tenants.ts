@@ -1,11 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { OwnerInvitation, RestClient, Tenant, TenantPatch } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
-import { type Options, UsageError } from "../arguments.ts";
+import type { Options } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
 import { askToConfirm } from "../confirmation.ts";
+import { UsageError } from "../errors.ts";
 import { listing, type Result } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";

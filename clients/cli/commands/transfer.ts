@@ -6,9 +6,9 @@ import type { Export, Import, RestClient, TransferProblem, UploadedFile } from "
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { sizeText } from "#sdk/view/size-text";
 import { isOpen, positionOf, summaryOf } from "#sdk/view/transfer-text";
-import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
-import { CommandError, command } from "../command.ts";
+import { command } from "../command.ts";
+import { CommandError, UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
 import { reasonOf } from "../failure.ts";
 import { localFile, saveDownload, showProgress, uploadLocalFile } from "../local-file.ts";

@@ -1,8 +1,7 @@
 import type { Attempt, Comparison, NewAttempt, RestClient } from "#sdk";
 import { readSettings } from "../agent-settings.ts";
-import { UsageError } from "../arguments.ts";
 import { collect } from "../collect.ts";
-import { CommandError } from "../command.ts";
+import { CommandError, UsageError } from "../errors.ts";
 import { FULL_ID, MIN_LENGTH } from "../session-reference.ts";
 import { oneLine } from "../style.ts";
 

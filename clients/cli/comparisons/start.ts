@@ -1,10 +1,10 @@
 import { text as textOf } from "node:stream/consumers";
 import type { Comparison, NewComparison, RestClient } from "#sdk";
-import { type Options, UsageError } from "../arguments.ts";
+import type { Options } from "../arguments.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../attachments.ts";
-import { CommandError } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
 import { isConfirmed } from "../confirmation.ts";
+import { CommandError, UsageError } from "../errors.ts";
 import { NEW_SESSION_OPTIONS } from "../new-session.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../session-reference.ts";
 import { SOURCE_OPTIONS } from "../shared-options.ts";
