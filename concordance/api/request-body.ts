@@ -2,7 +2,7 @@ import type { IncomingMessage } from "node:http";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import { ConcordanceError } from "../errors/concordance-error.ts";
 import { parseJson } from "../wire/json.ts";
-import type { RequestHead } from "./request-steps.ts";
+import type { RequestHead } from "./http-call.ts";
 
 const JSON_TYPE = /^\s*application\/json\s*(;|$)/i;
 

@@ -1,4 +1,3 @@
-import type { IncomingHttpHeaders } from "node:http";
 import type { Operations } from "../../generated/concordance/operations.ts";
 import type { RouteRow } from "../../generated/concordance/routes.ts";
 import type { OperationResult } from "../../generated/runtime/operation-types.ts";
@@ -6,7 +5,7 @@ import type { ConcordanceError } from "../errors/concordance-error.ts";
 import type { Logger } from "../observability/logger.ts";
 import { checkAccess, unauthorized } from "./access.ts";
 import { checkDevKeyHost } from "./dev-keys.ts";
-import type { HttpCall } from "./http-call.ts";
+import type { HttpCall, RequestHead } from "./http-call.ts";
 import type { Keys } from "./keys.ts";
 import { hasJsonBody, parseBody } from "./request-body.ts";
 import { readInput } from "./request-input.ts";
@@ -22,13 +21,6 @@ export interface HttpServerOptions {
   readonly unavailableError: (operation: string) => ConcordanceError | null;
   readonly log: Logger;
   readonly onAnswered: (operation: string, status: number, ms: number) => void;
-}
-
-/** First line and headers of a request. */
-export interface RequestHead {
-  readonly method?: string | undefined;
-  readonly url?: string | undefined;
-  readonly headers: IncomingHttpHeaders;
 }
 
 /** The endpoint of a request, with its parameters. */

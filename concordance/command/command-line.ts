@@ -1,5 +1,22 @@
 import { parseArgs } from "node:util";
-import type { Command, Option } from "./command.ts";
+
+/** An option of a command. One without a value is a switch. */
+export interface Option {
+  /** Includes the dashes. */
+  readonly flag: string;
+  /** Placeholder for the value in the help text. */
+  readonly value?: string;
+  readonly help: string;
+}
+
+/** Arguments and options that a command accepts. */
+export interface CommandSyntax {
+  /** Names of the positional arguments. Those in brackets are optional. */
+  readonly arguments: readonly string[];
+  readonly options: readonly Option[];
+  /** Connects to the cluster and therefore accepts the connection options. */
+  readonly isOnline: boolean;
+}
 
 /** The command line is not valid. The message says why. */
 export class UsageError extends Error {
@@ -21,7 +38,7 @@ const HELP_OPTION: Option = { flag: "--help", help: "Show this help." };
 type Env = Readonly<Record<string, string | undefined>>;
 
 /** Returns all options of a command, in the order of its help text. */
-export function optionsOf(command: Command): readonly Option[] {
+export function optionsOf(command: CommandSyntax): readonly Option[] {
   return [...command.options, ...(command.isOnline ? CONNECTION_OPTIONS : []), HELP_OPTION];
 }
 
@@ -38,7 +55,7 @@ export class CommandLine {
   }
 
   /** Parses arguments. @returns null if help is requested. @throws UsageError */
-  static read(command: Command, args: readonly string[], env: Env): CommandLine | null {
+  static read(command: CommandSyntax, args: readonly string[], env: Env): CommandLine | null {
     const { values, positionals } = parsed(command, args);
     if (values["help"] === true) return null;
     const required = command.arguments.filter((name) => !name.startsWith("["));
@@ -89,7 +106,7 @@ export class CommandLine {
   }
 }
 
-function parsed(command: Command, args: readonly string[]) {
+function parsed(command: CommandSyntax, args: readonly string[]) {
   const options = Object.fromEntries(
     optionsOf(command).map(({ flag, value }) => [
       flag.slice(2),

@@ -1,4 +1,5 @@
-import type { Command, Option } from "./command.ts";
+import type { Command } from "./command.ts";
+import type { Option } from "./command-line.ts";
 
 const JSON_OPTION: Option = { flag: "--json", help: "Print JSON." };
 const LOCAL: Option = {

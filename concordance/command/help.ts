@@ -1,6 +1,6 @@
 import { SETTINGS, type Setting } from "../config/flags.ts";
-import type { Command, Option } from "./command.ts";
-import { CONNECTION_OPTIONS, optionsOf } from "./command-line.ts";
+import type { Command } from "./command.ts";
+import { CONNECTION_OPTIONS, type Option, optionsOf } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 
 const PROGRAM = "diminuendo concordance";

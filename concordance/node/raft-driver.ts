@@ -1,5 +1,4 @@
-import type { DataLoss } from "../raft/data-loss.ts";
-import type { Entry, Membership, NodeId, SnapshotMeta } from "../raft/entry.ts";
+import type { DataLoss, Entry, Membership, NodeId, SnapshotMeta } from "../raft/entry.ts";
 import type { Input, MembershipChange, Proposal, RequestId } from "../raft/input.ts";
 import type { Message, SnapshotChunk } from "../raft/messages.ts";
 import type { Output, Persist, ProposalOutcome, Role } from "../raft/output.ts";

@@ -1,20 +1,7 @@
 import type { NodeId } from "./entry.ts";
 import { memberOf } from "./membership.ts";
-import type { Progress } from "./progress.ts";
 import { maySlowDown, recordSlowing } from "./slowing.ts";
-import type { RaftState } from "./state.ts";
-
-/**
- * Whether a new node has caught up (dissertation, section 4.2.1). A round transfers the entries that the log had when the round
- * started. The node has caught up after a short round.
- */
-export interface CatchUp {
-  target: number;
-  startedAt: number;
-  done: boolean;
-  /** The entries that the node has stored since it receives them one after the other. Null before that. */
-  stored: { readonly since: number; bytes: number; advancedAt: number } | null;
-}
+import type { CatchUp, Progress, RaftState } from "./state.ts";
 
 /** Part of a node's own speed at which it may fall behind. It then halves its lag in each round. */
 const SHARE = 1 / 2;

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import type { Restored } from "./create-raft.ts";
 import type { Message } from "./messages.ts";
-import type { RaftState, Restored } from "./state.ts";
+import type { RaftState } from "./state.ts";
 import { TestCluster, voters, withLog } from "./testing/test-cluster.ts";
 
 /** Returns the content of a node's data folder. */

@@ -1,4 +1,4 @@
-import type { Acknowledgement, NodeId } from "./entry.ts";
+import type { DataLoss, NodeId } from "./entry.ts";
 import { hearsLeader } from "./hears-leader.ts";
 import { isVoter, memberOf } from "./membership.ts";
 import { type Message, NO_ROUND } from "./messages.ts";
@@ -10,12 +10,6 @@ import type { RaftState } from "./state.ts";
  * forgotten both, and nothing in it shows that. The members therefore remember what each of them has acknowledged, and inform each
  * other before a node can vote or acknowledge anything. A node that has less than that stops permanently.
  */
-
-/** The state that a node had acknowledged, and what is left of it. */
-export interface DataLoss {
-  readonly acknowledged: Omit<Acknowledgement, "id">;
-  readonly found: Omit<Acknowledgement, "id">;
-}
 
 /** Learns from a message what members have acknowledged, and compares this node's own part with its state. */
 export function learnAcknowledgements(raft: RaftState, message: Message): void {

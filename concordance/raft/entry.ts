@@ -48,6 +48,12 @@ export interface Acknowledgement {
   readonly index: number;
 }
 
+/** The state that a node had acknowledged, and what is left of it. */
+export interface DataLoss {
+  readonly acknowledged: Omit<Acknowledgement, "id">;
+  readonly found: Omit<Acknowledgement, "id">;
+}
+
 /** Position and membership of a snapshot, which replaces the log up to and including `index`. */
 export interface SnapshotMeta {
   readonly index: number;

@@ -5,12 +5,12 @@ import type { Member, NodeId } from "./entry.ts";
 import { reachedByMajority, voterIds } from "./membership.ts";
 import type { AppendResponse, HeartbeatResponse, Message } from "./messages.ts";
 import { electionTimeouts, heardFromLeader, suspect } from "./patience.ts";
-import { acknowledge, newProgress, type Progress, probe } from "./progress.ts";
+import { acknowledge, newProgress, probe } from "./progress.ts";
 import { confirmRounds, joinRound } from "./reads.ts";
 import { becomeFollower } from "./roles.ts";
 import { countsForCommit, mayCommit, ownMatch } from "./rules.ts";
 import { send } from "./send.ts";
-import type { RaftState } from "./state.ts";
+import type { Progress, RaftState } from "./state.ts";
 
 /** Time for which the log is kept for a recovering follower whose connection was lost, in ms. */
 const RETURN_MS = 10_000;

@@ -1,5 +1,4 @@
-import type { DataLoss } from "./data-loss.ts";
-import type { Entry, HardState, Membership, NodeId, SnapshotMeta } from "./entry.ts";
+import type { DataLoss, Entry, HardState, Membership, NodeId, SnapshotMeta } from "./entry.ts";
 import type { RequestId } from "./input.ts";
 import type { Message, SnapshotChunk } from "./messages.ts";
 

@@ -12,12 +12,6 @@ const MAX_FACTOR = 8;
 /** Time after which the factor is halved, in ms. */
 const CALM_MS = 30_000;
 
-/** Factor of the election timeouts, and the time of the last change. */
-export interface ElectionBackoff {
-  readonly factor: number;
-  readonly since: number;
-}
-
 /** Election timeouts of this node, in ms. */
 export function electionTimeouts(raft: RaftState): { readonly min: number; readonly max: number } {
   const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max } = raft.options;

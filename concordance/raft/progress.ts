@@ -1,46 +1,5 @@
-import { advanceCatchUp, type CatchUp, newCatchUp } from "./catch-up.ts";
-import type { SnapshotMeta } from "./entry.ts";
-import type { RaftState } from "./state.ts";
-
-/** Replication state of another node, as known by the leader. */
-export interface Progress {
-  /** Its durable log matches the leader's up to this index. */
-  match: number;
-  /** Index of the next entry to send. */
-  next: number;
-  /**
-   * - `probe`: it is not known where the logs differ. One append at a time is sent.
-   * - `replicate`: appends are sent without waiting for responses.
-   * - `snapshot`: the entries that it needs have been compacted.
-   */
-  mode: "probe" | "replicate" | "snapshot";
-  /** In `probe` mode: an append is waiting for its response. */
-  probing: boolean;
-  /** Last index of each append without a response. */
-  inflight: number[];
-  /** Send an append even without new entries. Its response shows whether earlier appends arrived. */
-  nudge: boolean;
-  /** `match` when the last heartbeat was sent. If it does not advance until the response, appends were probably lost. */
-  matchAtHeartbeat: number;
-  /** The last commit index sent to it. */
-  sentCommit: number;
-  /** Time of its last message in this term. */
-  heardAt: number;
-  /** The last heartbeat round that it has answered. */
-  round: number;
-  /** The snapshot that is being sent. `isLost` if its file was replaced by that of a newer one, which is not reported yet. */
-  transfer: { readonly snapshot: SnapshotMeta; offset: number; sentAt: number; isLost: boolean } | null;
-  /** Set while it recovers by a snapshot, until it has caught up with the log after it. */
-  recovery: { advancedAt: number } | null;
-  /** Time since which proposals have been slowed down for it, or null. */
-  slowedSince: number | null;
-  /**
-   * Set for a removed member: the index of the entry that removes it, and the time until which it is informed that this entry is
-   * committed.
-   */
-  leaving: { readonly at: number; readonly until: number } | null;
-  catchUp: CatchUp;
-}
+import { advanceCatchUp, newCatchUp } from "./catch-up.ts";
+import type { Progress, RaftState } from "./state.ts";
 
 export function newProgress(raft: Pick<RaftState, "log" | "now">): Progress {
   return {

@@ -1,7 +1,6 @@
 import type { NodeId } from "./entry.ts";
 import { memberOf } from "./membership.ts";
-import type { Progress } from "./progress.ts";
-import type { RaftState } from "./state.ts";
+import type { Progress, RaftState } from "./state.ts";
 
 /*
  * Proposals are slowed down so that a follower that is behind can reach the end of the log. One that is slower than the clients

@@ -2,8 +2,7 @@ import { newCatchUp } from "./catch-up.ts";
 import type { NodeId } from "./entry.ts";
 import { progressOfSender } from "./leader.ts";
 import type { SnapshotResponse } from "./messages.ts";
-import type { Progress } from "./progress.ts";
-import type { RaftState } from "./state.ts";
+import type { Progress, RaftState } from "./state.ts";
 
 /** Starts to send the newest snapshot to a follower that needs compacted entries. */
 export function startSnapshot(raft: RaftState, to: NodeId, progress: Progress): void {

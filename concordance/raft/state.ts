@@ -1,15 +1,12 @@
-import { Acknowledgements } from "./acknowledgements.ts";
-import { type DataLoss, findDataLoss } from "./data-loss.ts";
-import type { Acknowledgement, Entry, HardState, Membership, NodeId, SnapshotMeta } from "./entry.ts";
+import type { Acknowledgements } from "./acknowledgements.ts";
+import type { DataLoss, Membership, NodeId, SnapshotMeta } from "./entry.ts";
 import type { Flaws } from "./flaws.ts";
 import type { Proposal, RequestId } from "./input.ts";
-import { MembershipHistory } from "./membership.ts";
-import { DEFAULT_OPTIONS, type RaftOptions } from "./options.ts";
+import type { MembershipHistory } from "./membership.ts";
+import type { RaftOptions } from "./options.ts";
 import type { Output, ProposalOutcome, Role } from "./output.ts";
-import type { ElectionBackoff } from "./patience.ts";
-import type { Progress } from "./progress.ts";
-import { RaftLog } from "./raft-log.ts";
-import { Writes } from "./writes.ts";
+import type { RaftLog } from "./raft-log.ts";
+import type { Writes } from "./writes.ts";
 
 /** Factor by which the state may outgrow the last snapshot before applying waits for the disk of this node. */
 export const OVERDUE = 2;
@@ -23,6 +20,64 @@ export interface PendingProposal {
 
 /** A read that waits for confirmation by the leader: one of this node, or a batch of a follower. */
 export type PendingRead = { readonly id: RequestId } | { readonly from: NodeId; readonly context: string };
+
+/** Factor of the election timeouts, and the time of the last change. */
+export interface ElectionBackoff {
+  readonly factor: number;
+  readonly since: number;
+}
+
+/**
+ * Whether a new node has caught up (dissertation, section 4.2.1). A round transfers the entries that the log had when the round
+ * started. The node has caught up after a short round.
+ */
+export interface CatchUp {
+  target: number;
+  startedAt: number;
+  done: boolean;
+  /** The entries that the node has stored since it receives them one after the other. Null before that. */
+  stored: { readonly since: number; bytes: number; advancedAt: number } | null;
+}
+
+/** Replication state of another node, as known by the leader. */
+export interface Progress {
+  /** Its durable log matches the leader's up to this index. */
+  match: number;
+  /** Index of the next entry to send. */
+  next: number;
+  /**
+   * - `probe`: it is not known where the logs differ. One append at a time is sent.
+   * - `replicate`: appends are sent without waiting for responses.
+   * - `snapshot`: the entries that it needs have been compacted.
+   */
+  mode: "probe" | "replicate" | "snapshot";
+  /** In `probe` mode: an append is waiting for its response. */
+  probing: boolean;
+  /** Last index of each append without a response. */
+  inflight: number[];
+  /** Send an append even without new entries. Its response shows whether earlier appends arrived. */
+  nudge: boolean;
+  /** `match` when the last heartbeat was sent. If it does not advance until the response, appends were probably lost. */
+  matchAtHeartbeat: number;
+  /** The last commit index sent to it. */
+  sentCommit: number;
+  /** Time of its last message in this term. */
+  heardAt: number;
+  /** The last heartbeat round that it has answered. */
+  round: number;
+  /** The snapshot that is being sent. `isLost` if its file was replaced by that of a newer one, which is not reported yet. */
+  transfer: { readonly snapshot: SnapshotMeta; offset: number; sentAt: number; isLost: boolean } | null;
+  /** Set while it recovers by a snapshot, until it has caught up with the log after it. */
+  recovery: { advancedAt: number } | null;
+  /** Time since which proposals have been slowed down for it, or null. */
+  slowedSince: number | null;
+  /**
+   * Set for a removed member: the index of the entry that removes it, and the time until which it is informed that this entry is
+   * committed.
+   */
+  leaving: { readonly at: number; readonly until: number } | null;
+  catchUp: CatchUp;
+}
 
 /** State of a node. Only the core changes it, in place. Others read it, preferably through `statusOf`. */
 export interface RaftState {
@@ -119,106 +174,4 @@ export interface RaftState {
   outputs: Output[];
   outcomes: ProposalOutcome[];
   reported: { role: Role; term: number; leader: NodeId | null; membership: Membership | null };
-}
-
-/** Persistent state of a node at startup. Empty for a new node. */
-export interface Restored {
-  readonly hardState: HardState;
-  /** For the first nodes of a cluster: index 0, term 0 and the initial membership. */
-  readonly snapshot: SnapshotMeta;
-  /** The last compacted entry. Never after the snapshot. */
-  readonly base: { readonly index: number; readonly term: number };
-  readonly entries: readonly Entry[];
-  /** Applied index of the state machine's own storage, if that is ahead of the snapshot. */
-  readonly applied?: number;
-  /** Acknowledgements of members, possibly outdated. */
-  readonly acknowledgements?: readonly Acknowledgement[];
-  /** A loss of data that was noticed earlier. */
-  readonly dataLoss?: DataLoss | null;
-}
-
-export const NOTHING_RESTORED: Restored = {
-  hardState: { term: 0, vote: null },
-  snapshot: { index: 0, term: 0, membership: [] },
-  base: { index: 0, term: 0 },
-  entries: [],
-};
-
-export interface RaftIdentity {
-  readonly id: NodeId;
-  readonly cluster: string;
-  readonly options?: Partial<RaftOptions>;
-  readonly flaws?: Flaws;
-}
-
-/** Creates the state of a node at startup. */
-export function createRaft(identity: RaftIdentity, restored: Restored = NOTHING_RESTORED): RaftState {
-  const { snapshot, hardState } = restored;
-  const options = { ...DEFAULT_OPTIONS, ...identity.options };
-  const log = new RaftLog(restored.base, restored.entries, options.payloadBytes);
-  if (log.lastIndex < snapshot.index || restored.base.index > snapshot.index) {
-    throw new Error(
-      `The log of ${identity.id} covers entries ${log.baseIndex} to ${log.lastIndex}, which does not include its snapshot at ${snapshot.index}.`,
-    );
-  }
-  const applied = restored.applied ?? snapshot.index;
-  if (applied < snapshot.index || applied > log.lastIndex) {
-    throw new Error(
-      `The state of ${identity.id} is at entry ${applied}, outside its log, which covers entries ${snapshot.index} to ${log.lastIndex}.`,
-    );
-  }
-  const memberships = new MembershipHistory(snapshot.index, snapshot.membership);
-  for (const entry of restored.entries) {
-    if (entry.kind === "membership" && entry.index > snapshot.index) memberships.append(entry.index, entry.payload);
-  }
-  const raft: RaftState = {
-    id: identity.id,
-    cluster: identity.cluster,
-    options,
-    flaws: identity.flaws ?? {},
-    term: hardState.term,
-    vote: hardState.vote,
-    log,
-    memberships,
-    snapshot,
-    writes: new Writes(log.lastIndex),
-    acknowledgements: new Acknowledgements(restored.acknowledgements ?? []),
-    acknowledgementsDue: Number.NEGATIVE_INFINITY,
-    dataLoss: restored.dataLoss ?? null,
-    role: "follower",
-    leader: null,
-    commit: applied,
-    applied,
-    now: Number.NEGATIVE_INFINITY,
-    skew: 0,
-    random: () => 0,
-    electionDeadline: null,
-    heartbeatDue: 0,
-    leaderHeardAt: Number.NEGATIVE_INFINITY,
-    patience: { factor: 1, since: 0 },
-    suspected: null,
-    armedTimer: null,
-    votes: new Map(),
-    electedByTransfer: false,
-    progress: new Map(),
-    termStart: 0,
-    proposals: [],
-    waiting: { proposals: [], bytes: 0, allowance: 0, allowedAt: 0 },
-    round: 0,
-    transferring: null,
-    orphanedProposals: [],
-    reads: { waiting: [], rounds: [], confirmed: [], unsent: [], forwarded: null, nonce: null, sequence: 0 },
-    receiving: null,
-    snapshotAsked: snapshot.index,
-    overdue: { factor: OVERDUE, since: null },
-    stall: { progress: 0, since: 0 },
-    restoring: null,
-    wasMember: false,
-    outdatedMembership: null,
-    outputs: [],
-    outcomes: [],
-    reported: { role: "follower", term: -1, leader: null, membership: null },
-  };
-  raft.dataLoss ??= findDataLoss(raft);
-  return raft;
 }

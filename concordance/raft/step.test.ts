@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { createRaft } from "./create-raft.ts";
 import type { Input } from "./input.ts";
 import type { Message } from "./messages.ts";
-import { createRaft } from "./state.ts";
 import { step } from "./step.ts";
 import { bootstrapped, TestCluster, voters } from "./testing/test-cluster.ts";
 

@@ -1,6 +1,6 @@
+import type { Restored } from "../raft/create-raft.ts";
 import type { Entry, HardState, SnapshotMeta } from "../raft/entry.ts";
 import type { Persist } from "../raft/output.ts";
-import type { Restored } from "../raft/state.ts";
 import type { Random } from "./random.ts";
 import type { DiskConditions } from "./scenario.ts";
 import type { Timeline } from "./timeline.ts";

@@ -3,9 +3,7 @@ import { memberOf, voterIds } from "../raft/membership.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Host } from "./host.ts";
 import type { Random } from "./random.ts";
-import type { FAULT_KINDS, Scenario } from "./scenario.ts";
-
-export type FaultKind = (typeof FAULT_KINDS)[number];
+import type { FaultKind, Scenario } from "./scenario.ts";
 
 const MAX_NODES = 8;
 const HOUR_MS = 3_600_000;

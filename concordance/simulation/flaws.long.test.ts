@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { FaultKind } from "./faults.ts";
+import type { FaultKind } from "./scenario.ts";
 import { SIMULATED_FLAWS, type SimulatedFlaw, simulate } from "./simulation.ts";
 
 const SEEDS = 150;

@@ -2,6 +2,7 @@ import { lastProposedAt } from "../clock/last-proposed-at.ts";
 import { takeTime, withTime } from "../clock/message-time.ts";
 import { StoreClock } from "../clock/store-clock.ts";
 import { AddressBook, type NodeAddress } from "../peers/address-book.ts";
+import { createRaft, type Restored } from "../raft/create-raft.ts";
 import type { Entry, Membership, NodeId, SnapshotMeta } from "../raft/entry.ts";
 import type { Flaws } from "../raft/flaws.ts";
 import type { Input, MembershipChange, RequestId } from "../raft/input.ts";
@@ -10,7 +11,7 @@ import { isElection, type Message, type SnapshotChunk } from "../raft/messages.t
 import type { RaftOptions } from "../raft/options.ts";
 import type { Output, ProposalOutcome } from "../raft/output.ts";
 import { maySaveState } from "../raft/rules.ts";
-import { createRaft, type RaftState, type Restored } from "../raft/state.ts";
+import type { RaftState } from "../raft/state.ts";
 import { snapshotsInUse } from "../raft/status.ts";
 import { step } from "../raft/step.ts";
 import { EncodedCommand, type Operation } from "../store/command.ts";

@@ -1,5 +1,4 @@
-import type { DataLoss } from "../raft/data-loss.ts";
-import type { Entry, Membership, NodeId } from "../raft/entry.ts";
+import type { DataLoss, Entry, Membership, NodeId } from "../raft/entry.ts";
 import { majority, voterIds } from "../raft/membership.ts";
 import type { Output, Role } from "../raft/output.ts";
 import type { RaftState } from "../raft/state.ts";

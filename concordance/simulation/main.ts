@@ -1,6 +1,5 @@
 import { parseArgs } from "node:util";
-import type { FaultKind } from "./faults.ts";
-import { FAULT_KINDS } from "./scenario.ts";
+import { FAULT_KINDS, type FaultKind } from "./scenario.ts";
 import { type Outcome, SIMULATED_FLAWS, type SimulatedFlaw, simulate } from "./simulation.ts";
 
 const { values } = parseArgs({

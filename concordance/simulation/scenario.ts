@@ -1,6 +1,5 @@
 import type { RaftOptions } from "../raft/options.ts";
 import type { EncodedCommand } from "../store/command.ts";
-import type { FaultKind } from "./faults.ts";
 import type { Random } from "./random.ts";
 
 /** Parameters of a run, derived from its seed. */
@@ -67,6 +66,8 @@ export const FAULT_KINDS = [
   "outdated_folder",
   "flood",
 ] as const;
+
+export type FaultKind = (typeof FAULT_KINDS)[number];
 
 const payloadBytes: RaftOptions["payloadBytes"] = (payload) => (payload as EncodedCommand).text.length;
 

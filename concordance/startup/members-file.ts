@@ -3,8 +3,7 @@ import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { metaChecksum } from "../log/checksums.ts";
 import type { Identity } from "../log/contract.ts";
-import type { DataLoss } from "../raft/data-loss.ts";
-import type { Acknowledgement } from "../raft/entry.ts";
+import type { Acknowledgement, DataLoss } from "../raft/entry.ts";
 
 /** Knowledge about the members that survives a restart. It may be outdated, but never becomes wrong. */
 export interface StoredMembers {

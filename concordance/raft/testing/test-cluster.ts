@@ -1,10 +1,11 @@
+import { createRaft, NOTHING_RESTORED, type Restored } from "../create-raft.ts";
 import type { Entry, Membership, NodeId } from "../entry.ts";
 import type { Flaws } from "../flaws.ts";
 import type { Input } from "../input.ts";
 import type { Message } from "../messages.ts";
 import type { RaftOptions } from "../options.ts";
 import type { Output, Persist } from "../output.ts";
-import { createRaft, NOTHING_RESTORED, type RaftState, type Restored } from "../state.ts";
+import type { RaftState } from "../state.ts";
 import { step } from "../step.ts";
 
 export const voters = (...ids: readonly NodeId[]): Membership => ids.map((id) => ({ id, address: `${id}:4100`, role: "voter" }));

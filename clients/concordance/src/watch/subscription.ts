@@ -1,12 +1,11 @@
 import { retryDelay } from "../cluster/backoff.ts";
-import type { Connection, Listener } from "../cluster/connection.ts";
+import type { Connection } from "../cluster/connection.ts";
 import { CompactedError, type ConcordanceError, ConnectionError } from "../cluster/errors.ts";
-import type { Routed } from "../cluster/router.ts";
 import type { StreamNotifications } from "../generated/calls.ts";
 import { ResumeCursor } from "../generated/resume-cursor.ts";
 import type { ClusterId, Revision, Subscribed } from "../generated/types.ts";
 import type { ChangeBuffer } from "./change-buffer.ts";
-import type { WatchConnections } from "./watch-connections.ts";
+import type { RoutedSubscription, WatchConnections } from "./watch-connections.ts";
 
 /** Limits of the buffer, in changes and bytes. When one is reached, the subscription pauses until a quarter is left. */
 const MAX_CHANGES = 10_000;
@@ -22,7 +21,7 @@ export interface StartPosition {
 }
 
 /** Keeps a watch subscribed: subscribes again whenever a subscription is lost, and resumes at its last position. */
-export class Subscription implements Routed, Listener {
+export class Subscription implements RoutedSubscription {
   readonly goesToLeader = false;
   readonly deadline = Number.POSITIVE_INFINITY;
   notBefore = 0;
@@ -74,7 +73,6 @@ export class Subscription implements Routed, Listener {
     if (this.#connection.isOpen) this.begin(this.#connection);
   }
 
-  /** Subscribes on a connection that has opened. */
   begin(connection: Connection): void {
     const { since } = this.#cursor;
     const params = JSON.stringify({

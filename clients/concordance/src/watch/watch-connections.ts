@@ -1,8 +1,15 @@
-import type { Connection } from "../cluster/connection.ts";
+import type { Connection, Listener } from "../cluster/connection.ts";
 import { ConnectionError } from "../cluster/errors.ts";
-import type { Router } from "../cluster/router.ts";
+import type { Routed, Router } from "../cluster/router.ts";
 import { LIMITS } from "../generated/limits.ts";
-import type { Subscription } from "./subscription.ts";
+
+/** A subscription that needs a connection. */
+export interface RoutedSubscription extends Routed, Listener {
+  readonly namespace: string;
+  /** Subscribes on a connection that has opened. */
+  begin(connection: Connection): void;
+  close(): void;
+}
 
 /**
  * Assigns connections to subscriptions. A connection allows one subscription per namespace and a limited number in total.
@@ -10,11 +17,11 @@ import type { Subscription } from "./subscription.ts";
  */
 export class WatchConnections {
   readonly router: Router;
-  readonly #subscriptions = new Set<Subscription>();
+  readonly #subscriptions = new Set<RoutedSubscription>();
   /** Additional connections by address. */
   readonly #additional = new Map<string, Set<Connection>>();
   /** Subscriptions that start when their connection opens. */
-  readonly #pending = new Map<Connection, Set<Subscription>>();
+  readonly #pending = new Map<Connection, Set<RoutedSubscription>>();
   readonly #full = new WeakSet<Connection>();
 
   constructor(router: Router) {
@@ -22,13 +29,13 @@ export class WatchConnections {
   }
 
   /** Adds a subscription and routes it to a node. */
-  add(subscription: Subscription): void {
+  add(subscription: RoutedSubscription): void {
     this.#subscriptions.add(subscription);
     this.router.route(subscription);
   }
 
   /** Removes a subscription. */
-  remove(subscription: Subscription): void {
+  remove(subscription: RoutedSubscription): void {
     this.#subscriptions.delete(subscription);
     this.router.drop(subscription);
   }
@@ -37,7 +44,7 @@ export class WatchConnections {
    * Returns a connection for a subscription to the same node as another connection. If it is not open yet, the subscription starts
    * when it opens.
    */
-  assign(subscription: Subscription, main: Connection): Connection {
+  assign(subscription: RoutedSubscription, main: Connection): Connection {
     const { namespace } = subscription;
     const additional = this.#additional.get(main.address) ?? new Set();
     const connection = [main, ...additional].find((candidate) => this.#hasRoom(candidate, namespace)) ?? this.#open(main.address);
