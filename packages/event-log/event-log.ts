@@ -1,6 +1,5 @@
-import type { Log } from "./log.ts";
 import type { StorageError } from "./storage-error.ts";
-import type { SectionDraft } from "./wal-format.ts";
+import type { EventSection, SectionDraft } from "./wal-format.ts";
 
 /** Consecutive events of a log that were just committed. */
 export interface Committed {
@@ -18,6 +17,15 @@ export interface CommitTarget {
   commit(drafts: readonly SectionDraft[]): Promise<Buffer[]>;
   /** Checks that a remote target would accept a commit now. @throws StorageError */
   checkRoom?(): Promise<void>;
+}
+
+/** The part of a `Log` that a commit needs. */
+interface AppendingLog {
+  readonly id: string;
+  readonly tenantId: string;
+  readonly kind: EventSection;
+  onCommitted(seq: number): void;
+  onStalled(): void;
 }
 
 export interface EventLogOptions {
@@ -53,7 +61,7 @@ interface RecordedDraft extends Waiter {
 /** Events collected during one event-loop tick and committed together. */
 class Batch {
   /** Events by log. They already have sequence numbers, so they are kept until they can be committed. */
-  readonly events = new Map<Log, SectionDraft>();
+  readonly events = new Map<AppendingLog, SectionDraft>();
   recorded: RecordedDraft[] = [];
   /** Sections committed with the events, such as answers to the requests that have caused them. */
   readonly attached: SectionDraft[] = [];
@@ -71,7 +79,7 @@ export class EventLog {
   readonly #options: EventLogOptions;
   #current = new Batch();
   /** Logs of the current batch whose events start no commit. */
-  readonly #deferred = new Set<Log>();
+  readonly #deferred = new Set<AppendingLog>();
   #scheduled = false;
   /** Whether events were appended since the commit was last postponed. */
   #hasGrown = false;
@@ -96,7 +104,7 @@ export class EventLog {
   }
 
   /** Called by `Log` only. */
-  append(log: Log, seq: number, json: string): void {
+  append(log: AppendingLog, seq: number, json: string): void {
     const draft = this.#current.events.get(log);
     this.#hasGrown = true;
     if (draft !== undefined) {
@@ -133,7 +141,7 @@ export class EventLog {
   }
 
   /** Called by `Log` only. */
-  defer(log: Log, until: Promise<unknown>): void {
+  defer(log: AppendingLog, until: Promise<unknown>): void {
     if (!this.#options.target.isRemote || !this.#current.events.has(log)) return;
     const end = () => {
       clearTimeout(timer);

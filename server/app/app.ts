@@ -56,7 +56,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const transports = await createTransports(core, modules, listener);
   for (const module of all) await module.start?.();
   await parts.hosts.reconnect();
-  await core.cluster?.start(parts.directory, core.gate);
+  if (core.cluster !== null) await (await import("../cluster/open-cluster.ts")).startCluster(core.cluster, parts.directory, core.gate);
   await transports.open();
   const deleteUnusedInstances = () =>
     core.podium?.records.open().catch((error: unknown) => core.log.warn({ error }, "deleting unused instances on Podium failed"));

@@ -3,29 +3,24 @@ import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
-import type { TenantGate } from "../core/platform/tenant-gate.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import type { Claim, CounterIncrement, Gateways, Peer, WindowCount } from "../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../core/util/serial-queue.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
-import type { SessionDirectory } from "../sessions/session-directory.ts";
 import type { ChangeLog } from "./changes/change-log.ts";
 import { peerNotifier } from "./changes/notify-peers.ts";
 import { ClaimAdopter } from "./claims/adoption.ts";
 import { Claims } from "./claims/claims.ts";
 import { ClusterQueue } from "./claims/cluster-queue.ts";
 import type { Database } from "./database/database.ts";
-import { watchDisk } from "./disk/watch-disk.ts";
 import type { Fence } from "./fence.ts";
 import type { GuardedHosts } from "./guard/guarded-hosts.ts";
 import { Counters } from "./limits/counters.ts";
 import type { SharedLogs } from "./logs/shared-logs.ts";
-import { askOthersWhileSilent } from "./membership/ask-others.ts";
 import type { Membership } from "./membership/membership.ts";
 import { FORGET_OLD } from "./membership/statements.ts";
 import { PeerCalls } from "./peers/peer-calls.ts";
 import type { PeerServer } from "./peers/peer-server.ts";
-import { moveSessions } from "./sessions/session-moves.ts";
 import { SessionOwnership } from "./sessions/session-ownership.ts";
 import type { SharedStorage } from "./shared-storage.ts";
 import type { InheritedState } from "./succession.ts";
@@ -100,7 +95,7 @@ export class Cluster implements Gateways {
     this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
     this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
-    changes.notifyPeers = peerNotifier(this);
+    changes.notifyPeers = peerNotifier(this, this.#calls);
     membership.neededPosition = () => changes.neededPosition;
     membership.onConfirmed(() => changes.poll());
     membership.onGone((gone) => {
@@ -115,11 +110,8 @@ export class Cluster implements Gateways {
     return this.membership.members.filter(({ id }) => id !== this.id);
   }
 
-  /** Announces this gateway, and takes over from those that are gone. Call it when it serves. */
-  async start(directory: SessionDirectory, gate: TenantGate): Promise<void> {
-    moveSessions(this, directory, gate);
-    askOthersWhileSilent(this);
-    watchDisk(this);
+  /** Announces this gateway, and takes over from those that are gone. Called by `startCluster`. */
+  async start(): Promise<void> {
     this.every(ADOPT_MS, "taking over from a gateway failed", () => this.adoption.run());
     this.every(TIDY_MS, "removing old data of the cluster failed", () => this.tidy());
     await Promise.all([this.publish(JOINED, { id: this.id, address: this.peerServer.address }), this.membership.refresh()]);

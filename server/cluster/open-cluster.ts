@@ -5,21 +5,26 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import { StorageError, toStorageError } from "../../packages/event-log/storage-error.ts";
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
+import type { TenantGate } from "../core/platform/tenant-gate.ts";
 import { lockFolder } from "../core/storage/folder-lock.ts";
 import { Layout } from "../core/storage/layout.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
 import type { StartThread } from "../core/storage/thread-client.ts";
+import type { SessionDirectory } from "../sessions/session-directory.ts";
 import { Cluster } from "./cluster.ts";
 import { prepareDatabase } from "./database/checks/check-database.ts";
 import { CONNECTIONS, Database } from "./database/database.ts";
 import { explainFailure, isMistake } from "./database/explain-failure.ts";
 import { migrate } from "./database/schema.ts";
+import { watchDisk } from "./disk/watch-disk.ts";
 import { Fence } from "./fence.ts";
 import { checkFilesFolder } from "./files-folder.ts";
+import { askOthersWhileSilent } from "./membership/ask-others.ts";
 import { connectionName, Membership } from "./membership/membership.ts";
 import { convertSnapshots } from "./move/convert-snapshots.ts";
 import { PeerServer } from "./peers/peer-server.ts";
+import { moveSessions } from "./sessions/session-moves.ts";
 import { SharedStorage } from "./shared-storage.ts";
 import { succeedFormer } from "./succession.ts";
 
@@ -122,4 +127,12 @@ async function emptyFolder(path: string): Promise<void> {
 /** Ends the wait for the first connection if the settings are wrong. Once a gateway has connected, it waits for these errors, too. */
 function withMistake(error: Error, databaseUrl: string): never {
   throw isMistake(error) ? new StorageError("failed", explainFailure(error, databaseUrl)) : error;
+}
+
+/** Starts the work of a gateway in its cluster. Call it when the gateway serves. */
+export function startCluster(cluster: Cluster, directory: SessionDirectory, gate: TenantGate): Promise<void> {
+  moveSessions(cluster, directory, gate);
+  askOthersWhileSilent(cluster);
+  watchDisk(cluster);
+  return cluster.start();
 }

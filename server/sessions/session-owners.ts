@@ -1,4 +1,4 @@
-import type { HydratedSession } from "../core/storage/log-applier.ts";
+import type { HydratedSession } from "../core/storage/session-database.ts";
 
 /** Decides which of several gateways works on a session. */
 export interface SessionOwners {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { payloads } from "../../event-log/text-frame.ts";
+import { Client } from "./core/client.ts";
 import { enter, testRooms } from "./core/testing/test-rooms.ts";
 import { wireOf } from "./socket-io/packets.ts";
 
@@ -20,7 +21,7 @@ test("1,000 rooms with 100 people each send each event to their own people, once
       async drained() {},
     };
     const own = ids.filter((_id, room) => (room + user) % (USERS / PEOPLE) === 0);
-    return { client: rooms.connect(transport, { id: `user-${user}` }), own, received };
+    return { client: Client.connect(rooms, transport, { id: `user-${user}` }), own, received };
   });
   for (const { client, own } of users) await Promise.all(own.map((roomId) => enter(client, roomId)));
   expect(new Set(rooms.list().map(({ size }) => size))).toEqual(new Set([PEOPLE]));

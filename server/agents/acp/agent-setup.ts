@@ -5,12 +5,13 @@ import { type KnownAgent, knownAgentNamed } from "../known-agents.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { modeOptionOf } from "../runtime/agent-settings.ts";
 import { type Fields, textField } from "./json-fields.ts";
-import { FORK } from "./session-fork.ts";
 import { commandsOf, modelOptionOf, modesOf, optionsOf } from "./settings-mapper.ts";
 
 const { session, initialize } = methods.agent;
 /** Method that changes the model of an agent that lists `models`. */
 const SET_MODEL = "session/set_model";
+/** Method that forks a session. It is not part of the stable protocol, so the SDK does not list it. */
+export const FORK = "session/fork";
 
 /** Tracks an agent's settings and commands from its updates and responses, and reports every change. */
 export class AgentSetup {

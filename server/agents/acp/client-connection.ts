@@ -7,19 +7,17 @@ import {
   RequestError,
   type Stream,
 } from "@agentclientprotocol/sdk";
-import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { hostTerminalId } from "../runtime/host-terminal-id.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
-import type { AcpTurn } from "./acp-turn.ts";
 import { emptyIfMissing, readHostedFile, writeHostedFile, writeProjectFile } from "./file-requests.ts";
 import { handleRequest } from "./handle-request.ts";
 import type { SubagentSessions } from "./subagent-sessions.ts";
 import { type TerminalHandler, unknownTerminal } from "./terminal-handler.ts";
 import type { TerminalRequests } from "./terminal-requests.ts";
-import { elicit, requestPermission } from "./user-requests.ts";
+import { elicit, type PermissionContext, requestPermission } from "./user-requests.ts";
 
 /** State of an agent that is needed to answer its requests. */
-export interface RequestContext {
+export interface RequestContext extends PermissionContext {
   /** Absolute path of the workspace. */
   readonly root: string;
   /** Whether the workspace is the folder of an editor. */
@@ -27,12 +25,9 @@ export interface RequestContext {
   /** ID of the agent's session; null while it is being opened. */
   readonly sessionId: string | null;
   readonly subagents: Pick<SubagentSessions, "has">;
-  /** The running turn. */
-  readonly turn: AcpTurn | null;
   readonly terminals: TerminalRequests;
   /** See `KnownAgent`. */
   readonly readsMissingFilesAsEmpty: boolean;
-  readonly keepFile: AgentContext["keepFile"];
   /** File and terminal access provided by the client of the running turn. Null if no turn is running, or the gateway provides it. */
   readonly host: TurnHost | null;
 }

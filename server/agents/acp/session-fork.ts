@@ -4,11 +4,9 @@ import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { ForkFacts } from "../known-agents.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { isForkable, parseStoredSession, type StoredSession } from "./agent-memory.ts";
+import { FORK } from "./agent-setup.ts";
 import type { Authentication } from "./authentication.ts";
 import { textField } from "./json-fields.ts";
-
-/** The method is not part of the stable protocol, so the SDK does not list it. */
-export const FORK = "session/fork";
 
 /** Whether an agent announces a method of its sessions. */
 export function announces({ agentCapabilities }: InitializeResponse, method: "fork" | "delete"): boolean {

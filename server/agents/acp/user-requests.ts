@@ -10,9 +10,9 @@ import type { PermissionOption } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
+import type { AgentContext } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
-import type { RequestContext } from "./client-connection.ts";
 import { keepLargeMedia } from "./media.ts";
 
 /** Maximum length of a question, in code points. */
@@ -26,13 +26,20 @@ const FORM_BYTES = 64 * 1024;
 
 const CANCELLED: RequestPermissionResponse = { outcome: { outcome: "cancelled" } };
 
+/** State of an agent that is needed to answer its requests for permission. */
+export interface PermissionContext {
+  /** The running turn. */
+  readonly turn: AcpTurn | null;
+  readonly keepFile: AgentContext["keepFile"];
+}
+
 /**
  * Answers `session/request_permission`. If the user dismisses the request, it is rejected once.
  *
  * @param withdrawn aborted when the agent cancels its request
  */
 export async function requestPermission(
-  { turn, keepFile }: Pick<RequestContext, "turn" | "keepFile">,
+  { turn, keepFile }: PermissionContext,
   { toolCall, options }: RequestPermissionRequest,
   withdrawn: AbortSignal,
 ): Promise<RequestPermissionResponse> {

@@ -353,3 +353,13 @@ export class AgentError extends Error {
     this.isSafe = isSafe;
   }
 }
+
+/**
+ * Signs the agent of a runtime in.
+ *
+ * @throws AgentError if it has no sign-in, or the sign-in fails
+ */
+export async function signInRuntime(runtime: AgentRuntime, context: SignInContext): Promise<void> {
+  if (runtime.signIn !== undefined) return runtime.signIn(context);
+  throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent has no sign-in. Only agent programs have one." });
+}

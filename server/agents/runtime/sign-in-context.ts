@@ -1,6 +1,5 @@
 import type { AgentSignIn } from "../../../generated/gateway/types.ts";
 import type { Sandbox } from "../process/sandbox.ts";
-import { AgentError, type AgentRuntime } from "./agent-runtime.ts";
 
 /** The fields of a sign-in that have changed. */
 export type SignInProgress = Partial<Pick<AgentSignIn, "methods" | "methodId" | "url" | "message" | "needsCode">>;
@@ -22,14 +21,4 @@ export interface SignInContext {
   readonly report: (progress: SignInProgress) => void;
   /** Sets the function that receives the codes which the person enters. */
   readonly readCodes: (listener: (code: string) => void) => void;
-}
-
-/**
- * Signs the agent of a runtime in.
- *
- * @throws AgentError if it has no sign-in, or the sign-in fails
- */
-export async function signInRuntime(runtime: AgentRuntime, context: SignInContext): Promise<void> {
-  if (runtime.signIn !== undefined) return runtime.signIn(context);
-  throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent has no sign-in. Only agent programs have one." });
 }

@@ -91,7 +91,8 @@ export class RunnerSandbox implements Sandbox {
   #enter(): Stay {
     const previous = this.close();
     const partner = this.#share?.sharing.partnerOf(this);
-    const shared = partner !== undefined && isDeepStrictEqual(partner.#rules, this.#rules) ? partner.#activeStay?.run : undefined;
+    const shared =
+      partner instanceof RunnerSandbox && isDeepStrictEqual(partner.#rules, this.#rules) ? partner.#activeStay?.run : undefined;
     const run = shared ?? new SandboxRun(this.#options, previous);
     const users = RunnerSandbox.#users.get(run) ?? new Set();
     // An agent whose start was abandoned may still be there. Its processes cannot be distinguished from those of the next one.

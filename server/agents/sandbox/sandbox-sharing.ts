@@ -1,6 +1,6 @@
 import type { SessionPorts } from "../process/own-ports.ts";
+import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
-import type { RunnerSandbox } from "./runner-sandbox.ts";
 
 /** Variable that the processes of terminals have. All other processes of a shared sandbox belong to the agent. */
 export const TERMINAL_MARKER = "DIMINUENDO_TERMINAL";
@@ -22,7 +22,7 @@ export class SandboxSharing {
   report: (event: AgentEvent) => void = () => undefined;
   /** The ports of the latest `Sandbox` of each role, also without isolation. */
   readonly ports = new Map<SandboxRole, SessionPorts>();
-  readonly #latest: Partial<Record<SandboxRole, RunnerSandbox>> = {};
+  readonly #latest: Partial<Record<SandboxRole, Sandbox>> = {};
 
   /** Whether terminals have been started. */
   get hasTerminals(): boolean {
@@ -30,12 +30,12 @@ export class SandboxSharing {
   }
 
   /** Replaces the former sandbox of a role. */
-  add(role: SandboxRole, sandbox: RunnerSandbox): void {
+  add(role: SandboxRole, sandbox: Sandbox): void {
     this.#latest[role] = sandbox;
   }
 
   /** Returns the sandbox of the other role. One that was replaced has no partner. */
-  partnerOf(sandbox: RunnerSandbox): RunnerSandbox | undefined {
+  partnerOf(sandbox: Sandbox): Sandbox | undefined {
     const { agent, terminals } = this.#latest;
     if (sandbox === agent) return terminals;
     return sandbox === terminals ? agent : undefined;

@@ -1,20 +1,20 @@
 import { CoalescedTask } from "../../core/util/coalesced-task.ts";
-import type { Peer } from "../../core/util/gateways.ts";
-import type { Cluster } from "../cluster.ts";
+import type { Gateways, Peer } from "../../core/util/gateways.ts";
+import type { PeerCalls } from "../peers/peer-calls.ts";
 
 const CHANGED = "changed";
 /** Time limit of a call, in ms. */
 const CALL_MS = 5000;
 
 /** Returns a function that makes the other gateways read new changes, without `NOTIFY`. One that hangs delays no other. */
-export function peerNotifier(cluster: Cluster): () => void {
+export function peerNotifier(gateways: Gateways, peers: PeerCalls): () => void {
   const calls = new Map<string, CoalescedTask>();
   // A gateway applies all changes before it answers any call, and also with each heartbeat.
-  const call = async (peer: Peer) => void (await cluster.callWithin(peer, CHANGED, null, CALL_MS).catch(() => undefined));
-  cluster.serve(CHANGED, () => null);
-  cluster.membership.onGone((id) => calls.delete(id));
+  const call = async (peer: Peer) => void (await peers.callWithin(peer, CHANGED, null, CALL_MS).catch(() => undefined));
+  peers.serve(CHANGED, () => null);
+  gateways.onGone((id) => calls.delete(id));
   return () => {
-    for (const peer of cluster.others) {
+    for (const peer of gateways.others) {
       const task = calls.get(peer.id) ?? new CoalescedTask(() => call(peer));
       calls.set(peer.id, task);
       void task.run();

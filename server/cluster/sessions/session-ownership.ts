@@ -1,4 +1,4 @@
-import type { HydratedSession } from "../../core/storage/log-applier.ts";
+import type { HydratedSession } from "../../core/storage/session-database.ts";
 import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
 import type { Claim } from "../../core/util/gateways.ts";
 import type { SessionOwners } from "../../sessions/session-owners.ts";

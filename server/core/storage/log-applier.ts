@@ -19,8 +19,8 @@ import {
   applySections,
   countQueuedTurns,
   createSession,
+  type HydratedSession,
   identityOf,
-  type OpenTurns,
   readOpenTurns,
   readSession,
   renewEpoch,
@@ -39,11 +39,6 @@ interface Backlog {
   bytes: number;
   /** Time at which the first section was read, as returned by `performance.now()`. */
   since: number;
-}
-
-/** Data needed to load a session. */
-export interface HydratedSession extends OpenTurns {
-  row: SessionRow;
 }
 
 /** Options of a `LogApplier`. */

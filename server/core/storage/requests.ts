@@ -3,8 +3,8 @@ import type { ChangeNotification } from "./change-notifications.ts";
 import type { DatabaseName } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
 import type { Folders } from "./layout.ts";
-import type { HydratedSession } from "./log-applier.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
+import type { HydratedSession } from "./session-database.ts";
 import type { WalPosition } from "./write-ahead-log.ts";
 
 /** A SQL column value. */

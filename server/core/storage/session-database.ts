@@ -187,6 +187,11 @@ export interface OpenTurns {
   hasRunTurns: boolean;
 }
 
+/** Data needed to load a session. */
+export interface HydratedSession extends OpenTurns {
+  row: SessionRow;
+}
+
 /** Reads the turns that have not ended. */
 export function readOpenTurns(database: OpenDatabase): OpenTurns {
   const rows = database.statement("SELECT turn_id, state, body, position FROM turns WHERE state <> 'ended' ORDER BY position").all() as {

@@ -8,10 +8,10 @@ import type { ChangeNotification, NotificationListener, NotificationSource, Noti
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";
 import { type Layout, segmentNumber } from "./layout.ts";
-import type { HydratedSession } from "./log-applier.ts";
 import { NoticePacing } from "./pacing.ts";
 import type { Change, EventRun, ReaderCalls, SqlValue, Statement, WalScope, WriterCalls } from "./requests.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
+import type { HydratedSession } from "./session-database.ts";
 import { type EntryListener, type StorageOptions, type StorageParts, startStorage } from "./start-storage.ts";
 import type { FaultListener, ThreadClient } from "./thread-client.ts";
 import type { WalPosition, WriteAheadLog } from "./write-ahead-log.ts";

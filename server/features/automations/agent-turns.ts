@@ -1,7 +1,5 @@
-import type { ErrorCode, SessionRestrictions, SettingValues } from "../../../generated/gateway/types.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
-import type { Member } from "../../core/request/membership.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import { type BackgroundSessions, nullIfDeleted } from "../../sessions/owners/background-sessions.ts";
@@ -9,9 +7,9 @@ import type { OwnerCalls } from "../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import type { SessionsService } from "../../sessions/sessions-service.ts";
-import type { RequestPolicy } from "../turn-calls/request-policy.ts";
-import { runLocalTurn } from "./local-turn.ts";
+import { type LocalTurn, runLocalTurn } from "./local-turn.ts";
 import { RemoteTurns, type RemoteTurnsOptions } from "./remote-turns.ts";
+import type { AgentTurnResult } from "./turn-outcome.ts";
 
 export interface AgentTurnsOptions extends RemoteTurnsOptions {
   readonly sessions: Pick<SessionsService, "createSession" | "defaultAgent">;
@@ -19,24 +17,8 @@ export interface AgentTurnsOptions extends RemoteTurnsOptions {
   readonly owners: Pick<OwnerCalls, "serve" | "reach">;
 }
 
-/** Permissions and settings of the agent for a turn. */
-export interface AgentTerms {
-  /** Mode and options with which the turn begins. */
-  readonly settings: SettingValues;
-  readonly requests: RequestPolicy;
-  /** Limits of a new session; null for none. One that continues keeps its own. */
-  readonly restrictions: SessionRestrictions | null;
-  /** Whether the turn fails if a push of its agent has failed. */
-  readonly failsWithPush: boolean;
-}
-
 /** A turn that the gateway runs for a member. */
-export interface AgentTurn {
-  /** Member for whom the turn runs, with the permissions that they have now. */
-  readonly owner: Member;
-  readonly prompt: string;
-  /** Identifies the turn within its session. A repeated call with the same ID starts no second turn, but waits for the first one. */
-  readonly clientTurnId: string;
+export interface AgentTurn extends LocalTurn {
   /** Session to continue. A new one is created if this is null, or if the session was archived, deleted or made private. */
   readonly sessionId: string | null;
   /** Settings of a new session. The agent is by default that of the project, or the default one of the gateway. */
@@ -46,33 +28,8 @@ export interface AgentTurn {
     readonly projectId: string | undefined;
     readonly metadata: Readonly<Record<string, unknown>>;
   };
-  /** Absent for the terms of any other turn. */
-  readonly terms?: AgentTerms;
   /** Returns the statements that store the ID of a new session. They are committed together with it, so that a repeated call can continue it. */
   readonly onCreated: (session: SessionRecord) => Statement[];
-  /** Stores the IDs of session and turn before the turn begins. They are put in front of the parameters. */
-  readonly assignment?: Statement;
-  /** ID by which the journal and the log identify the cause of the turn. */
-  readonly correlationId: string;
-  /** Maximum cost in credits; null if there is no limit. */
-  readonly maxCost: string | null;
-  /** Receives the credits that the turn has cost so far. */
-  readonly onSpent?: (credits: string) => void;
-  /** Stops the turn. A `LaterError` as the reason interrupts the call instead; the turn is not affected. */
-  readonly signal: AbortSignal;
-}
-
-/** Outcome of a turn that the gateway has run for a member. */
-export interface AgentTurnResult {
-  readonly sessionId: string;
-  readonly turnId: string;
-  readonly outcome: "completed" | "stopped" | "failed";
-  /** The last message of the agent; empty unless it has completed the turn. */
-  readonly text: string;
-  /** In credits, whether or not they were charged; null if the turn was free. */
-  readonly cost: string | null;
-  /** Null unless the turn has failed. */
-  readonly error: { readonly code: ErrorCode; readonly message: string } | null;
 }
 
 /** Number of times that a turn is started if the gateway is restarted while it runs. */

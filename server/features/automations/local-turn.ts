@@ -1,32 +1,63 @@
+import type { SessionRestrictions, SettingValues } from "../../../generated/gateway/types.ts";
 import { LaterError } from "../../core/jobs/job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Member } from "../../core/request/membership.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
+import type { Statement } from "../../core/storage/requests.ts";
 import { toScaled } from "../../core/util/decimal.ts";
 import { readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
 import { upToDateQuery } from "../../sessions/history/session-query.ts";
 import { readLastMessage } from "../../sessions/history/turn-report.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
-import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { sessionMadePrivate } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import { stopTurn } from "../../sessions/stop-turns.ts";
 import { TurnFollower } from "../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
 import { failedPushOf } from "../repositories/origins/failed-pushes.ts";
-import { answerRequests } from "../turn-calls/request-policy.ts";
-import type { AgentTurn, AgentTurnResult } from "./agent-turns.ts";
+import { answerRequests, type RequestPolicy } from "../turn-calls/request-policy.ts";
 import { restoreSettings } from "./policy/restore-settings.ts";
-import { outcomeOf } from "./turn-outcome.ts";
+import { type AgentTurnResult, outcomeOf } from "./turn-outcome.ts";
 
 export interface LocalTurnOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly turns: Pick<TurnsService, "acceptTurn">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
 }
 
+/** Permissions and settings of the agent for a turn. */
+export interface AgentTerms {
+  /** Mode and options with which the turn begins. */
+  readonly settings: SettingValues;
+  readonly requests: RequestPolicy;
+  /** Limits of a new session; null for none. One that continues keeps its own. */
+  readonly restrictions: SessionRestrictions | null;
+  /** Whether the turn fails if a push of its agent has failed. */
+  readonly failsWithPush: boolean;
+}
+
 /** A turn in a session that exists. */
-export type LocalTurn = Omit<AgentTurn, "sessionId" | "newSession" | "onCreated">;
+export interface LocalTurn {
+  /** Member for whom the turn runs, with the permissions that they have now. */
+  readonly owner: Member;
+  readonly prompt: string;
+  /** Identifies the turn within its session. A repeated call with the same ID starts no second turn, but waits for the first one. */
+  readonly clientTurnId: string;
+  /** Absent for the terms of any other turn. */
+  readonly terms?: AgentTerms;
+  /** Stores the IDs of session and turn before the turn begins. They are put in front of the parameters. */
+  readonly assignment?: Statement;
+  /** ID by which the journal and the log identify the cause of the turn. */
+  readonly correlationId: string;
+  /** Maximum cost in credits; null if there is no limit. */
+  readonly maxCost: string | null;
+  /** Receives the credits that the turn has cost so far. */
+  readonly onSpent?: (credits: string) => void;
+  /** Stops the turn. A `LaterError` as the reason interrupts the call instead; the turn is not affected. */
+  readonly signal: AbortSignal;
+}
 
 /** Number of decimal places of credits. */
 const PLACES = 6;

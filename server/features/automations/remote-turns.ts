@@ -6,8 +6,8 @@ import type { MemberDirectory } from "../../identity/people/members/member-direc
 import { requireMember } from "../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionKey } from "../../sessions/owners/owner-calls.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import type { AgentTurnResult } from "./agent-turns.ts";
 import { type LocalTurn, type LocalTurnOptions, runLocalTurn } from "./local-turn.ts";
+import type { AgentTurnResult } from "./turn-outcome.ts";
 
 export interface RemoteTurnsOptions extends LocalTurnOptions, Pick<ModuleContext, "gateways"> {
   readonly owners: Pick<OwnerCalls, "serve">;

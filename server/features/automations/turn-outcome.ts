@@ -1,6 +1,18 @@
-import type { TurnComplete } from "../../../generated/gateway/types.ts";
+import type { ErrorCode, TurnComplete } from "../../../generated/gateway/types.ts";
 import type { TurnEnd } from "../../sessions/history/history.ts";
-import type { AgentTurnResult } from "./agent-turns.ts";
+
+/** Outcome of a turn that the gateway has run for a member. */
+export interface AgentTurnResult {
+  readonly sessionId: string;
+  readonly turnId: string;
+  readonly outcome: "completed" | "stopped" | "failed";
+  /** The last message of the agent; empty unless it has completed the turn. */
+  readonly text: string;
+  /** In credits, whether or not they were charged; null if the turn was free. */
+  readonly cost: string | null;
+  /** Null unless the turn has failed. */
+  readonly error: { readonly code: ErrorCode; readonly message: string } | null;
+}
 
 /** Reasons why a complete turn has no result that somebody could rely on. */
 const UNFINISHED: Readonly<Record<Exclude<TurnComplete["stopReason"], "end_turn">, string>> = {

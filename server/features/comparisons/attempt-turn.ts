@@ -1,8 +1,8 @@
 import { readTurnDuration, readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
 import { upToDateQuery } from "../../sessions/history/session-query.ts";
-import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { sessionNotFound } from "../../sessions/session-not-found.ts";
+import { stopTurn } from "../../sessions/stop-turns.ts";
 import { TurnFollower } from "../../sessions/turn-follower.ts";
 import { outcomeOf } from "../automations/turn-outcome.ts";
 import { answerByPolicy, answerRequests } from "../turn-calls/request-policy.ts";

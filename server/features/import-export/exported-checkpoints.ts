@@ -11,20 +11,12 @@ import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { workspaceOf } from "../../sessions/workspace-of.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
 import type { PackedCheckpoints } from "./archive/session-export.ts";
-import type { TransferRun } from "./transfer-services.ts";
+import type { ExportedState, TransferRun } from "./transfer-services.ts";
 
 const CHECKPOINT_REFS = "refs/checkpoints/";
 
 /** Maximum number of branches that a report names for a session. */
 const NAMED_REFS = 20;
-
-/** State of the repository of a session when it is exported. */
-export interface ExportedState {
-  /** ID of the checkpoint; null if the workspace is no repository. */
-  readonly current: string | null;
-  /** Branches and stash of the workspace with commits that HEAD lacks. */
-  readonly otherRefs: string[];
-}
 
 /** Takes the checkpoint of an export, on the gateway that owns the session. @throws GatewayError CONFLICT if git fails */
 export async function takeExportedState(

@@ -19,8 +19,15 @@ import type { ConfigStore } from "../settings/config-store.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import type { SkillsService } from "../skills/skills-service.ts";
 import type { ArchiveThreadOptions } from "./archive/archive-thread.ts";
-import type { ExportedState } from "./exported-checkpoints.ts";
 import type { SessionStore } from "./session-store.ts";
+
+/** State of the repository of a session when it is exported. */
+export interface ExportedState {
+  /** ID of the checkpoint; null if the workspace is no repository. */
+  readonly current: string | null;
+  /** Branches and stash of the workspace with commits that HEAD lacks. */
+  readonly otherRefs: string[];
+}
 
 /** The parts of the gateway that exports read and imports write. */
 export interface TransferServices extends Pick<ModuleContext, "storage" | "gateways" | "now"> {

@@ -1,6 +1,5 @@
 import { serializeRoomJoined } from "../../../generated/gateway/serializers.ts";
 import type { JoinRequest } from "../../../packages/rooms/src/core/client.ts";
-import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
 import type { Call } from "../../core/request/call.ts";
 import { eventTypeOf } from "../../core/util/event-json.ts";
@@ -9,6 +8,7 @@ import { type EventStream, sse } from "../../sessions/event-stream.ts";
 import type { EventStreams } from "../../sessions/event-streams.ts";
 import { joinedMessage, noticeMessage } from "./room-messages.ts";
 import { holdRoomAccess, type MemberUser, userOf } from "./room-user.ts";
+import type { TenantRooms } from "./tenant-rooms.ts";
 
 const SERVER_SENT: Wire = {
   encode: ({ frames, events }) =>
@@ -59,13 +59,13 @@ class StreamTransport implements Transport {
  * @throws RoomError before the response begins
  */
 export async function streamRoom(
-  { rooms, streams, access }: { rooms: Rooms; streams: EventStreams; access: OpenAccess },
+  { tenant, streams, access }: { tenant: TenantRooms; streams: EventStreams; access: OpenAccess },
   request: JoinRequest,
   { membership, http }: Call,
 ): Promise<AsyncGenerator<string>> {
   const transport = new StreamTransport();
   const user: MemberUser = { ...userOf(membership), roomsMoved: () => void http.end() };
-  const client = rooms.connect(transport, user);
+  const client = tenant.connect(transport, user);
   const release = holdRoomAccess(access, { membership, expiresAt: null }, () => void http.end());
   const leave = () => {
     release();

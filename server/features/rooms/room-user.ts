@@ -1,5 +1,5 @@
 import type { Permission } from "../../../generated/gateway/types.ts";
-import type { RoomUser } from "../../../packages/rooms/src/core/client.ts";
+import type { RoomUser } from "../../../packages/rooms/src/core/participant.ts";
 import type { RoomAction } from "../../../packages/rooms/src/core/rooms.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";

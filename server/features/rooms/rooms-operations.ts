@@ -83,11 +83,12 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
 
   events(request: rest.RoomsEventsInput, call: Call): Promise<rest.RoomsEventsResult> {
     const { roomId, event, epoch, lastEventId, afterSeq } = request;
-    return this.#in(call, async ({ rooms, logs }): Promise<rest.RoomsEventsResult> => {
+    return this.#in(call, async (tenant): Promise<rest.RoomsEventsResult> => {
       if (call.accepts(SSE_TYPE)) {
         const join = { roomId, ...omitUndefined({ events: event?.split(","), epoch, afterSeq: lastEventId ?? afterSeq }) };
-        return { status: 200, contentType: SSE_TYPE, body: await streamRoom({ ...this.#options, rooms }, join, call) };
+        return { status: 200, contentType: SSE_TYPE, body: await streamRoom({ ...this.#options, tenant }, join, call) };
       }
+      const { rooms, logs } = tenant;
       const user = userOf(call.membership);
       const room = rooms.find(roomId, user);
       if (room.isInbox && !room.admits(user)) throw new GatewayError("JOIN_DENIED", "Only its owner can read an inbox.");

@@ -130,7 +130,7 @@ export class RoomsService implements messages.RoomsHandlers<RoomCall> {
   }
 
   async #seat(connection: RoomConnection, membership: Membership): Promise<RoomSeat> {
-    const { rooms } = await this.#directory.of(membership.tenantId);
-    return new RoomSeat(connection, membership, this.#access, (seat) => rooms.connect(seat, seat));
+    const tenant = await this.#directory.of(membership.tenantId);
+    return new RoomSeat(connection, membership, this.#access, (seat) => tenant.connect(seat, seat));
   }
 }

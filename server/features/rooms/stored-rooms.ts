@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import type { Change, Entry } from "#concordance-client";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { RoomUser } from "../../../packages/rooms/src/core/client.ts";
 import type { RoomDefinition } from "../../../packages/rooms/src/core/definitions.ts";
+import type { RoomUser } from "../../../packages/rooms/src/core/participant.ts";
 import { roomNotFound } from "../../../packages/rooms/src/core/room.ts";
 import { RoomError } from "../../../packages/rooms/src/core/room-error.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";

@@ -1,7 +1,10 @@
 import { crc32 } from "node:zlib";
 import type { Room, RoomsFile } from "../../../generated/gateway/types.ts";
+import { Client } from "../../../packages/rooms/src/core/client.ts";
+import type { RoomUser } from "../../../packages/rooms/src/core/participant.ts";
 import { isInbox, type Room as LiveRoom, userOf as ownerOf } from "../../../packages/rooms/src/core/room.ts";
 import { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
+import type { Transport } from "../../../packages/rooms/src/core/wire.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Quota } from "../../files/uploads/quota.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
@@ -71,6 +74,11 @@ export class TenantRooms {
       throw error;
     }
     return tenant;
+  }
+
+  /** Adds a connection. Call its `close` when it ends. */
+  connect(transport: Transport, user: RoomUser): Client {
+    return Client.connect(this.rooms, transport, user);
   }
 
   /** Returns the definition of a room that is no inbox, as REST shows it. */

@@ -1,8 +1,8 @@
 import type { SessionVisibility } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { APPROVERS_FORM, type ApproverList, isApproverList } from "../../sessions/approvers.ts";
+import type { KnownEntry } from "./entry-cache.ts";
 import { settingsNamespace } from "./namespaces.ts";
-import type { TenantConfiguration } from "./tenant-configuration.ts";
 
 /** A setting of the tenant that the gateway itself uses. */
 interface KnownSetting<Value> {
@@ -11,6 +11,11 @@ interface KnownSetting<Value> {
   readonly form: string;
   readonly isValid: (value: unknown) => boolean;
   readonly byDefault: Value;
+}
+
+/** The part of `TenantConfiguration` that reads entries. */
+interface EntryReader {
+  read(namespace: string, key: string): Promise<{ readonly entry: KnownEntry | null }>;
 }
 
 /** Number of days for which the journal is kept. */
@@ -56,7 +61,7 @@ export function checkSetting(tenantId: string, namespace: string, key: string, v
 }
 
 /** Reads a setting. @throws GatewayError CONFIG_UNAVAILABLE */
-export async function readSetting<Value>(tenant: TenantConfiguration, tenantId: string, setting: KnownSetting<Value>): Promise<Value> {
+export async function readSetting<Value>(tenant: EntryReader, tenantId: string, setting: KnownSetting<Value>): Promise<Value> {
   const { entry } = await tenant.read(settingsNamespace(tenantId), setting.key);
   // A version without this check may have stored another value.
   return setting.isValid(entry?.value) ? (entry?.value as Value) : setting.byDefault;

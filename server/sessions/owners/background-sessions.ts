@@ -9,6 +9,7 @@ import type { SessionCall } from "../session-call.ts";
 import { sessionNotFound, visibleTo } from "../session-not-found.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import type { OpenRequest } from "../state/session-state.ts";
+import { stopTurn } from "../stop-turns.ts";
 import type { TurnsService } from "../turns-service.ts";
 import type { OwnerCalls, SessionKey, SessionOperation } from "./owner-calls.ts";
 
@@ -116,12 +117,6 @@ export async function requireMember(
   const member = await members.current(tenantId, userId);
   if (member === null) throw new GatewayError("FORBIDDEN", "The user is not a member of the tenant any more.");
   return member;
-}
-
-/** Stops a turn, or withdraws it if it is queued. Does nothing if it has ended or is being stopped. */
-export async function stopTurn(session: SessionRuntime, turnId: string, userId: string): Promise<void> {
-  if (session.queue.positionOf(turnId) > 0) await session.queue.withdraw(turnId, userId);
-  else if (session.state.active?.turn.turnId === turnId && session.state.active.phase !== "stopping") await session.turn.stop(userId);
 }
 
 /** Returns null for the error of a session that does not exist. @throws any other error */

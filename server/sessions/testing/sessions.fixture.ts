@@ -2,14 +2,13 @@ import { createHash } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { scriptedSettings } from "../../agents/testing/scripted-agents.ts";
-import { type Fixture, uniqueName } from "../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../test/endpoints/test-tenant.ts";
+import { type Fixture, type FixtureTenant, uniqueName } from "../../test/endpoints/fixture.ts";
 
 const FILE = "notes.txt";
 const CONTENT = "one";
 
 /** Starts a turn of a scripted agent in a new session. @param fields of the session */
-export async function startTurn(tenant: TestTenant, fields: Record<string, unknown> = {}) {
+export async function startTurn(tenant: FixtureTenant, fields: Record<string, unknown> = {}) {
   const client = await tenant.gateway.connect(tenant.token);
   // A session without a name gets one in the background, between two reads of a test.
   const sessionId = await client.createSession("scripted", { name: "Scripted", ...fields });
@@ -29,25 +28,25 @@ export async function startTurn(tenant: TestTenant, fields: Record<string, unkno
   return { client, sessionId, turnId, turn, workspace, end };
 }
 
-async function running(tenant: TestTenant) {
+async function running(tenant: FixtureTenant) {
   return { path: { sessionId: (await startTurn(tenant)).sessionId } };
 }
 
-async function asking(tenant: TestTenant) {
+async function asking(tenant: FixtureTenant) {
   const { client, sessionId, turn } = await startTurn(tenant);
   void turn.output.requestPermission({ title: "May I?", options: [{ optionId: "yes", name: "Yes", kind: "allow_once" }] });
   const { requestId } = await client.next("permission_requested");
   return { path: { sessionId }, body: { requestId, optionId: "yes" } };
 }
 
-async function queued(tenant: TestTenant) {
+async function queued(tenant: FixtureTenant) {
   const { path } = await running(tenant);
   const { turnId } = await tenant.call("Sessions.runTurn", { path, body: { whenBusy: "queue" } });
   return { path: { ...path, turnId } };
 }
 
 /** A session whose only turn has written a file. */
-async function written(tenant: TestTenant) {
+async function written(tenant: FixtureTenant) {
   const { sessionId, turnId, workspace, end } = await startTurn(tenant);
   await mkdir(workspace, { recursive: true });
   await writeFile(join(workspace, FILE), CONTENT);
@@ -55,16 +54,16 @@ async function written(tenant: TestTenant) {
   return { path: { sessionId, turnId, iteration: "1", hash: createHash("sha256").update(CONTENT).digest("hex") }, query: { path: FILE } };
 }
 
-async function ended(tenant: TestTenant) {
+async function ended(tenant: FixtureTenant) {
   return { path: (await written(tenant)).path };
 }
 
-async function rewindable(tenant: TestTenant) {
+async function rewindable(tenant: FixtureTenant) {
   const { path } = await ended(tenant);
   return { path, body: { turnId: path.turnId } };
 }
 
-async function restorable(tenant: TestTenant) {
+async function restorable(tenant: FixtureTenant) {
   return { ...(await written(tenant)), body: { path: FILE, iteration: 1 } };
 }
 

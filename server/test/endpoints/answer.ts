@@ -1,7 +1,7 @@
+import type { OperationModel } from "@diminuendo/typespec-protocol/model";
 import { expect } from "vitest";
 import { refName } from "../../../spec/test/gateway-model.ts";
 import { modelValidator } from "../../../spec/test/reference-validators.ts";
-import type { Endpoint } from "./endpoints.ts";
 
 /** A complete response. */
 export interface Answer {
@@ -14,12 +14,12 @@ export interface Answer {
 }
 
 /** Reads a response. Fails the test unless the spec documents its status, its headers and its body for the endpoint. */
-export async function documentedAnswer(endpoint: Endpoint, response: Response): Promise<Answer> {
+export async function documentedAnswer(endpoint: OperationModel, response: Response): Promise<Answer> {
   const { status, headers } = response;
   const text = await response.text();
   const contentType = headers.get("content-type") ?? "";
   const body = /^application\/(problem\+)?json/.test(contentType) && text !== "" ? JSON.parse(text) : undefined;
-  const label = `${endpoint.key} ${status} ${text.slice(0, 500)}`;
+  const label = `${endpoint.resource}.${endpoint.name} ${status} ${text.slice(0, 500)}`;
   const problem = { headers: [], content: { "application/problem+json": endpoint.error ?? {} } };
   const documented = endpoint.responses.find((one) => one.status === status) ?? (status >= 400 ? problem : undefined);
   if (documented === undefined) expect.fail(`The status is not documented: ${label}`);

@@ -1,7 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { onTestFinished } from "vitest";
+import type { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import type { Config } from "../../core/config/environment.ts";
-import type { TestTenant } from "./test-tenant.ts";
+import type { TestGateway } from "../fixtures/test-gateway.ts";
+import type { Answer } from "./answer.ts";
 
 /** Parts of a request, by their names on the wire. */
 export interface RequestValues {
@@ -12,8 +14,19 @@ export interface RequestValues {
   readonly body?: Readonly<Record<string, unknown>> | FormData | Blob;
 }
 
+/** The tenant in which a fixture creates its state. */
+export interface FixtureTenant {
+  readonly id: string;
+  readonly gateway: TestGateway;
+  readonly agents: ScriptedAgents;
+  readonly userId: string;
+  readonly token: string;
+  /** Prepares and sends a request that must succeed. Returns the body of the answer. */
+  call(key: string, given?: RequestValues): Promise<Answer["body"]>;
+}
+
 /** Creates the state that a request needs to succeed. Returns the values that differ from the example of the spec. */
-export type Prepare = (tenant: TestTenant) => RequestValues | Promise<RequestValues>;
+export type Prepare = (tenant: FixtureTenant) => RequestValues | Promise<RequestValues>;
 
 /** Default export of a file `server/…/testing/NAME.fixture.ts`. A resource needs one only if the examples of the spec do not suffice. */
 export interface Fixture {
@@ -30,8 +43,8 @@ export interface Fixture {
 }
 
 /** Lets the requests of a tenant in one test share state that is expensive to create, and that they do not use up. */
-export function oncePerTest<State>(create: (tenant: TestTenant) => Promise<State>): (tenant: TestTenant) => Promise<State> {
-  const created = new Map<TestTenant, Promise<State>>();
+export function oncePerTest<State>(create: (tenant: FixtureTenant) => Promise<State>): (tenant: FixtureTenant) => Promise<State> {
+  const created = new Map<FixtureTenant, Promise<State>>();
   return (tenant) => {
     const state = created.get(tenant) ?? create(tenant);
     if (!created.has(tenant)) onTestFinished(() => void created.delete(tenant));

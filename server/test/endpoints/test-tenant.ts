@@ -3,14 +3,14 @@ import type { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import type { TestGateway } from "../fixtures/test-gateway.ts";
 import { type Answer, documentedAnswer } from "./answer.ts";
 import { ENDPOINTS, type Endpoint, type EndpointRequest, endpointAt, endpointNamed, exampleRequest, urlOf } from "./endpoints.ts";
-import { type RequestValues, uniqueName } from "./fixture.ts";
+import { type FixtureTenant, type RequestValues, uniqueName } from "./fixture.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /** A tenant whose owner calls endpoints. */
-export class TestTenant {
+export class TestTenant implements FixtureTenant {
   readonly id: string;
   readonly gateway: TestGateway;
   readonly agents: ScriptedAgents;
@@ -64,7 +64,6 @@ export class TestTenant {
     return documentedAnswer(endpoint, response);
   }
 
-  /** Prepares and sends a request that must succeed. Returns the body of the answer. */
   async call(key: string, given?: RequestValues): Promise<Answer["body"]> {
     const { status, text, body } = await this.send(await this.prepare(endpointNamed(key), given));
     expect(status, `${key} ${text}`).toBeLessThan(300);

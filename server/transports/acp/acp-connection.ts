@@ -12,6 +12,7 @@ import type { AccessEnd, AccessHolder } from "../../identity/people/access/open-
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import { MessageRate } from "../pipeline/message-rate.ts";
 import type { AcpChannel, MessageRoute } from "./acp-channel.ts";
+import type { AcpClient } from "./acp-client.ts";
 import type { AcpRouting } from "./acp-routing.ts";
 import type { AcpSession } from "./acp-session.ts";
 import { ClientRequests } from "./client-requests.ts";
@@ -23,11 +24,10 @@ const ANSWER_MS = 500;
 const UPDATE_ROUTE: MessageRoute = { method: "config/update", sessionId: null };
 
 /** An ACP client: its identity, capabilities, open calls and open sessions. */
-export class AcpConnection implements Subscriber, AccessHolder {
+export class AcpConnection implements AcpClient, Subscriber, AccessHolder {
   readonly clientId: string;
   readonly channel: AcpChannel;
   readonly requests: ClientRequests;
-  /** Null if the gateway is alone. */
   readonly routing: AcpRouting | null;
   readonly showsNames = true;
   /** Receives configuration changes. Replaced when the connection logs out, which ends the subscriptions of the former user. */
@@ -36,7 +36,6 @@ export class AcpConnection implements Subscriber, AccessHolder {
   membership: Membership | null = null;
   /** Capabilities of the client; null before `initialize`. */
   capabilities: ClientCapabilities | null = null;
-  /** Open sessions by ID. */
   readonly sessions = new Map<string, AcpSession>();
   /** The last queued operation of each session, by session ID. */
   readonly #busy = new Map<string, Promise<unknown>>();
@@ -66,7 +65,6 @@ export class AcpConnection implements Subscriber, AccessHolder {
     return this.membership;
   }
 
-  /** Whether the connection is open and still belongs to a member. That may have changed since the member's call arrived. */
   belongsTo(member: Membership): boolean {
     return !this.#isClosed && isSameCaller(this.membership, member);
   }
@@ -151,14 +149,12 @@ export class AcpConnection implements Subscriber, AccessHolder {
     this.#calls.get(id)?.abort();
   }
 
-  /** Whether the client has a capability, given by its path in `clientCapabilities`. */
   offers(...path: readonly string[]): boolean {
     let value: unknown = this.capabilities;
     for (const name of path) value = isRecord(value) ? value[name] : undefined;
     return value === true || isRecord(value);
   }
 
-  /** Sends a `session/update`. */
   update(sessionId: string, update: object): void {
     const route = { method: "session/update", sessionId };
     this.channel.send(notificationFrame(route.method, `{"sessionId":"${sessionId}","update":${JSON.stringify(update)}}`), route);

@@ -11,7 +11,7 @@ import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts"
 import { visibleTo } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { SYSTEM_USER } from "../../sessions/state/session-state.ts";
-import type { AcpConnection } from "./acp-connection.ts";
+import type { AcpClient } from "./acp-client.ts";
 import { clientHost } from "./client-host.ts";
 import { ForwardedRequests, type UserRequest } from "./forwarded-requests.ts";
 import { permissionRequest } from "./mapping/requests.ts";
@@ -24,7 +24,7 @@ const PAGE_EVENTS = 5000;
 
 export interface AcpSessionOptions extends Pick<ModuleContext, "log"> {
   readonly session: SessionRuntime;
-  readonly client: AcpConnection;
+  readonly client: AcpClient;
   /** The member that the client belongs to. */
   readonly member: Membership;
   readonly broadcaster: Broadcaster;

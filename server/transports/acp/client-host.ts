@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import type { HostExit, HostTerminals, TurnHost } from "../../agents/runtime/turn-host.ts";
 import { truncate } from "../../core/security/error-message.ts";
-import type { AcpConnection } from "./acp-connection.ts";
+import type { AcpClient } from "./acp-client.ts";
 import { ClientRequestError } from "./client-requests.ts";
 import { hostedPath } from "./mapping/client-folder.ts";
 
@@ -23,7 +23,7 @@ export interface ClientHost {
  *
  * @param folder returns the absolute path of the client's current folder
  */
-export function clientHost(client: AcpConnection, sessionId: string, folder: () => string): ClientHost | null {
+export function clientHost(client: AcpClient, sessionId: string, folder: () => string): ClientHost | null {
   const ask = <Result>(method: ClientMethod, params: object, signal?: AbortSignal) =>
     asAgentError(() => client.requests.ask<Result>(method, { sessionId, ...params }, signal));
   const below = (path: string): string => {

@@ -6,7 +6,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import type { AcpConnection } from "./acp-connection.ts";
+import type { AcpClient } from "./acp-client.ts";
 import { ClientRequestError } from "./client-requests.ts";
 import { choiceAnswer, choiceRequest } from "./mapping/choice.ts";
 import { elicitation, elicitationAnswer, permissionAnswer } from "./mapping/requests.ts";
@@ -16,7 +16,7 @@ export type UserRequest = PermissionRequested | QuestionRequested;
 
 export interface ForwardedRequestsOptions extends Pick<ModuleContext, "log"> {
   readonly session: SessionRuntime;
-  readonly client: AcpConnection;
+  readonly client: AcpClient;
   /** The member that answers. */
   readonly member: Membership;
   /** Creates the ACP request for a permission. */

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { includesEtag } from "../../core/request/etag.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { HttpReply } from "./operation-pipeline.ts";
+import type { HttpReply } from "./http-reply.ts";
 
 const READS: ReadonlySet<string> = new Set(["GET", "HEAD"]);
 /** Statuses of complete and partial contents. */

@@ -9,19 +9,13 @@ import { type KeptAnswer, storeAnswer } from "../../core/storage/kept-answer.ts"
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
+import type { Answer } from "./http-reply.ts";
 
 /**
  * Suggested delay before a request is repeated whose key another gateway holds, in ms. That one may have crashed: the two retries that an
  * SDK has left must outlast the default `TAKEOVER_TIME`.
  */
 const ELSEWHERE_RETRY_MS = 4000;
-
-/** A response that is stored with its key. */
-export interface Answer {
-  status: number;
-  headers: Readonly<Record<string, string>>;
-  body: string;
-}
 
 /** A request with an `Idempotency-Key`. */
 export interface IdempotentRequest {

@@ -24,7 +24,8 @@ import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { STREAM_HEADERS } from "../http/stream-headers.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
 import { conditionalRead } from "./conditional-read.ts";
-import type { Answer, Idempotency, IdempotentRequest } from "./idempotency.ts";
+import type { Answer, HttpReply } from "./http-reply.ts";
+import type { Idempotency, IdempotentRequest } from "./idempotency.ts";
 import { replaceAddresses } from "./named-members.ts";
 
 /** An HTTP request. */
@@ -48,9 +49,6 @@ export interface HttpRequest {
   /** Whether the client is connected to another gateway. */
   isRelayed?: boolean;
 }
-
-/** Response to a request: a complete one, or a stream of bytes. */
-export type HttpReply = (Answer & { stream?: undefined }) | { status: number; headers: Record<string, string>; stream: ByteStream };
 
 /** A handled request. Call `replied` once the response is sent. */
 export interface HandledRequest {

@@ -5,10 +5,9 @@ import type { EventSource } from "../../../event-log/replay.ts";
 import { Audience } from "./audience.ts";
 import { ANY_EVENT } from "./definitions.ts";
 import { EventFormat, parseEvent, type RoomEvent } from "./events.ts";
-import type { ErrorHandler } from "./hook-runner.ts";
-import type { Membership } from "./membership.ts";
 import { PositionIndex, type PublicationClock } from "./position-index.ts";
 import { RecentEvents } from "./recent-events.ts";
+import type { ErrorHandler } from "./room-error.ts";
 import type { RemovedEvents, RoomStorage } from "./storage.ts";
 import type { EventRun, EventSpan } from "./wire.ts";
 
@@ -53,7 +52,7 @@ export class Channel implements LogSubscriber {
   /** Members that receive live events. */
   readonly audience = new Audience();
   /** Members that still receive what they have missed. */
-  readonly replaying = new Set<Membership>();
+  readonly replaying = new Set<{ deliver(committed: Committed): void }>();
   readonly listeners = new Set<EventListener>();
   /** Removal of old events that is in progress. */
   pruning: Promise<void> | null = null;
@@ -132,9 +131,8 @@ export class Channel implements LogSubscriber {
     this.close();
   }
 
-  /** Ends a membership whose missed events cannot be read. */
-  onReplayFailure(membership: Membership, error: unknown): void {
-    membership.end();
+  /** Reports that the events which a member has missed cannot be read. */
+  onReplayFailure(error: unknown): void {
     this.#options.onError(error, "replay");
   }
 

@@ -3,15 +3,6 @@ import type { RoomEvent } from "./events.ts";
 import type { Participant } from "./participant.ts";
 import type { Room } from "./room.ts";
 
-/** A person or program that uses rooms. */
-export interface RoomUser {
-  readonly id: string;
-  /** Name shown to others. */
-  readonly name?: string;
-  /** Data of the application, such as claims. It is never sent. */
-  readonly auth?: unknown;
-}
-
 /** Request to enter a room. With a cursor, events that the client has missed are sent first. */
 export interface JoinRequest extends RoomCursor {
   readonly roomId: string;

@@ -4,20 +4,20 @@ import type { ReplayPlan } from "../../../event-log/replay.ts";
 import { admit } from "./admit.ts";
 import type { Subscriptions } from "./audience.ts";
 import type { OpenLog } from "./channel.ts";
-import type { Joined, JoinRequest, RoomUser, SuspendedClient, TriggerRequest } from "./client-types.ts";
+import type { Joined, JoinRequest, SuspendedClient, TriggerRequest } from "./client-types.ts";
 import { continueAfter, planJoin, type SuspendedRoom } from "./cursor.ts";
 import { ANY_EVENT, checkEventName, type NewRoom } from "./definitions.ts";
-import type { Triggered } from "./event-intake.ts";
 import type { RoomEvent } from "./events.ts";
 import type { HistoryQuery } from "./history.ts";
 import { HISTORY_EVENTS, HISTORY_RATE, JOINED_ROOMS, SUBSCRIPTIONS, TRIGGER_RATE, UNNOTICED_MS } from "./limits.ts";
 import { Membership } from "./membership.ts";
-import { type Room, roomNotFound } from "./room.ts";
+import type { RoomUser } from "./participant.ts";
+import { type Room, roomNotFound, type Triggered } from "./room.ts";
 import { RoomError } from "./room-error.ts";
 import type { Rooms } from "./rooms.ts";
-import type { Transport } from "./wire.ts";
+import type { RoomClient, Transport } from "./wire.ts";
 
-export type { Joined, JoinRequest, RoomUser, SuspendedClient, TriggerRequest } from "./client-types.ts";
+export type { Joined, JoinRequest, SuspendedClient, TriggerRequest } from "./client-types.ts";
 export type { RoomEvent } from "./events.ts";
 
 /** Request to enter a room, with a plan in place of the cursor if a connection is resumed. */
@@ -26,7 +26,7 @@ interface Entry extends Omit<JoinRequest, "roomId"> {
 }
 
 /** A connection to a client, with the rooms that it is in. */
-export class Client {
+export class Client implements RoomClient {
   readonly id: string = randomUUID();
   readonly transport: Transport;
   readonly user: RoomUser;
@@ -42,10 +42,21 @@ export class Client {
   #granted: Set<string> | null = null;
   #isClosed = false;
 
-  constructor(rooms: Rooms, transport: Transport, user: RoomUser) {
+  private constructor(rooms: Rooms, transport: Transport, user: RoomUser) {
     this.#rooms = rooms;
     this.transport = transport;
     this.user = user;
+  }
+
+  /**
+   * Adds a connection to the rooms. Call its `close` when it ends.
+   *
+   * @param greet called before the application learns of the client
+   */
+  static connect(rooms: Rooms, transport: Transport, user: RoomUser, greet?: (client: Client) => void): Client {
+    const client = new Client(rooms, transport, user);
+    rooms.connect(client, () => greet?.(client));
+    return client;
   }
 
   /** Returns the IDs of the rooms that it is in. */
@@ -53,12 +64,10 @@ export class Client {
     return [...this.#joined.keys()];
   }
 
-  /** Whether it is in a room. */
   isIn(roomId: string): boolean {
     return this.#joined.has(roomId);
   }
 
-  /** Whether the server has put it into a room. */
   isGranted(roomId: string): boolean {
     return this.#granted?.has(roomId) ?? false;
   }
@@ -91,7 +100,6 @@ export class Client {
     );
   }
 
-  /** Leaves a room. Does nothing if it is not there. */
   leave(roomId: string): void {
     const room = this.remove(roomId, false);
     if (room !== undefined) this.#rooms.hooks.notify("onLeft", this, room);
@@ -201,7 +209,6 @@ export class Client {
     return (await Promise.all(joined)).flat();
   }
 
-  /** Ends its membership of a room. For the core. @param isLost whether its user may come back soon */
   remove(roomId: string, isLost: boolean): Room | undefined {
     const membership = this.#joined.get(roomId);
     this.#granted?.delete(roomId);
@@ -213,7 +220,6 @@ export class Client {
     return room;
   }
 
-  /** Remembers that it was notified that it is no longer in a room, which it may not have received. For the core and bindings. */
   noteRemoval(roomId: string): void {
     this.#removals = this.#recentRemovals();
     this.#removals.delete(roomId);

@@ -1,21 +1,22 @@
 import type { OpenLog } from "./channel.ts";
 import { checkEventName, definitionOf, describeIssues, type EventDefinition, storedEvents } from "./definitions.ts";
 import { type DraftEvent, parseEvent, type RoomEvent } from "./events.ts";
+import type { History } from "./history.ts";
+import type { HookRunner } from "./hook-runner.ts";
 import { CLIENT_EVENT_ID_LENGTH, DATA_BYTES, HOOK_MS, META_BYTES, WAITING_EVENTS } from "./limits.ts";
 import { OrderedTasks } from "./ordered-tasks.ts";
-import type { Room, RoomParts } from "./room.ts";
-import { RoomError } from "./room-error.ts";
+import type { Intake, Room, Triggered } from "./room.ts";
+import { type ErrorHandler, RoomError } from "./room-error.ts";
 import type { IdentifiedEvent } from "./storage.ts";
 import { andThen, withTimeLimit } from "./time-limit.ts";
 
-/** Result of sending an event. */
-export interface Triggered {
-  readonly seq: number;
-  /** Whether the event was sent before, with the same `clientEventId`. */
-  readonly duplicate: boolean;
-  readonly epoch: string;
-  /** Unix milliseconds. */
-  readonly ts: number;
+/** Parts that the intakes of all rooms share. */
+export interface IntakeParts {
+  readonly hooks: HookRunner;
+  readonly stored: History;
+  readonly onError: ErrorHandler;
+  /** Called with the size of an event that is about to enter the history of a room. Throws to reject it. */
+  readonly admitStored?: ((room: Room, bytes: number, event: EventDefinition) => void | Promise<void>) | undefined;
 }
 
 /** An event that may be appended, with its data and `meta` as JSON. */
@@ -26,33 +27,25 @@ interface CheckedEvent {
 }
 
 /** Takes the events that are sent to a room: checks them, asks the application, and appends them to the log in the order of arrival. */
-export class EventIntake {
+export class EventIntake implements Intake {
   readonly #room: Room;
-  readonly #parts: RoomParts;
+  readonly #parts: IntakeParts;
   readonly #checks = new OrderedTasks();
   readonly #appends = new OrderedTasks();
 
-  constructor(room: Room, parts: RoomParts) {
+  constructor(room: Room, parts: IntakeParts) {
     this.#room = room;
     this.#parts = parts;
   }
 
-  /** Whether no events wait to be appended. */
   get isIdle(): boolean {
     return this.#appends.length === 0;
   }
 
-  /**
-   * Sends an event. Resolves when it is committed and sent to the members.
-   *
-   * @throws RoomError
-   * @throws StorageError
-   */
   async send(draft: DraftEvent): Promise<Triggered> {
     return await this.submit(draft);
   }
 
-  /** Like `send`, but throws synchronously if the event is rejected without waiting for an asynchronous schema or hook. */
   submit(draft: DraftEvent): Promise<Triggered> {
     const { channel, id, definition } = this.#room;
     checkEventName(draft.event);

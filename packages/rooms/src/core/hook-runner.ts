@@ -1,13 +1,10 @@
-import type { Client } from "./client.ts";
 import type { DraftEvent } from "./events.ts";
 import type { EventChange, RoomHooks } from "./hooks.ts";
 import { HOOK_MS } from "./limits.ts";
 import type { Room } from "./room.ts";
-import { RoomError, type RoomErrorCode } from "./room-error.ts";
+import { type ErrorHandler, RoomError, type RoomErrorCode } from "./room-error.ts";
 import { withTimeLimit } from "./time-limit.ts";
-
-/** Reports errors that are not the fault of a client. @param where name of the hook or operation */
-export type ErrorHandler = (error: unknown, where: string) => void;
+import type { RoomClient } from "./wire.ts";
 
 /** Hooks that are only notified. */
 type Notification = Exclude<keyof RoomHooks, "beforeJoin" | "beforeEach" | "loadOlder">;
@@ -23,7 +20,7 @@ export class HookRunner {
   }
 
   /** @throws RoomError if the application does not admit the client */
-  async beforeJoin(client: Client, room: Room): Promise<void> {
+  async beforeJoin(client: RoomClient, room: Room): Promise<void> {
     if (this.hooks.beforeJoin === undefined) return;
     try {
       await withTimeLimit(this.hooks.beforeJoin(client, room), HOOK_MS.beforeJoin);

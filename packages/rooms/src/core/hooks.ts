@@ -1,6 +1,6 @@
-import type { Client } from "./client.ts";
 import type { DraftEvent, RoomEvent } from "./events.ts";
 import type { Room } from "./room.ts";
+import type { RoomClient } from "./wire.ts";
 
 type Notified = void | Promise<void>;
 
@@ -16,15 +16,15 @@ export interface EventChange {
  */
 export interface RoomHooks {
   /** Decides whether a client may enter a room. Time limit: 2 s. */
-  beforeJoin?(client: Client, room: Room): Notified;
+  beforeJoin?(client: RoomClient, room: Room): Notified;
   /** Decides whether an event is sent, or changes it. Later events of the room wait. Time limit: 200 ms. */
   beforeEach?(event: DraftEvent, room: Room): Notified | EventChange | Promise<EventChange | undefined>;
   /** @param recipients number of connections that the event was sent to */
   afterEach?(event: RoomEvent, room: Room, recipients: number): Notified;
-  onConnected?(client: Client): Notified;
-  onDisconnected?(client: Client): Notified;
-  onJoined?(client: Client, room: Room): Notified;
-  onLeft?(client: Client, room: Room): Notified;
+  onConnected?(client: RoomClient): Notified;
+  onDisconnected?(client: RoomClient): Notified;
+  onJoined?(client: RoomClient, room: Room): Notified;
+  onLeft?(client: RoomClient, room: Room): Notified;
   onCreated?(room: Room): Notified;
   onUpdated?(room: Room): Notified;
   onDeleted?(room: Room): Notified;

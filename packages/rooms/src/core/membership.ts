@@ -92,7 +92,8 @@ export class Membership implements ReplaySink {
       await replay.run(this.#untilSeq);
     } catch (error) {
       this.hasFailed = true;
-      this.#channel.onReplayFailure(this, error);
+      this.end();
+      this.#channel.onReplayFailure(error);
       notify({ type: "failed", roomId: this.#channel.roomId }, [this.#transport]);
     }
     this.#running = null;

@@ -1,8 +1,8 @@
 import { ANY_EVENT, storedEvents } from "./definitions.ts";
 import type { History } from "./history.ts";
-import type { ErrorHandler } from "./hook-runner.ts";
 import { PRUNE_BYTES, PRUNE_INTERVAL_MS, RETENTION_MS } from "./limits.ts";
 import type { Room } from "./room.ts";
+import type { ErrorHandler } from "./room-error.ts";
 import type { RoomStorage } from "./storage.ts";
 
 /** Time for which a slow replay delays the removal of events, in ms. */

@@ -27,3 +27,6 @@ export class RoomError extends Error {
     this.retryAfterMs = retryAfterMs;
   }
 }
+
+/** Reports errors that are not the fault of a client. @param where name of the hook or operation */
+export type ErrorHandler = (error: unknown, where: string) => void;

@@ -1,21 +1,36 @@
 import { notify } from "./audience.ts";
-import { Channel, type ChannelOptions } from "./channel.ts";
-import type { Client, RoomUser } from "./client.ts";
-import type { EventDefinition, RoomDefinition } from "./definitions.ts";
-import { EventIntake } from "./event-intake.ts";
-import type { History } from "./history.ts";
-import type { HookRunner } from "./hook-runner.ts";
+import type { Channel } from "./channel.ts";
+import type { RoomDefinition } from "./definitions.ts";
+import type { DraftEvent } from "./events.ts";
 import { NAMED_PEOPLE } from "./limits.ts";
+import type { RoomUser } from "./participant.ts";
 import { People } from "./people.ts";
 import { RoomError } from "./room-error.ts";
-import type { Notice, Participant } from "./wire.ts";
+import type { Notice, Participant, RoomClient } from "./wire.ts";
 
-/** Parts that all rooms share. */
-export interface RoomParts extends ChannelOptions {
-  readonly hooks: HookRunner;
-  readonly stored: History;
-  /** Called with the size of an event that is about to enter the history of a room. Throws to reject it. */
-  readonly admitStored?: ((room: Room, bytes: number, event: EventDefinition) => void | Promise<void>) | undefined;
+/** Result of sending an event. */
+export interface Triggered {
+  readonly seq: number;
+  /** Whether the event was sent before, with the same `clientEventId`. */
+  readonly duplicate: boolean;
+  readonly epoch: string;
+  /** Unix milliseconds. */
+  readonly ts: number;
+}
+
+/** Receiver of the events that are sent to a room. */
+export interface Intake {
+  /** Whether no events wait to be appended. */
+  readonly isIdle: boolean;
+  /**
+   * Sends an event. Resolves when it is committed and sent to the members.
+   *
+   * @throws RoomError
+   * @throws StorageError
+   */
+  send(draft: DraftEvent): Promise<Triggered>;
+  /** Like `send`, but throws synchronously if the event is rejected without waiting for an asynchronous schema or hook. */
+  submit(draft: DraftEvent): Promise<Triggered>;
 }
 
 const INBOX = "inbox:";
@@ -27,17 +42,17 @@ export class Room {
   /** For the core. */
   readonly channel: Channel;
   /** For the core. */
-  readonly intake: EventIntake;
+  readonly intake: Intake;
   #definition: RoomDefinition;
   readonly #people = new People((change) => this.announce({ type: "presence", roomId: this.id, ...change }));
-  readonly #clients = new Set<Client>();
+  readonly #clients = new Set<RoomClient>();
   #residents: readonly Participant[] = [];
   #isDeleted = false;
 
-  constructor(definition: RoomDefinition, logId: string, parts: RoomParts) {
+  constructor(definition: RoomDefinition, channel: Channel, createIntake: (room: Room) => Intake) {
     this.#definition = definition;
-    this.channel = new Channel(definition.id, logId, parts);
-    this.intake = new EventIntake(this, parts);
+    this.channel = channel;
+    this.intake = createIntake(this);
   }
 
   get id(): string {
@@ -89,7 +104,7 @@ export class Room {
   }
 
   /** Connections that are in it. For the core. */
-  get clients(): Iterable<Client> {
+  get clients(): Iterable<RoomClient> {
     return this.#clients;
   }
 
@@ -99,7 +114,7 @@ export class Room {
   }
 
   /** Adds a connection. For the core. @throws RoomError */
-  enter(client: Client): void {
+  enter(client: RoomClient): void {
     const { id, name } = client.user;
     this.assertExists();
     if (!this.has(id) && this.isFull) throw new RoomError("ROOM_FULL", `Room '${this.id}' is full. It holds ${this.size} people.`);
@@ -108,7 +123,7 @@ export class Room {
   }
 
   /** Removes a connection. For the core. @param isLost whether the person may come back soon */
-  leave(client: Client, isLost: boolean): void {
+  leave(client: RoomClient, isLost: boolean): void {
     if (this.#clients.delete(client)) this.#people.leave(client.user.id, isLost);
   }
 

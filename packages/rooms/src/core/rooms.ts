@@ -3,23 +3,23 @@ import { RateWindow } from "../../../async/rate-window.ts";
 import { Topics } from "../../../event-log/topics.ts";
 import { admit } from "./admit.ts";
 import { notify } from "./audience.ts";
-import type { OpenLog } from "./channel.ts";
-import { Client, type RoomUser } from "./client.ts";
+import { Channel, type OpenLog } from "./channel.ts";
 import { type CursorProgress, readCursor } from "./cursor.ts";
 import { checkEvents, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
-import type { Triggered } from "./event-intake.ts";
+import { EventIntake, type IntakeParts } from "./event-intake.ts";
 import type { DraftEvent, RoomEvent } from "./events.ts";
 import { History, type HistoryQuery } from "./history.ts";
-import { type ErrorHandler, HookRunner } from "./hook-runner.ts";
+import { HookRunner } from "./hook-runner.ts";
 import type { RoomHooks } from "./hooks.ts";
 import { Inboxes } from "./inboxes.ts";
 import { CREATION_RATE } from "./limits.ts";
+import type { RoomUser } from "./participant.ts";
 import type { PublicationClock } from "./position-index.ts";
 import { Retention } from "./retention.ts";
-import { isInbox, Room, type RoomParts, roomNotFound, userOf } from "./room.ts";
-import { RoomError } from "./room-error.ts";
+import { isInbox, Room, roomNotFound, type Triggered, userOf } from "./room.ts";
+import { type ErrorHandler, RoomError } from "./room-error.ts";
 import type { DefinitionStore, RoomStorage } from "./storage.ts";
-import type { Transport } from "./wire.ts";
+import type { RoomClient } from "./wire.ts";
 
 /** Kind of what a user does with rooms. */
 export type RoomAction =
@@ -33,7 +33,7 @@ export type RoomAction =
   | "manage";
 
 /** Options of `Rooms`. */
-export interface RoomsOptions extends Pick<RoomParts, "admitStored"> {
+export interface RoomsOptions extends Pick<IntakeParts, "admitStored"> {
   readonly storage: RoomStorage;
   /** Distinguishes rooms with the same ID in one storage. */
   readonly namespace?: string;
@@ -67,8 +67,8 @@ export class Rooms {
   readonly #retention: Retention;
   readonly #rooms = new Map<string, Room>();
   readonly #inboxes = new Inboxes((definition) => this.#newRoom(definition, this.#logIdOf(definition.id)));
-  readonly #clients = new Set<Client>();
-  readonly #clientsOf = new Topics<Client>();
+  readonly #clients = new Set<RoomClient>();
+  readonly #clientsOf = new Topics<RoomClient>();
   readonly #watchers = new Set<(change: RoomChange) => void>();
   readonly #created = new Map<string, RateWindow>();
   /** IDs of rooms that are being created. */
@@ -223,26 +223,20 @@ export class Rooms {
     return () => void this.#watchers.delete(watcher);
   }
 
-  /**
-   * Adds a connection. Call its `close` when it ends.
-   *
-   * @param greet called before the application learns of the client
-   */
-  connect(transport: Transport, user: RoomUser, greet?: (client: Client) => void): Client {
-    const client = new Client(this, transport, user);
+  /** Adds a connection. For the core. @param greet called before the application learns of the client */
+  connect(client: RoomClient, greet: () => void): void {
     this.#clients.add(client);
-    this.#clientsOf.add(user.id, client);
-    greet?.(client);
+    this.#clientsOf.add(client.user.id, client);
+    greet();
     if (this.#clients.has(client)) this.hooks.notify("onConnected", client);
-    return client;
   }
 
-  clients(): Iterable<Client> {
+  clients(): Iterable<RoomClient> {
     return this.#clients;
   }
 
   /** Returns the connections of a user. */
-  clientsOf(userId: string): readonly Client[] {
+  clientsOf(userId: string): readonly RoomClient[] {
     return [...this.#clientsOf.of(userId)];
   }
 
@@ -255,7 +249,7 @@ export class Rooms {
   }
 
   /** Removes a connection that has ended. For the core. */
-  disconnect(client: Client): void {
+  disconnect(client: RoomClient): void {
     if (!this.#clients.delete(client)) return;
     // First, so that the application can still find the rooms of the user.
     this.hooks.notify("onDisconnected", client);
@@ -304,10 +298,11 @@ export class Rooms {
   }
 
   #newRoom(definition: RoomDefinition, logId: string): Room {
-    const { storage } = this.#options;
-    const { clock, hooks } = this;
-    const parts = { storage, clock, hooks, stored: this.stored, admitStored: this.#options.admitStored, onError: this.#onError };
-    return new Room(definition, logId, { ...parts, deletion: this.#retention.deletionOf(logId) });
+    const { storage, admitStored } = this.#options;
+    const { clock, hooks, stored } = this;
+    const onError = this.#onError;
+    const channel = new Channel(definition.id, logId, { storage, clock, onError, deletion: this.#retention.deletionOf(logId) });
+    return new Room(definition, channel, (room) => new EventIntake(room, { hooks, stored, admitStored, onError }));
   }
 
   #notify(change: RoomChange): void {

@@ -1,8 +1,8 @@
 import type { Log } from "../../../event-log/log.ts";
 import type { LogBroadcaster } from "../../../event-log/log-broadcaster.ts";
 import type { EventSource } from "../../../event-log/replay.ts";
-import type { RoomUser } from "./client.ts";
 import type { RoomDefinition } from "./definitions.ts";
+import type { RoomUser } from "./participant.ts";
 
 /** An event whose sender has given it an ID. */
 export interface IdentifiedEvent {

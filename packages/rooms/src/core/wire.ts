@@ -1,4 +1,4 @@
-import type { Participant } from "./participant.ts";
+import type { Participant, RoomUser } from "./participant.ts";
 
 export type { Participant };
 
@@ -59,4 +59,21 @@ export interface Transport {
   flush(): void;
   /** Resolves when the client has read most of what was sent, or has disconnected. */
   drained(): Promise<void>;
+}
+
+/** A client as rooms and hooks see it. `Client` adds its requests. */
+export interface RoomClient {
+  readonly id: string;
+  readonly transport: Transport;
+  readonly user: RoomUser;
+  /** Whether it is in a room. */
+  isIn(roomId: string): boolean;
+  /** Whether the server has put it into a room. */
+  isGranted(roomId: string): boolean;
+  /** Leaves a room. Does nothing if it is not there. */
+  leave(roomId: string): void;
+  /** Ends its membership of a room. For the core. @param isLost whether its user may come back soon */
+  remove(roomId: string, isLost: boolean): void;
+  /** Remembers that it was notified that it is no longer in a room, which it may not have received. For the core and bindings. */
+  noteRemoval(roomId: string): void;
 }

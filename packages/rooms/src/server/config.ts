@@ -4,6 +4,7 @@ import type { RoomConfigs } from "../event-types.ts";
 import type { EventMessage, NumberedMessage } from "../protocol.ts";
 import type { ConnectedClient } from "./connected-client.ts";
 import type { HostApp, HttpServer } from "./http.ts";
+import type { AuthData, Identity } from "./identity.ts";
 import type { Logger } from "./logger.ts";
 import type { Result } from "./result.ts";
 import type { Room } from "./room.ts";
@@ -45,35 +46,6 @@ export interface CorsConfig {
   readonly methods?: readonly string[];
   /** Whether browsers send cookies. Default: true. */
   readonly credentials?: boolean;
-}
-
-export interface JwtClaims {
-  /** ID of the user. */
-  readonly sub: string;
-  /** Name shown to others in a room. */
-  readonly name?: string;
-  readonly exp?: number;
-  readonly iat?: number;
-  readonly [claim: string]: unknown;
-}
-
-/** Result of authenticating a client. It stays on the server. */
-export interface AuthData {
-  readonly jwt: JwtClaims;
-  readonly [key: string]: unknown;
-}
-
-export interface AuthenticateResult {
-  /** `jwt.sub`; without the hook `authenticate`, an ID that begins with `guest-`. */
-  readonly userId: string;
-  /** Without the hook `authenticate`: what the client has sent as `auth`, except `token`. Nothing has checked it. */
-  readonly meta: Record<string, unknown>;
-}
-
-/** The user of a connection. */
-export interface Identity extends AuthenticateResult {
-  /** Absent for guests. */
-  readonly auth?: AuthData;
 }
 
 /** Current state of the server. */

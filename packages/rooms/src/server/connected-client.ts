@@ -1,11 +1,12 @@
 import type { Socket } from "socket.io";
-import type { Client, RoomUser } from "../core/client.ts";
+import type { Client } from "../core/client.ts";
 import { ANY_EVENT } from "../core/definitions.ts";
-import type { ErrorHandler } from "../core/hook-runner.ts";
+import type { ErrorHandler } from "../core/room-error.ts";
+import type { RoomClient } from "../core/wire.ts";
 import type { Failure } from "../protocol.ts";
 import type { Connection } from "../socket-io/connection.ts";
 import { failureOf } from "../socket-io/host.ts";
-import type { AuthData, Identity } from "./config.ts";
+import { type AuthData, identityOf } from "./identity.ts";
 import { Err, Ok, type Result } from "./result.ts";
 
 /** A connection of a user. */
@@ -21,7 +22,7 @@ export class ConnectedClient {
   /** Changes that wait for `join`; null if there are none. */
   #changes: Promise<unknown> | null = null;
 
-  constructor(client: Client, onError: ErrorHandler) {
+  constructor(client: RoomClient, onError: ErrorHandler) {
     const { userId, meta, auth } = identityOf(client.user);
     this.id = client.id;
     this.userId = userId;
@@ -104,8 +105,4 @@ export class ConnectedClient {
       if (this.#changes === change) this.#changes = null;
     });
   }
-}
-
-export function identityOf(user: RoomUser): Identity {
-  return user.auth as Identity;
 }

@@ -1,8 +1,8 @@
 import type { Server } from "socket.io";
-import type { Client } from "../core/client.ts";
-import type { ErrorHandler } from "../core/hook-runner.ts";
 import type { Room as CoreRoom } from "../core/room.ts";
+import type { ErrorHandler } from "../core/room-error.ts";
 import type { Rooms } from "../core/rooms.ts";
+import type { RoomClient } from "../core/wire.ts";
 import type { DialogueContext } from "./config.ts";
 import { ConnectedClient } from "./connected-client.ts";
 import { Room } from "./room.ts";
@@ -14,7 +14,7 @@ export class Handles {
   readonly onError: ErrorHandler;
   readonly context: DialogueContext;
   readonly #rooms = new WeakMap<CoreRoom, Room>();
-  readonly #clients = new WeakMap<Client, ConnectedClient>();
+  readonly #clients = new WeakMap<RoomClient, ConnectedClient>();
 
   constructor(io: Server, onError: ErrorHandler) {
     this.onError = onError;
@@ -42,7 +42,7 @@ export class Handles {
     return room === undefined ? null : this.room(room);
   }
 
-  client(client: Client): ConnectedClient {
+  client(client: RoomClient): ConnectedClient {
     const handle = this.#clients.get(client) ?? new ConnectedClient(client, this.onError);
     this.#clients.set(client, handle);
     return handle;

@@ -1,15 +1,17 @@
 import { randomBytes } from "node:crypto";
 import type { Socket } from "socket.io";
-import type { Client, RoomUser } from "../core/client.ts";
 import type { RoomEvent } from "../core/events.ts";
 import type { EventChange, RoomHooks } from "../core/hooks.ts";
+import type { RoomUser } from "../core/participant.ts";
 import { RoomError, type RoomErrorCode } from "../core/room-error.ts";
 import { andThen } from "../core/time-limit.ts";
+import type { RoomClient } from "../core/wire.ts";
 import type { EventMessage } from "../protocol.ts";
 import { ConnectionRejected } from "../socket-io/host.ts";
 import { numberedMessageOf } from "../socket-io/packets.ts";
-import type { HooksConfig, Identity } from "./config.ts";
+import type { HooksConfig } from "./config.ts";
 import type { Handles } from "./handles.ts";
+import type { Identity } from "./identity.ts";
 import type { Result } from "./result.ts";
 
 /** Converts the hooks of an application to those of the core. Hooks that it does not have stay absent, as they would cost time. */
@@ -20,7 +22,7 @@ export function roomHooks({ socket = {}, clients = {}, rooms = {}, events = {} }
   const { beforeEach, afterEach, onCleanup, onLoad } = events;
   const ofConnection = (ofSocket: NonNullable<HooksConfig["socket"]>["onConnect"], ofClient: typeof clients.onConnected) =>
     (ofSocket ?? ofClient) &&
-    (async (client: Client) => {
+    (async (client: RoomClient) => {
       const handle = handles.client(client);
       // Each runs even if the other throws.
       await Promise.all([(async () => ofSocket?.({ context, clientSocket: handle.socket }))(), (async () => ofClient?.(handle))()]);

@@ -2,13 +2,15 @@ import type { EventListener } from "../core/channel.ts";
 import { checkEvents, checkRoom, type RoomDefinition } from "../core/definitions.ts";
 import { HOOK_MS } from "../core/limits.ts";
 import type { Room as CoreRoom } from "../core/room.ts";
+import type { ErrorHandler } from "../core/room-error.ts";
+import type { Rooms } from "../core/rooms.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
+import type { RoomClient } from "../core/wire.ts";
 import { type EventRef, type InputOf, type NameIn, type NameOf, nameOf, type OutputOf, type RoomConfig } from "../event-types.ts";
 import type { EventMessage, NumberedMessage } from "../protocol.ts";
 import { failureOf } from "../socket-io/host.ts";
 import { numberedMessageOf } from "../socket-io/packets.ts";
 import type { ConnectedClient } from "./connected-client.ts";
-import type { Handles } from "./handles.ts";
 import { Err, Ok, type Result } from "./result.ts";
 
 /**
@@ -20,13 +22,20 @@ export type TriggerResult = Result<undefined> & Promise<Result<{ readonly seq: n
 /** Receives events on the server. */
 export type EventHandler<Config extends RoomConfig, Ref> = (message: NumberedMessage<OutputOf<Config, Ref>, NameIn<Ref>>) => unknown;
 
+/** The part of `Handles` that a room uses. */
+interface RoomHandles {
+  readonly rooms: Rooms;
+  readonly onError: ErrorHandler;
+  client(client: RoomClient): ConnectedClient;
+}
+
 /** A room on the server. */
 export class Room<Config extends RoomConfig = RoomConfig> {
   readonly id: string;
   readonly #room: CoreRoom;
-  readonly #handles: Handles;
+  readonly #handles: RoomHandles;
 
-  constructor(room: CoreRoom, handles: Handles) {
+  constructor(room: CoreRoom, handles: RoomHandles) {
     this.id = room.id;
     this.#room = room;
     this.#handles = handles;

@@ -1,18 +1,20 @@
 import { randomBytes } from "node:crypto";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
-import { type DisconnectReason, Server, type Socket } from "socket.io";
+import { type DisconnectReason, Server, type ServerOptions, type Socket } from "socket.io";
+import { Client } from "../core/client.ts";
 import { NO_CURSOR } from "../core/cursor.ts";
 import { HOOK_MS } from "../core/limits.ts";
+import type { RoomUser } from "../core/participant.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
-import { Connection, type IncomingClient } from "./connection.ts";
+import { type Admission, Connection, type IncomingClient } from "./connection.ts";
 import { dialectOf } from "./dialect.ts";
-import { ConnectionRejected, ConnectionTaken, type SocketIoHost } from "./host.ts";
+import { type ConnectionHost, ConnectionRejected, ConnectionTaken } from "./host.ts";
 import { RoomAnnouncer } from "./room-announcer.ts";
 import { Sessions } from "./sessions.ts";
 
-export type { Connection } from "./connection.ts";
-export { type Admission, ConnectionRejected, type SocketIoHost } from "./host.ts";
+export type { Admission, Connection } from "./connection.ts";
+export { ConnectionRejected } from "./host.ts";
 
 /** Time within which a client has to be authenticated, in ms. */
 const CONNECT_MS = 10_000;
@@ -25,6 +27,24 @@ const DELIBERATE = new Set<DisconnectReason>(["client namespace disconnect", "se
 const NO_HANDSHAKE = Object.freeze({ headers: {}, query: {}, auth: {} });
 
 type EngineRequest = Parameters<Server["engine"]["handleUpgrade"]>[0];
+
+/** Options of `SocketIoBinding`: the part of the program that hosts it. */
+export interface SocketIoHost extends ConnectionHost {
+  /**
+   * Decides who a client is. Called for each connection, also for those that resume another. Time limit: 5 s.
+   *
+   * @param earlier user of the connection that the client resumes, of which it has shown the secret ID
+   * @throws ConnectionRejected
+   * @throws ConnectionTaken
+   */
+  authenticate(socket: Socket, earlier: RoomUser | undefined): Admission | Promise<Admission>;
+  /** Another time limit of `authenticate`, in ms. After 10 s the connection is closed in any case, and its client tries again. */
+  readonly authenticateMs?: number;
+  /** Default: browsers can poll only from the same origin. */
+  readonly cors?: ServerOptions["cors"];
+  /** Whether the `handshake` of a socket, with its credentials, stays after `onOpen`. Default: false. */
+  readonly keepsHandshake?: boolean;
+}
 
 /** Serves rooms by Socket.IO, with the `dialogue:*` events. The host passes it the requests for which `isSocketIoPath` holds. */
 export class SocketIoBinding {
@@ -146,7 +166,7 @@ export class SocketIoBinding {
     this.#sessions.add(connection);
     this.#announcer.add(connection);
     // The greeting precedes whatever the application sends when it learns of the client.
-    admission.rooms.connect(connection, admission.user, (client) => {
+    Client.connect(admission.rooms, connection, admission.user, (client) => {
       connection.open(client, suspended, cursor);
       this.#call("onOpen", connection);
     });

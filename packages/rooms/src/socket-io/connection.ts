@@ -4,13 +4,14 @@ import { admit } from "../core/admit.ts";
 import type { Client, Joined, SuspendedClient } from "../core/client.ts";
 import { NO_CURSOR } from "../core/cursor.ts";
 import { NAMED_PEOPLE, REQUEST_RATE, WAITING_REQUESTS } from "../core/limits.ts";
+import type { RoomUser } from "../core/participant.ts";
 import { RoomError } from "../core/room-error.ts";
 import type { Rooms } from "../core/rooms.ts";
 import type { Transport, Wire } from "../core/wire.ts";
 import type { Acknowledgement, ExtendedJoinReply, Failure, JoinReply } from "../protocol.ts";
 import { CatchUp } from "./catch-up.ts";
 import type { Dialect } from "./dialect.ts";
-import { type Admission, failureOf, type SocketIoHost } from "./host.ts";
+import { type ConnectionHost, failureOf } from "./host.ts";
 import { PacketWriter } from "./packet-writer.ts";
 import { messageOf, numberedMessageOf, wireOf } from "./packets.ts";
 import { RequestQueue } from "./request-queue.ts";
@@ -22,6 +23,19 @@ const SEND_BUFFER_BYTES = 8 * 1024 * 1024;
 const CLOSE_MS = 2000;
 
 type Acknowledge = (acknowledgement: Acknowledgement) => void;
+
+/** Result of authenticating a client. */
+export interface Admission {
+  /** A client resumes its rooms only if it is admitted to the same object as the same user. */
+  readonly rooms: Rooms;
+  readonly user: RoomUser;
+  /** Called when the client is connected. May close the connection. */
+  onOpen?(connection: Connection): void;
+  /** Called once after `onOpen`, when the connection has ended. */
+  onClose?(connection: Connection): void;
+  /** Called before each request, with its name without `dialogue:`. Throw to reject it. Promises must settle in the order of the calls. */
+  onRequest?(name: string): Promise<void> | void;
+}
 
 /** An authenticated client that is about to connect. */
 export interface IncomingClient extends Dialect {
@@ -45,7 +59,7 @@ export class Connection implements Transport {
   readonly #isExtended: boolean;
   /** Whether the client returns its last cursor when it reconnects, and is then put back into its rooms. */
   readonly #resumesByItself: boolean;
-  readonly #host: SocketIoHost;
+  readonly #host: ConnectionHost;
   readonly #outlet: PacketWriter;
   readonly #queue = new RequestQueue();
   #requests: RateWindow | null = null;
@@ -53,7 +67,7 @@ export class Connection implements Transport {
   #outbox: Buffer | Buffer[] | null = null;
   #catchUp: CatchUp | null = null;
 
-  constructor(socket: Socket, { admission, sessionId, isExtended, hasCursors }: IncomingClient, host: SocketIoHost) {
+  constructor(socket: Socket, { admission, sessionId, isExtended, hasCursors }: IncomingClient, host: ConnectionHost) {
     this.socket = socket;
     this.sessionId = sessionId;
     this.wire = wireOf({ isExtended, hasCursors });

@@ -1,12 +1,20 @@
+import type { Client, Joined } from "../core/client.ts";
 import { ANY_EVENT } from "../core/definitions.ts";
 import { RoomError } from "../core/room-error.ts";
 import type { TriggerReply } from "../protocol.ts";
-import type { Connection } from "./connection.ts";
 import { infoOf, messageOf, numberedMessageOf } from "./packets.ts";
 import type { Ordering } from "./request-queue.ts";
 
 /** Fields of a request, as a client has sent them. */
 export type Payload = Readonly<Record<string, unknown>>;
+
+/** The connection that has sent a request. */
+interface Requester {
+  readonly client: Client;
+  welcome(joined: Joined, reply: (fields: object) => void): void;
+  leave(roomId: string, options: { isRequested: boolean }): void;
+  emitReply(event: string, payload: object): void;
+}
 
 /** A kind of request. */
 export interface RequestKind {
@@ -16,7 +24,7 @@ export interface RequestKind {
   /** Failures that are dropped if the client wants no acknowledgement: existing clients take any error for that of a pending call. */
   readonly unreported?: "malformed" | "all";
   /** Handles a request, and passes the fields of its acknowledgement to `reply`. @throws RoomError */
-  handle(connection: Connection, payload: Payload, reply: (fields?: object) => void): void | Promise<void>;
+  handle(connection: Requester, payload: Payload, reply: (fields?: object) => void): void | Promise<void>;
 }
 
 /** A request with a field that is missing or has another type. */

@@ -1,5 +1,6 @@
-import type { RoomUser, SuspendedClient } from "../core/client.ts";
+import type { SuspendedClient } from "../core/client.ts";
 import { RETENTION_MS } from "../core/limits.ts";
+import type { RoomUser } from "../core/participant.ts";
 import type { Rooms } from "../core/rooms.ts";
 import type { Connection } from "./connection.ts";
 

@@ -7,8 +7,8 @@ import type {
   SettingValues,
 } from "../../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import type { AgentTerms } from "../agent-turns.ts";
 import type { Definition, StoredRun } from "../automation.ts";
+import type { AgentTerms } from "../local-turn.ts";
 import { agentOf } from "../step-agent.ts";
 
 /* What the agents of an automation may do. All functions are pure. */

@@ -1,12 +1,11 @@
 import { expect } from "vitest";
 import { exampleObject } from "../../../../spec/test/example-files.ts";
-import type { Fixture } from "../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import type { Fixture, FixtureTenant } from "../../../test/endpoints/fixture.ts";
 
 const EXAMPLE_TRIGGERS = exampleObject("TriggerPreview", "valid-full")["triggers"] as { type: string }[];
 
 /** A run that waits for an approval. */
-async function waiting(tenant: TestTenant) {
+async function waiting(tenant: FixtureTenant) {
   const steps = [{ type: "approval", name: "decide", question: "Continue?" }];
   const { id: automationId } = await tenant.call("Automations.create", { body: { steps } });
   const path = { automationId, runId: (await tenant.call("Automations.run", { path: { automationId } })).id, step: "decide" };

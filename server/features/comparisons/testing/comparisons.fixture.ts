@@ -1,21 +1,20 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { type Fixture, oncePerTest, uniqueName } from "../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import { type Fixture, type FixtureTenant, oncePerTest, uniqueName } from "../../../test/endpoints/fixture.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { PATIENT } from "./test-comparisons.ts";
 
 const twice = (agentType: string) => [{ agentType }, { agentType }];
 
-async function started(tenant: TestTenant, agentType: string, fields: object = {}) {
+async function started(tenant: FixtureTenant, agentType: string, fields: object = {}) {
   const { id: sessionId } = await tenant.call("Sessions.create", { body: { agentType: "echo", name: "Compared", ...fields } });
   const text = uniqueName();
   const { id, attempts } = await tenant.call("Comparisons.create", { path: { sessionId }, body: { text, attempts: twice(agentType) } });
   return { path: { comparisonId: id }, sessionId: attempts[0].sessionId, text };
 }
 
-async function running(tenant: TestTenant, fields: object = {}) {
+async function running(tenant: FixtureTenant, fields: object = {}) {
   const { text, ...ids } = await started(tenant, "scripted", fields);
   const turns = [];
   while (turns.length < 2) {
@@ -25,18 +24,18 @@ async function running(tenant: TestTenant, fields: object = {}) {
   return { ...ids, turns };
 }
 
-async function whenReady(tenant: TestTenant, path: { comparisonId: string }) {
+async function whenReady(tenant: FixtureTenant, path: { comparisonId: string }) {
   await expect.poll(async () => (await tenant.call("Comparisons.read", { path })).state, PATIENT).toBe("ready");
 }
 
-async function ready(tenant: TestTenant) {
+async function ready(tenant: FixtureTenant) {
   const { path, sessionId } = await started(tenant, "echo");
   await whenReady(tenant, path);
   return { path, sessionId };
 }
 
 /** Returns a comparison whose first attempt fails the existing tests. */
-async function tested(tenant: TestTenant) {
+async function tested(tenant: FixtureTenant) {
   const { id: repositoryId } = await tenant.call("Repositories.create", {
     body: { kind: "folder", location: await createRepository(), testCommand: "test ! -e a.txt" },
   });

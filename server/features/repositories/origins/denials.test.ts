@@ -9,9 +9,9 @@ import { GitServer } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { FailedPushes, failedPushOf } from "./failed-pushes.ts";
 import { GitProxy } from "./git-proxy.ts";
-import type { Origin } from "./origin.ts";
+import type { Origin, Remote } from "./origin.ts";
 import { packetLine } from "./ref-updates.ts";
-import { type Remote, Remotes, type RemotesOptions } from "./remotes.ts";
+import { Remotes, type RemotesOptions } from "./remotes.ts";
 import { SessionBranches } from "./session-branches.ts";
 
 /** A path below a repository, and the body of a POST. */

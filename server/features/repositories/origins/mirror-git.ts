@@ -5,8 +5,7 @@ import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { namesIn, readIfExists } from "../../../core/util/missing-files.ts";
 import { expectSuccess, Git, GitError } from "../../../sessions/git/git.ts";
 import { type DownloadLimits, limitedDownload, percentOf } from "./download.ts";
-import type { Origin } from "./origin.ts";
-import type { Remote } from "./remotes.ts";
+import type { Origin, Remote } from "./origin.ts";
 
 /* Git's work on a mirror. Call the functions that write only while nobody else writes the mirror. */
 

@@ -1,4 +1,5 @@
 import type { NewRepository } from "../../../../generated/gateway/types.ts";
+import type { ProxyAccess } from "./git-proxy.ts";
 
 /** The folder or server that a repository comes from: a registered repository, or one of the tenant's GitHub integration. */
 export interface Origin {
@@ -18,4 +19,15 @@ export interface Origin {
   readonly credential: string | null;
   readonly setupCommand: string | null;
   readonly copyFiles: readonly string[];
+}
+
+/** The way by which git reaches an origin. */
+export interface Remote {
+  /** URL to give to git, and to store as the remote `origin`. It contains no secret. */
+  readonly url: string;
+  readonly environment: Readonly<Record<string, string>>;
+  /** Values in `environment` that must not be shown. */
+  readonly secrets: readonly string[];
+  /** For the provisions of a sandbox. */
+  readonly gitProxy?: ProxyAccess["listener"];
 }

@@ -14,8 +14,8 @@ import { commitFiles, createRepository, GitServer, git } from "../../../test/fix
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { GitProxy } from "./git-proxy.ts";
 import { Mirrors } from "./mirrors.ts";
-import type { Origin } from "./origin.ts";
-import { type Remote, Remotes } from "./remotes.ts";
+import type { Origin, Remote } from "./origin.ts";
+import { Remotes } from "./remotes.ts";
 
 const TOKEN = "token-of-the-tenant";
 const SESSION = { id: "session", source: { branch: "own" }, repository: null, restrictions: null };

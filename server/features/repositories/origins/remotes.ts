@@ -3,10 +3,10 @@ import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
-import { type GitProxy, type ProxyAccess, reasonOf } from "./git-proxy.ts";
+import { type GitProxy, reasonOf } from "./git-proxy.ts";
 import { type GitRequest, isPush, Rejection } from "./git-request.ts";
 import { serveMirror } from "./mirror-server.ts";
-import type { Origin } from "./origin.ts";
+import type { Origin, Remote } from "./origin.ts";
 import type { Origins } from "./origins.ts";
 import { type PushGuardOptions, pushGuard } from "./push-guard.ts";
 import { ServerRelay, type Target } from "./server-relay.ts";
@@ -24,17 +24,6 @@ export interface RemotesOptions extends PushGuardOptions {
 
 /** The fields of a session that decide on its access. */
 type GitHolder = BranchHolder & Pick<SessionRecord, "restrictions">;
-
-/** The way by which git reaches an origin. */
-export interface Remote {
-  /** URL to give to git, and to store as the remote `origin`. It contains no secret. */
-  readonly url: string;
-  readonly environment: Readonly<Record<string, string>>;
-  /** Values in `environment` that must not be shown. */
-  readonly secrets: readonly string[];
-  /** For the provisions of a sandbox. */
-  readonly gitProxy?: ProxyAccess["listener"];
-}
 
 /** Server in the URL of a folder. The name never resolves, and sessions do not learn the folder's path. */
 const FOLDER_SERVER = "http://folder.invalid";

@@ -1,10 +1,9 @@
 import { tmpdir } from "node:os";
-import type { Fixture } from "../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import type { Fixture, FixtureTenant } from "../../../test/endpoints/fixture.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 
 /** A repository whose state no longer changes: listing its branches waits for the mirror. */
-async function mirrored(tenant: TestTenant) {
+async function mirrored(tenant: FixtureTenant) {
   const path = { repositoryId: (await tenant.call("Repositories.create")).id };
   await tenant.call("Repositories.branches", { path });
   return { path };

@@ -1,8 +1,9 @@
 import type { RoomAgentState, Room as RoomResource } from "../../../../generated/gateway/types.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
-import { nullIfDeleted, stopTurn } from "../../../sessions/owners/background-sessions.ts";
+import { nullIfDeleted } from "../../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
+import { stopTurn } from "../../../sessions/stop-turns.ts";
 import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";
 import type { RoomDirectory } from "../room-directory.ts";
 import type { TenantRooms } from "../tenant-rooms.ts";

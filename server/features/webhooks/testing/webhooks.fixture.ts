@@ -1,7 +1,6 @@
-import type { Fixture } from "../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import type { Fixture, FixtureTenant } from "../../../test/endpoints/fixture.ts";
 
-async function delivered(tenant: TestTenant) {
+async function delivered(tenant: FixtureTenant) {
   const path = { webhookId: (await tenant.call("Webhooks.create")).id };
   return { path: { ...path, deliveryId: (await tenant.call("Webhooks.test", { path })).id } };
 }

@@ -1,7 +1,6 @@
-import type { Fixture } from "../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import type { Fixture, FixtureTenant } from "../../../test/endpoints/fixture.ts";
 
-async function ofAgent(tenant: TestTenant) {
+async function ofAgent(tenant: FixtureTenant) {
   const path = { agentType: "scripted", name: "tickets" };
   await tenant.call("AgentMcpServers.write", { path });
   return { path };

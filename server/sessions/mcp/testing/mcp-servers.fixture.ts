@@ -1,7 +1,6 @@
-import { type Fixture, uniqueName } from "../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import { type Fixture, type FixtureTenant, uniqueName } from "../../../test/endpoints/fixture.ts";
 
-async function ofSession(tenant: TestTenant) {
+async function ofSession(tenant: FixtureTenant) {
   const { id: sessionId } = await tenant.call("Sessions.create", { body: { agentType: "scripted" } });
   const path = { sessionId, name: uniqueName() };
   await tenant.call("SessionMcpServers.write", { path });

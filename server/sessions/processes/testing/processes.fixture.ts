@@ -1,13 +1,12 @@
-import type { Fixture } from "../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import type { Fixture, FixtureTenant } from "../../../test/endpoints/fixture.ts";
 
 /** An agent that runs commands, so that its sessions get terminals without a sandbox. */
-async function withSession(tenant: TestTenant) {
+async function withSession(tenant: FixtureTenant) {
   const { id } = await tenant.call("Sessions.create", { body: { agentType: "scripted" } });
   return { path: { sessionId: id } };
 }
 
-async function withProcess(tenant: TestTenant) {
+async function withProcess(tenant: FixtureTenant) {
   const { path } = await withSession(tenant);
   const { id } = await tenant.call("SessionProcesses.create", { path, body: { command: "cat" } });
   return { path: { ...path, processId: id } };

@@ -1,10 +1,9 @@
-import type { Fixture } from "../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
+import type { Fixture, FixtureTenant } from "../../../test/endpoints/fixture.ts";
 
 const COLLEAGUE = "ben";
 
 /** Returns the ID of a private session that another member has created. */
-async function ofColleague({ gateway, id, token }: TestTenant): Promise<string> {
+async function ofColleague({ gateway, id, token }: FixtureTenant): Promise<string> {
   // The first caller of a tenant becomes its owner.
   await gateway.request("GET", "/api/v1/me", { token });
   const body = { agentType: "echo", visibility: "private" };
@@ -12,7 +11,7 @@ async function ofColleague({ gateway, id, token }: TestTenant): Promise<string> 
   return ((await response.json()) as { id: string }).id;
 }
 
-async function invitable(tenant: TestTenant) {
+async function invitable(tenant: FixtureTenant) {
   await ofColleague(tenant);
   const { id: sessionId } = await tenant.call("Sessions.create", { body: { agentType: "echo", visibility: "private" } });
   return { path: { sessionId, userId: COLLEAGUE } };

@@ -1,7 +1,7 @@
 import { onTestFinished } from "vitest";
 import { payloads, textFrame } from "../../../../event-log/text-frame.ts";
 import { memoryStorage } from "../../memory.ts";
-import type { Client, RoomEvent } from "../client.ts";
+import { Client, type RoomEvent } from "../client.ts";
 import { Rooms, type RoomsOptions } from "../rooms.ts";
 import type { Notice, Transport, Wire } from "../wire.ts";
 
@@ -56,7 +56,7 @@ export function testRooms(options: Partial<RoomsOptions> = {}): Rooms {
 /** Connects a user. */
 export function connect(rooms: Rooms, id: string): { client: Client; transport: RecordingTransport } {
   const transport = new RecordingTransport();
-  return { client: rooms.connect(transport, { id }), transport };
+  return { client: Client.connect(rooms, transport, { id }), transport };
 }
 
 /** Enters a room, and waits until events are live. */

@@ -1,8 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { startTurn } from "../../../../sessions/testing/sessions.fixture.ts";
-import type { Fixture } from "../../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
+import type { Fixture, FixtureTenant } from "../../../../test/endpoints/fixture.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../../../test/fixtures/mock-github.ts";
 
 const REPOSITORY = { owner: "acme", name: "website" };
@@ -14,7 +13,7 @@ async function connection() {
 }
 
 /** A repository with an issue. */
-async function repository(tenant: TestTenant) {
+async function repository(tenant: FixtureTenant) {
   const values = await connection();
   await tenant.call("Integrations.write", values);
   // The gateway would delay its next write to GitHub by seconds, so the issue is created without it.
@@ -24,7 +23,7 @@ async function repository(tenant: TestTenant) {
 }
 
 /** A session with a commit in its clone of the repository. */
-export async function checkout(tenant: TestTenant) {
+export async function checkout(tenant: FixtureTenant) {
   await tenant.call("Integrations.write");
   const { sessionId, workspace, end } = await startTurn(tenant, { repository: REPOSITORY });
   const author = ["-c", "user.name=Ada", "-c", "user.email=ada@example.com"];

@@ -1,11 +1,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { startTurn } from "../../../../sessions/testing/sessions.fixture.ts";
-import { type Fixture, oncePerTest } from "../../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
+import { type Fixture, type FixtureTenant, oncePerTest } from "../../../../test/endpoints/fixture.ts";
 
 /** Returns a session on a folder that has changed two files, and its changes. */
-async function changed(tenant: TestTenant) {
+async function changed(tenant: FixtureTenant) {
   const { id: repositoryId } = await tenant.call("Repositories.create");
   const { sessionId, workspace, end } = await startTurn(tenant, { source: { repositoryId } });
   for (const name of ["a.txt", "b.txt"]) await writeFile(join(workspace, name), "Changed\n");

@@ -1,8 +1,7 @@
-import { type Fixture, uniqueName } from "../../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
+import { type Fixture, type FixtureTenant, uniqueName } from "../../../../test/endpoints/fixture.ts";
 import providers from "../../providers/testing/sign-in-providers.fixture.ts";
 
-async function withProvider(tenant: TestTenant) {
+async function withProvider(tenant: FixtureTenant) {
   const path = { name: uniqueName() };
   await tenant.call("SignInProviders.write", { ...(await providers.requests["SignInProviders.write"]()), path });
   return { path };

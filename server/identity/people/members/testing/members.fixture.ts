@@ -1,7 +1,6 @@
-import { type Fixture, uniqueName } from "../../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
+import { type Fixture, type FixtureTenant, uniqueName } from "../../../../test/endpoints/fixture.ts";
 
-async function added(tenant: TestTenant): Promise<{ path: { userId: string } }> {
+async function added(tenant: FixtureTenant): Promise<{ path: { userId: string } }> {
   return { path: { userId: (await tenant.call("Members.create")).userId } };
 }
 
