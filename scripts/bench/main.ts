@@ -49,7 +49,7 @@ async function readOptions(): Promise<Options> {
 }
 
 async function findPrevious(): Promise<{ checkout?: string; note: string }> {
-  const absent = "The previous release was not measured.";
+  const absent = "The baseline was not measured.";
   if (baseline === "none") return { note: absent };
   if (baseline === undefined) {
     return installCommit(CHECKOUT, BASELINE_COMMIT).then(

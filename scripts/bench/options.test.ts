@@ -11,7 +11,7 @@ test("the whole gateway is measured by default, and first among all rows", () =>
   expect(parseOptions(["growth"], ROWS).rows).toEqual(rows.slice(4, 7));
 });
 
-test("rows of single parts do not install the previous release", () => {
+test("rows of single parts do not install the baseline", () => {
   expect(parseOptions(["health", "fan-out"], ROWS)).toMatchObject({ rows: ["health", "fan-out"], baseline: "none" });
 });
 

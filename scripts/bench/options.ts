@@ -16,7 +16,7 @@ const OPTIONS = {
 /** Options of `npm run bench`. docs/reference/benchmarks.md describes them. */
 export interface Options {
   rows: string[];
-  /** Checkout to compare with, or `none`; undefined for the previous release from Git. */
+  /** Checkout to compare with, or `none`; undefined for `BASELINE_COMMIT`. */
   baseline: string | undefined;
   json: string | undefined;
   minutes: number;

@@ -5,7 +5,7 @@ import { CHECKOUT, startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { BASELINE } from "./settings.ts";
 
-/** This checkout, followed by that of the previous release if it is measured. */
+/** This checkout, followed by that of the baseline if it is measured. */
 export const CHECKOUTS = BASELINE === undefined ? [CHECKOUT] : [CHECKOUT, BASELINE];
 
 /** A gateway under measurement. */

@@ -1,6 +1,6 @@
 /* Options that `main.ts` passes to the processes of the rows. */
 
-/** Installed checkout of the previous release; undefined if it is not measured. */
+/** Installed checkout of the baseline; undefined if it is not measured. */
 export const BASELINE = process.env["BENCH_BASELINE"] || undefined;
 
 /** Returns the size of a load: the second one with `--tiny`. */
