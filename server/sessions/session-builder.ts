@@ -1,14 +1,14 @@
 import type { SessionLog } from "./log/session-log.ts";
+import type { DirectoryServices } from "./session-hooks.ts";
 import type { SessionRecord } from "./session-record.ts";
 import { SessionRuntime, type SessionRuntimeOptions } from "./session-runtime.ts";
-import type { SessionServices } from "./session-services.ts";
 
 /** Creates the sessions in memory. */
 export class SessionBuilder {
-  readonly #services: SessionServices;
+  readonly #services: DirectoryServices;
   #isDraining = false;
 
-  constructor(services: SessionServices) {
+  constructor(services: DirectoryServices) {
     this.#services = services;
   }
 

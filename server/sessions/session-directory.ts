@@ -6,12 +6,12 @@ import type { Statement } from "../core/storage/requests.ts";
 import { SessionLog } from "./log/session-log.ts";
 import { RestartRecovery } from "./restart-recovery.ts";
 import { SessionBuilder } from "./session-builder.ts";
+import type { DirectoryServices } from "./session-hooks.ts";
 import { SessionLoader } from "./session-loader.ts";
 import { SessionMemory } from "./session-memory.ts";
 import { visibleTo } from "./session-not-found.ts";
 import { type NewSession, newRecord, type SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
-import type { SessionServices } from "./session-services.ts";
 import { insertSession, setSessionFields, tenantsWithLiveSessions } from "./session-store.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
 
@@ -20,13 +20,13 @@ const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: fals
 /** Finds and creates sessions, and keeps those in use in memory. */
 export class SessionDirectory {
   readonly recovery: RestartRecovery;
-  readonly #services: SessionServices;
+  readonly #services: DirectoryServices;
   readonly #tenants = new Map<string, Promise<void>>();
   readonly #builder: SessionBuilder;
   readonly #loader: SessionLoader;
   readonly #memory: SessionMemory;
 
-  constructor(services: SessionServices) {
+  constructor(services: DirectoryServices) {
     this.#services = services;
     this.#builder = new SessionBuilder(services);
     this.#loader = new SessionLoader(services, this.#builder);

@@ -8,18 +8,18 @@ import { readRunningTurn } from "./hosting/read-running-turn.ts";
 import { readUnloggedUsage } from "./hosting/usage-record.ts";
 import { SessionLog } from "./log/session-log.ts";
 import type { SessionBuilder } from "./session-builder.ts";
+import type { DirectoryServices } from "./session-hooks.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
-import type { SessionServices } from "./session-services.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 import type { OpenTurn } from "./state/open-turn.ts";
 
 /** Loads stored sessions. */
 export class SessionLoader {
-  readonly #services: SessionServices;
+  readonly #services: DirectoryServices;
   readonly #builder: SessionBuilder;
 
-  constructor(services: SessionServices, builder: SessionBuilder) {
+  constructor(services: DirectoryServices, builder: SessionBuilder) {
     this.#services = services;
     this.#builder = builder;
   }

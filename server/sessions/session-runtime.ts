@@ -3,6 +3,7 @@ import type { RunTurnReceived } from "../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { AgentCommand, StateSnapshot, TurnUsage } from "../../generated/gateway/types.ts";
 import type { DrivenAgent } from "../agents/driven-agent.ts";
+import type { BackgroundResult } from "../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
 import { uncoveredAgents } from "../billing/budget.ts";
 import { TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
@@ -45,8 +46,16 @@ import { TurnControl } from "./turn-control.ts";
 import { type AcceptTerms, type TurnAcceptance, TurnIntake } from "./turn-intake.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
+/** The `SessionHooks` that a session calls. */
+export interface RuntimeHooks {
+  /** Receives the titles that agents report. */
+  readonly onTitle: (title: string, session: SessionRuntime, tenantId: string) => void;
+  /** Starts a command that an agent runs in the background. */
+  readonly startInBackground: (session: SessionRuntime, processId: string, command: string) => Promise<BackgroundResult>;
+}
+
 export interface SessionRuntimeOptions {
-  readonly services: SessionServices;
+  readonly services: SessionServices & { readonly hooks: RuntimeHooks };
   readonly record: SessionRecord;
   readonly log: SessionLog;
   /** Turns that had not ended when the session was loaded. */

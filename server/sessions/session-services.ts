@@ -11,7 +11,6 @@ import type { Approvers } from "./approvers.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
-import type { SessionHooks } from "./session-hooks.ts";
 import type { SessionOwners } from "./session-owners.ts";
 
 /** Services that all sessions share. The directory passes this object to each session, whose parts call them. */
@@ -27,7 +26,6 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly uploads: Uploads;
   readonly credits: Pick<CreditLedger, "forSession" | "releaseOrphans">;
   readonly approvers: Approvers;
-  readonly hooks: SessionHooks;
   /** Absent for a gateway that is alone. */
   readonly owners?: SessionOwners | undefined;
   /** Called when the activity of a session has changed. */
