@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import type { ApiKey } from "#sdk";
 import { now } from "../page/clock.ts";
+import { clockTime, dateOf } from "../page/format.ts";
 import { accessText as text } from "../texts/access.ts";
-import { clockTime, dateOf } from "../texts/format.ts";
 import { Menu } from "../ui/menu.tsx";
 import { PermissionList } from "./permission-choice.tsx";
 

@@ -7,7 +7,7 @@ import { displayName } from "../gateway/names.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { text as general } from "../texts/en.ts";
-import { containsWords } from "../texts/search.ts";
+import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { useApiKeys } from "../ui/use-lists.ts";

@@ -7,7 +7,7 @@ import { SIGN_IN } from "../page/root.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { text as general } from "../texts/en.ts";
-import { containsWords } from "../texts/search.ts";
+import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { memberLabel, useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";
 import { AddMemberDialog } from "./add-member-dialog.tsx";

@@ -7,7 +7,7 @@ import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
 import { automationsText as text } from "../texts/automations.ts";
 import { text as general } from "../texts/en.ts";
-import { containsWords } from "../texts/search.ts";
+import { containsWords } from "../ui/contains-words.ts";
 import { ExampleCards } from "../ui/example-cards.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";

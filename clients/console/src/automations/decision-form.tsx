@@ -4,8 +4,8 @@ import type { RecordedStep } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
+import { clockTime } from "../page/format.ts";
 import { automationsText as text } from "../texts/automations.ts";
-import { clockTime } from "../texts/format.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import type { RecordedRun, RunStatus } from "#sdk";
 import { now } from "../page/clock.ts";
+import { ago } from "../page/format.ts";
 import { automationsText as text } from "../texts/automations.ts";
-import { ago } from "../texts/format.ts";
 import { Link } from "../ui/link.tsx";
 import { Dot } from "../ui/status.tsx";
 

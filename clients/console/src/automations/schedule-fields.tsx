@@ -2,8 +2,8 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ScheduleTrigger } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
-import { cronOf, readCron, type SimpleSchedule, WEEKDAYS, type Weekday } from "../texts/simple-schedule.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
+import { cronOf, readCron, type SimpleSchedule, WEEKDAYS, type Weekday } from "./simple-schedule.ts";
 import { OWN_ZONE } from "./trigger-words.ts";
 
 type Frequency = (typeof text.everyChoices)[number][0];

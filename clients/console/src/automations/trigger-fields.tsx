@@ -2,11 +2,11 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ActiveHours, AutomationTrigger, EventTrigger, IntervalTrigger, WebhookTrigger } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
-import { WEEKDAYS } from "../texts/simple-schedule.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { ConditionFields } from "./condition-fields.tsx";
 import { DaysField, ScheduleFields, TimeField, ZoneChoice } from "./schedule-fields.tsx";
+import { WEEKDAYS } from "./simple-schedule.ts";
 import { OWN_ZONE, triggerWords } from "./trigger-words.ts";
 
 const KINDS = ["schedule", "interval", "event", "webhook"] as const;

@@ -1,6 +1,6 @@
 import type { AutomationTrigger } from "#sdk";
 import { automationsText as text } from "../texts/automations.ts";
-import { readCron } from "../texts/simple-schedule.ts";
+import { readCron } from "./simple-schedule.ts";
 
 /** Time zone of the person. */
 export const OWN_ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;

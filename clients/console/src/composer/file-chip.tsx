@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { AttachedFile } from "../gateway/attachments.ts";
+import { bytes } from "../page/format.ts";
 import { text } from "../texts/en.ts";
-import { bytes } from "../texts/format.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Dot } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";

@@ -5,8 +5,8 @@ import { MediaView } from "../content/media.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
+import { clockTime } from "../page/format.ts";
 import { partsOfPrompt } from "../review/comment-prompt.ts";
-import { clockTime } from "../texts/format.ts";
 import { turnText as text } from "../texts/turn.ts";
 import { foldedPrompt } from "./folded-prompt.ts";
 

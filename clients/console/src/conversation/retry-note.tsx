@@ -2,8 +2,8 @@ import type { JSX } from "preact";
 import type { ModelRetry } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { now } from "../page/clock.ts";
+import { countdown } from "../page/format.ts";
 import { text } from "../texts/en.ts";
-import { countdown } from "../texts/format.ts";
 import { Icon } from "../ui/icon.tsx";
 
 /** A wait for the model, with a countdown. Disappears when the wait is over. */

@@ -1,6 +1,6 @@
 import type { Credential } from "#sdk";
+import { clockTime } from "../page/format.ts";
 import { credentialsText as text } from "../texts/credentials.ts";
-import { clockTime } from "../texts/format.ts";
 
 /** Describes which agents and MCP servers use a credential, and when they last did. */
 export function usageOf({ usedBy, lastUsedAt }: Credential): string[] {

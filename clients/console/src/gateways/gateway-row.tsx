@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { GatewayStatus } from "#sdk";
-import { clockTime } from "../texts/format.ts";
+import { clockTime } from "../page/format.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";
 import { Dot } from "../ui/status.tsx";
 

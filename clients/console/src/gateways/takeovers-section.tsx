@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Takeover } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { clockTime } from "../texts/format.ts";
+import { clockTime } from "../page/format.ts";
 import { gatewaysText as text } from "../texts/gateways.ts";
 import { Failure } from "../ui/failure.tsx";
 import { ListSection } from "../ui/list-section.tsx";

@@ -4,7 +4,7 @@ import type { Export, Import, TransferProblem } from "#sdk";
 import { isOpen, positionOf, summaryOf } from "#sdk/view/transfer-text";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { clockTime } from "../texts/format.ts";
+import { clockTime } from "../page/format.ts";
 import { importExportText as text } from "../texts/import-export.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Dot } from "../ui/status.tsx";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { Job, JobState } from "#sdk";
 import { may } from "../gateway/client.ts";
-import { clockTime } from "../texts/format.ts";
+import { clockTime } from "../page/format.ts";
 import { jobsText as text } from "../texts/jobs.ts";
 import { Menu } from "../ui/menu.tsx";
 import { Dot } from "../ui/status.tsx";

@@ -2,10 +2,10 @@ import type { JSX } from "preact";
 import type { InboxEntry } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { now } from "../page/clock.ts";
+import { ago } from "../page/format.ts";
 import type { Route } from "../page/routes.ts";
 import { routeAbout } from "../page/subjects.ts";
 import { text } from "../texts/en.ts";
-import { ago } from "../texts/format.ts";
 import { Link } from "../ui/link.tsx";
 
 /** An automation that waits for the person's decision, which is made on the page of the run. */

@@ -2,8 +2,8 @@ import type { JSX } from "preact";
 import type { MarkedText, SearchHit, SearchType } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { nameOf } from "../gateway/names.ts";
+import { clockTime, dateOf } from "../page/format.ts";
 import type { Route } from "../page/routes.ts";
-import { clockTime, dateOf } from "../texts/format.ts";
 import { searchText as text } from "../texts/search-page.ts";
 import type { IconName } from "../ui/icon.tsx";
 

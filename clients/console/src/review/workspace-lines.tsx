@@ -5,7 +5,7 @@ import { processOf, type TurnView, type WorkspaceEvent } from "#sdk/view";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { nameOf } from "../gateway/names.ts";
-import { duration } from "../texts/format.ts";
+import { duration } from "../page/format.ts";
 import { reviewText as text } from "../texts/review.ts";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";

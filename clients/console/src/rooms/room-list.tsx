@@ -5,7 +5,7 @@ import { rest } from "../gateway/rest.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
 import { text as general } from "../texts/en.ts";
 import { roomsText as text } from "../texts/rooms.ts";
-import { containsWords } from "../texts/search.ts";
+import { containsWords } from "../ui/contains-words.ts";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { all, PAGE, useListed } from "../ui/use-lists.ts";

@@ -4,7 +4,7 @@ import type { Device } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { now } from "../page/clock.ts";
-import { ago } from "../texts/format.ts";
+import { ago } from "../page/format.ts";
 import { settingsText as text } from "../texts/settings.ts";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";

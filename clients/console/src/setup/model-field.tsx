@@ -2,9 +2,9 @@ import type { JSX } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { ListedModel } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import { number } from "../texts/format.ts";
-import { containsWords } from "../texts/search.ts";
+import { number } from "../page/format.ts";
 import { setupText as text } from "../texts/setup.ts";
+import { containsWords } from "../ui/contains-words.ts";
 import { PLAIN_INPUT } from "./agent-form.tsx";
 
 interface ModelFieldProps {

@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { SessionActivity } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { addSessions, groups, PAGE } from "../gateway/sessions.ts";
-import { containsWords } from "../texts/search.ts";
+import { containsWords } from "../ui/contains-words.ts";
 
 /** Time without a key after which the gateway is asked, in ms. */
 const PAUSE_MS = 250;

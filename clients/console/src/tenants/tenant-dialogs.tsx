@@ -4,7 +4,7 @@ import type { OwnerInvitation, Tenant } from "#sdk";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { dateOf } from "../texts/format.ts";
+import { dateOf } from "../page/format.ts";
 import { tenantsText as text } from "../texts/tenants.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";

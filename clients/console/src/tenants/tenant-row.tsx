@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { Tenant, TenantState } from "#sdk";
-import { dateOf } from "../texts/format.ts";
+import { dateOf } from "../page/format.ts";
 import { tenantsText as text } from "../texts/tenants.ts";
 import { Menu } from "../ui/menu.tsx";
 import { Dot } from "../ui/status.tsx";

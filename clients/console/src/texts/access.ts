@@ -1,5 +1,5 @@
 import type { Permission } from "#sdk";
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 /** Part of a permission before the colon: the kind of thing that it is about. */
 type Subject = Permission extends `${infer Kind}:${string}` ? Kind : never;

@@ -1,4 +1,4 @@
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 /** Texts of the page *Audit*, which is loaded when it is opened. */
 export const auditText = {

@@ -9,8 +9,8 @@ import type {
   StepStatus,
   WebhookScheme,
 } from "#sdk";
-import { number } from "./format.ts";
-import type { SimpleSchedule, Weekday } from "./simple-schedule.ts";
+import type { SimpleSchedule, Weekday } from "../automations/simple-schedule.ts";
+import { number } from "../page/format.ts";
 
 const DAYS: Readonly<Record<Weekday, string>> = { MON: "Mon", TUE: "Tue", WED: "Wed", THU: "Thu", FRI: "Fri", SAT: "Sat", SUN: "Sun" };
 const LONG_DAYS: Readonly<Record<Weekday, string>> = {

@@ -1,5 +1,5 @@
+import { number } from "../page/format.ts";
 import { count } from "./en.ts";
-import { number } from "./format.ts";
 import { paneText } from "./pane.ts";
 import { reviewText } from "./review.ts";
 

@@ -1,4 +1,4 @@
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 /** Writes a number with the name of what it counts. */
 export const count = (value: number, one: string, many: string) => `${number(value)} ${value === 1 ? one : many}`;

@@ -1,5 +1,5 @@
+import { number } from "../page/format.ts";
 import { count, text } from "./en.ts";
-import { number } from "./format.ts";
 
 /** General texts, and those of the tab Files. */
 export const filesText = {

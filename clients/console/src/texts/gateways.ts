@@ -1,5 +1,5 @@
 import type { ClaimCount, GatewayState, TakeoverCause } from "#sdk";
-import { duration, number } from "./format.ts";
+import { duration, number } from "../page/format.ts";
 
 /** Names of one and of several claims, by their kinds. Other kinds are shown as they are. */
 const KINDS: Readonly<Record<string, readonly [one: string, several: string]>> = {

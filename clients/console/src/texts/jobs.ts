@@ -1,5 +1,5 @@
 import type { JobState } from "#sdk";
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 /** Texts of the page about jobs, which are loaded when it is opened. */
 export const jobsText = {

@@ -1,5 +1,5 @@
 import type { NotificationChannel, NotificationChannels } from "#sdk";
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 /** Texts of the inbox and the notification settings, which are loaded when they are opened. */
 export const notificationsText = {

@@ -1,5 +1,5 @@
 import type { PrivateSession } from "#sdk";
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 /** Texts about private sessions, which are loaded when their dialog or page is opened. */
 export const sharingText = {

@@ -1,4 +1,4 @@
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 /** Texts of the page for single sign-on providers and their directories. */
 export const ssoText = {

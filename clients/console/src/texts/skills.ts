@@ -1,4 +1,4 @@
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 /** Texts about skills, which are loaded when they are opened. */
 export const skillsText = {

@@ -1,5 +1,5 @@
 import type { TenantState, TenantTotals } from "#sdk";
-import { bytes, number } from "./format.ts";
+import { bytes, number } from "../page/format.ts";
 
 const counted = (count: number, noun: string) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;
 

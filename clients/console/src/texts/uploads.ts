@@ -1,5 +1,5 @@
 import { sizeText } from "#sdk/view/size-text";
-import { dateOf } from "./format.ts";
+import { dateOf } from "../page/format.ts";
 
 /** Texts of the page with the uploaded files of the tenant. */
 export const uploadsText = {

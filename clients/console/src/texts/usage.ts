@@ -1,6 +1,6 @@
 import type { UsageGroup } from "#sdk";
 import type { PriceAmount } from "../../../shared/price-amounts.ts";
-import { number } from "./format.ts";
+import { number } from "../page/format.ts";
 
 type BudgetScope = "tenant" | "eachMember";
 

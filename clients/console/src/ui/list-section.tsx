@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
+import { number } from "../page/format.ts";
 import { text } from "../texts/en.ts";
-import { number } from "../texts/format.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import type { Listed } from "./use-lists.ts";

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { FileLink, UploadedFile } from "#sdk";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
-import { clockTime } from "../texts/format.ts";
+import { clockTime } from "../page/format.ts";
 import { uploadsText as text } from "../texts/uploads.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Form } from "../ui/form.tsx";

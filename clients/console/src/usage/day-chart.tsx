@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { UsageItem } from "#sdk";
-import { number } from "../texts/format.ts";
+import { number } from "../page/format.ts";
 import { usageText as text } from "../texts/usage.ts";
 import { tokensOf } from "./days.ts";
 

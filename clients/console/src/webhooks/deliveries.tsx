@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { WebhookDelivery } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { clockTime, duration } from "../texts/format.ts";
+import { clockTime, duration } from "../page/format.ts";
 import { webhooksText as text } from "../texts/webhooks.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";

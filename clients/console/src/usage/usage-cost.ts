@@ -1,5 +1,5 @@
 import type { TurnUsage } from "#sdk";
-import { text } from "./en.ts";
+import { text } from "../texts/en.ts";
 
 /** Formats the credits of turns, or else the cost that the agent reports; empty if there is neither. */
 export function usageCost({ credits, cost, unchargedCredits }: TurnUsage): string {

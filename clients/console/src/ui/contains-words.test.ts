@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { containsWords } from "./search.ts";
+import { containsWords } from "./contains-words.ts";
 
 test("a search finds texts that contain all of its words", () => {
   const names = ["Respect Retry-After", "Retry the export", "Invoice"];
