@@ -7,7 +7,10 @@ const terms = checkedTerms(guide);
 const words = checkedTerms(guide, "Checked words");
 
 test.each([
-  ['twoFactor: "Codes from an app",', "Codes from an app", "two-factor authentication"],
+  ['<Section title="Codes from an app">', "Codes from an app", "two-factor authentication"],
+  ["<p>\n  It is deleted for\n  good.\n</p>", "for good", "permanently"],
+  ['<p>\n  The turn goes{" "}\n  on.\n</p>', "goes on", "continue"],
+  ["<h2>Role of a&nbsp;tenant&apos;s own</h2>", "Role of a tenant's own", "custom role"],
   ["/** Starts the agent anew. */", "anew", "again"],
   ["/**\n * Deletes it for\n * good.\n */", "for good", "permanently"],
   ["// The turn goes\n  // on.", "goes on", "continue"],

@@ -51,8 +51,9 @@ function patternOf(cell: string): RegExp {
   return new RegExp(`\\b(?<![/-])(?:${phrases.join("|").replaceAll(" ", "\\s+(?:(?:\\*|//) )?")})\\b(?![/-])`, "gi");
 }
 
-/** Finds the phrases to replace in a text, in the order of their lines. */
-export function findPhrases(text: string, terms: readonly Term[]): Finding[] {
+/** Finds the phrases to replace in a file, in the order of their lines. Spaces and apostrophes may be written as in JSX. */
+export function findPhrases(source: string, terms: readonly Term[]): Finding[] {
+  const text = source.replaceAll(/\{" "\}|&nbsp;/g, " ").replaceAll("&apos;", "'");
   const findings = terms.flatMap(({ standard, pattern }) =>
     [...text.matchAll(pattern)].map((match) => ({
       line: text.slice(0, match.index).split("\n").length,
