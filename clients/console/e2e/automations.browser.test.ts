@@ -5,7 +5,6 @@ import { withGithub } from "../../../server/features/automations/github/testing/
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { automationsText } from "../src/texts/automations.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 
@@ -115,7 +114,7 @@ test("a cancelled run is run again, and a daily limit holds it", async () => {
   const { page, complaints } = await open("automations");
   await page.getByRole("button", { name: "Plan, decide, do" }).click();
   await page.getByLabel("Agent of steps without their own").selectOption("echo");
-  await page.locator("summary", { hasText: automationsText.more }).click();
+  await page.locator("summary", { hasText: "Limits and exceptions" }).click();
   await page.getByLabel("Most runs per day").fill("1");
   await page.getByRole("button", { name: "New automation" }).click();
   await page.getByRole("heading", { name: "Next runs" }).waitFor();

@@ -13,7 +13,6 @@ import type { DialogName } from "./shell/dialogs.tsx";
 import { shownEntries } from "./shell/folded-groups.ts";
 import { dialogs, loadDialogs } from "./shell/later-dialogs.ts";
 import { beginTask, Sidebar } from "./shell/sidebar.tsx";
-import { text } from "./texts/en.ts";
 import { Later } from "./ui/later.tsx";
 import { Link } from "./ui/link.tsx";
 
@@ -58,12 +57,12 @@ export function App(): JSX.Element {
     <div class={`app on-${route.value.page}`}>
       <Sidebar />
       <main>
-        {connection.value === "lost" && <p class="banner">{suspension.value ?? text.reconnecting}</p>}
+        {connection.value === "lost" && <p class="banner">{suspension.value ?? "Reconnecting … What you send waits until then."}</p>}
         {connection.value === "closed" && (
           <p class="banner bad" role="alert">
-            {closedBy.value?.message ?? text.connection.closed}
+            {closedBy.value?.message ?? "Disconnected"}
             <button type="button" class="button" onClick={() => location.reload()}>
-              {text.reload}
+              Reload
             </button>
           </p>
         )}
@@ -77,7 +76,7 @@ export function App(): JSX.Element {
                 problem.value = null;
               }}
             >
-              {text.close}
+              Close
             </button>
           </p>
         )}
@@ -102,9 +101,9 @@ function Page(): JSX.Element {
   if (load !== undefined) return <Later key={value.page} load={load} properties={{}} />;
   return (
     <div class="missing">
-      <h1>{text.noSuchPage}</h1>
+      <h1>There is no such page</h1>
       <Link to={{ page: "home" }} class="button">
-        {text.toHome}
+        Go to the start page
       </Link>
     </div>
   );

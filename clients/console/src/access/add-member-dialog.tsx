@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import type { RoleDefinition } from "#sdk";
 import { client } from "../gateway/client.ts";
-import { accessText as text } from "../texts/access.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { RoleField } from "./role-select.tsx";
@@ -26,9 +25,15 @@ export function AddMemberDialog({ roles, onAdded, onClose }: AddMemberProps): JS
     onClose();
   };
   return (
-    <Dialog title={text.addMember} onClose={onClose}>
-      <Form action={text.add} onSubmit={add}>
-        <Field label={text.userId} hint={text.userIdHint} name="userId" maxLength={255} autoComplete="off" />
+    <Dialog title="Add a member" onClose={onClose}>
+      <Form action="Add" onSubmit={add}>
+        <Field
+          label="User ID"
+          hint="As in the access token (sub). The person signs in at your identity provider."
+          name="userId"
+          maxLength={255}
+          autoComplete="off"
+        />
         <RoleField roles={roles} />
       </Form>
     </Dialog>

@@ -4,9 +4,14 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { Section } from "../settings/row.tsx";
-import { approversText as text } from "../texts/approvers.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { roleName } from "./role-name.ts";
+
+const PEOPLE: Readonly<Record<string, string>> = {
+  session_creator: "The creator of the session",
+  turn_starter: "Whoever started the turn",
+};
 
 const KEY = "sessions.approvers";
 
@@ -28,13 +33,16 @@ export function ApproversSection({ roles }: { roles: readonly string[] }): JSX.E
   // The list may name a role that was deleted.
   const entries = new Set(["session_creator", "turn_starter", ...roles.map((name) => `role:${name}`), ...(chosen ?? [])]);
   return (
-    <Section title={text.title} description={text.why}>
+    <Section
+      title="Who approves requests"
+      description="Only those chosen can allow what an agent asks for, or change its mode. If you choose nobody, everybody who can run turns can."
+    >
       {loaded.problem !== null && <p class="bad padded">{loaded.problem.message}</p>}
       {chosen === null && loaded.problem === null && <Skeleton lines={2} />}
       {chosen !== null &&
         [...entries].map((entry) => (
           <label key={entry} class="setting">
-            <span>{text.entry(entry)}</span>
+            <span>{approverName(entry)}</span>
             <input
               type="checkbox"
               checked={chosen.includes(entry)}
@@ -50,4 +58,8 @@ export function ApproversSection({ roles }: { roles: readonly string[] }): JSX.E
 function listIn(settings: Readonly<Record<string, unknown>>): readonly string[] {
   const value = settings[KEY];
   return Array.isArray(value) ? value.map(String) : [];
+}
+
+function approverName(entry: string): string {
+  return PEOPLE[entry] ?? `Everybody with the role ${roleName(entry.slice("role:".length))}`;
 }

@@ -5,11 +5,10 @@ import { nameOf } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
 import { type Rejection, RowProblem } from "../settings/row.tsx";
-import { accessText as text } from "../texts/access.ts";
-import { roleName } from "../texts/en.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { reasonOf } from "../ui/requested.ts";
 import type { Listed } from "../ui/use-lists.ts";
+import { roleName } from "./role-name.ts";
 
 interface InvitationsProps {
   readonly list: Listed<Invitation>;
@@ -29,26 +28,26 @@ export function Invitations({ list }: InvitationsProps): JSX.Element | null {
   };
   if (list.value?.length === 0) return null;
   return (
-    <ListSection title={text.invitations} list={list}>
+    <ListSection title="Open invitations" list={list}>
       {({ id, email, role, createdBy, expiresAt }) => (
         <div key={id} class="setting">
           <div class="cut">
-            <span>{email ?? text.anybody}</span>
+            <span>{email ?? "Anybody with the link"}</span>
             <p class="soft hint">
               {[
                 roleName(role),
-                text.validUntil(clockTime(Date.parse(expiresAt))),
-                ...(createdBy === undefined ? [] : [text.invitedBy(nameOf(createdBy))]),
+                `valid until ${clockTime(Date.parse(expiresAt))}`,
+                ...(createdBy === undefined ? [] : [`invited by ${nameOf(createdBy)}`]),
               ].join(" · ")}
             </p>
           </div>
           <button
             type="button"
             class="button small"
-            aria-label={text.withdrawInvitation(email ?? text.anybody)}
+            aria-label={`Withdraw the invitation for ${email ?? "Anybody with the link"}`}
             onClick={() => void withdraw(id)}
           >
-            {text.withdraw}
+            Withdraw
           </button>
           <RowProblem rejection={rejection} row={id} />
         </div>

@@ -4,13 +4,18 @@ import type { InvitationWithToken } from "#sdk";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
-import { accessText as text } from "../texts/access.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { SelectField } from "../ui/select-field.tsx";
 import type { AddMemberProps } from "./add-member-dialog.tsx";
 import { RoleField } from "./role-select.tsx";
+
+const VALID_TIMES: [hours: number, name: string][] = [
+  [24, "1 day"],
+  [168, "1 week"],
+  [720, "30 days"],
+];
 
 /** Validity that is chosen at first, in hours. */
 const WEEK = 168;
@@ -30,27 +35,30 @@ export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.E
   };
   if (invitation !== null) {
     const { link, email, expiresAt, mailed } = invitation;
+    const request = email === undefined ? "Send this link to the person." : `No email was sent. Send this link to ${email}.`;
     return (
-      <Dialog title={text.invitationLink} onClose={onClose} isForm>
-        <p>{(mailed ? text.linkEmailed : text.sendLink)(email, clockTime(Date.parse(expiresAt)))}</p>
-        <OneTimeText label={text.invitationLink} content={link} copy={text.copyLink} />
+      <Dialog title="Invitation link" onClose={onClose} isForm>
+        <p>
+          {mailed ? `The link was emailed to ${email}.` : request} It works once, until {clockTime(Date.parse(expiresAt))}.
+        </p>
+        <OneTimeText label="Invitation link" content={link} copy="Copy link" />
         <div class="dialog-actions">
           <button type="button" class="button" onClick={() => setInvitation(null)}>
-            {text.inviteAnother}
+            Invite somebody else
           </button>
           <button type="button" class="button" onClick={onClose}>
-            {text.done}
+            Done
           </button>
         </div>
       </Dialog>
     );
   }
   return (
-    <Dialog title={text.invite} onClose={onClose} isForm>
-      <Form action={text.createLink} onSubmit={invite}>
+    <Dialog title="Invite somebody" onClose={onClose} isForm>
+      <Form action="Create the link" onSubmit={invite}>
         <Field
-          label={`${text.inviteEmail} (${text.optional})`}
-          hint={text.inviteEmailHint}
+          label="Email address (optional)"
+          hint="Only the person with this address can then use the invitation. Without one, the address that they enter is unconfirmed."
           name="email"
           type="email"
           required={false}
@@ -58,10 +66,10 @@ export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.E
         />
         <RoleField roles={roles} />
         <SelectField
-          label={text.validFor}
+          label="Valid for"
           name="hours"
           value={String(WEEK)}
-          choices={text.validTimes.map(([hours, name]) => [String(hours), name])}
+          choices={VALID_TIMES.map(([hours, name]) => [String(hours), name])}
         />
       </Form>
     </Dialog>

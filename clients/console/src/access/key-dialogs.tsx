@@ -3,13 +3,26 @@ import type { ApiKey, ApiKeyWithSecret, Permission } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../page/format.ts";
-import { accessText as text } from "../texts/access.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { SelectField } from "../ui/select-field.tsx";
 import { chosenPermissions, PermissionChoice } from "./permission-choice.tsx";
+
+const EXPIRY_CHOICES: [days: number, name: string][] = [
+  [30, "in 30 days"],
+  [90, "in 90 days"],
+  [365, "in a year"],
+  [0, "never"],
+];
+
+const OVERLAP_CHOICES: [minutes: number, name: string][] = [
+  [0, "not any more"],
+  [60, "for another hour"],
+  [1440, "for another day"],
+  [10080, "for another week"],
+];
 
 interface KeyDialogProps {
   readonly apiKey: ApiKey;
@@ -36,7 +49,7 @@ interface EditKeyProps extends Omit<KeyDialogProps, "apiKey"> {
 export function KeyDialog({ apiKey, offered, onDone, onClose }: EditKeyProps): JSX.Element {
   const submit = async ({ name = "", expiry = "", addresses = "" }: Readonly<Record<string, string>>, data: FormData) => {
     const permissions = chosenPermissions(data);
-    if (permissions.length === 0) throw new Error(text.choosePermission);
+    if (permissions.length === 0) throw new Error("Choose at least one permission.");
     const allowedAddresses = addresses.split(/[\s,;]+/).filter((address) => address !== "");
     const expiresAt = expiry === "0" ? null : new Date(Date.now() + Number(expiry) * DAY_MS).toISOString();
     if (apiKey === undefined) {
@@ -53,29 +66,29 @@ export function KeyDialog({ apiKey, offered, onDone, onClose }: EditKeyProps): J
       onDone();
     }
   };
-  const current = apiKey?.expiresAt === undefined ? text.neverExpires : text.expiresAt(dateOf(apiKey.expiresAt));
-  const choices = text.expiryChoices.map(([days, name]) => [String(days), name] as const);
+  const current = apiKey?.expiresAt === undefined ? "does not expire" : `expires ${dateOf(apiKey.expiresAt)}`;
+  const choices = EXPIRY_CHOICES.map(([days, name]) => [String(days), name] as const);
   return (
-    <Dialog title={apiKey === undefined ? text.createKeyTitle : text.editKey(apiKey.name)} class="large" isForm onClose={onClose}>
-      <Form action={apiKey === undefined ? text.createKey : text.save} onSubmit={submit}>
+    <Dialog title={apiKey === undefined ? "New API key" : `Edit “${apiKey.name}”`} class="large" isForm onClose={onClose}>
+      <Form action={apiKey === undefined ? "Create a key" : "Save"} onSubmit={submit}>
         <Field
-          label={text.keyName}
-          hint={text.keyNameHint}
+          label="Name"
+          hint="What the key is for, such as “Nightly build”."
           name="name"
           maxLength={SCALARS.ApiKeyName.maxLength}
           defaultValue={apiKey?.name}
           autoComplete="off"
         />
         <SelectField
-          label={text.expires}
+          label="Expires"
           name="expiry"
           value={apiKey === undefined ? String(USUAL_DAYS) : UNCHANGED}
-          choices={apiKey === undefined ? choices : [[UNCHANGED, text.unchanged(current)], ...choices]}
+          choices={apiKey === undefined ? choices : [[UNCHANGED, `${current} (unchanged)`], ...choices]}
         />
         <PermissionChoice offered={offered} chosen={apiKey?.permissions ?? []} />
         <Field
-          label={`${text.addresses} (${text.optional})`}
-          hint={text.addressesHint}
+          label="Addresses (optional)"
+          hint="IP addresses and ranges from which the key works, such as 203.0.113.7 or 10.0.0.0/8. Leave empty for all."
           name="addresses"
           class="input mono"
           required={false}
@@ -94,14 +107,14 @@ export function RotateKeyDialog({ apiKey, onDone, onClose }: KeyDialogProps): JS
     onDone((await requested(() => rest.apiKeys.rotate(rotation))).body);
   };
   return (
-    <Dialog title={text.rotateTitle(apiKey.name)} isForm onClose={onClose}>
-      <p>{text.rotateWhy}</p>
-      <Form action={text.rotateAction} onSubmit={rotate}>
+    <Dialog title={`Replace the secret of “${apiKey.name}”`} isForm onClose={onClose}>
+      <p>You get a new key with the same permissions. Programs that still use the old one have to change over.</p>
+      <Form action="Create the new key" onSubmit={rotate}>
         <SelectField
-          label={text.overlap}
+          label="The old key works"
           name="overlap"
           value={String(HOUR_MINUTES)}
-          choices={text.overlapChoices.map(([minutes, name]) => [String(minutes), name] as const)}
+          choices={OVERLAP_CHOICES.map(([minutes, name]) => [String(minutes), name] as const)}
         />
       </Form>
     </Dialog>
@@ -114,15 +127,8 @@ export function DeleteKeyDialog({ apiKey, onDone, onClose }: KeyDialogProps): JS
     onDone();
   };
   return (
-    <ConfirmDialog
-      title={text.deleteKeyTitle(apiKey.name)}
-      action={text.delete}
-      cancel={text.cancel}
-      isDangerous
-      onConfirm={remove}
-      onClose={onClose}
-    >
-      <p>{text.deleteKeyWhy}</p>
+    <ConfirmDialog title={`Delete “${apiKey.name}”?`} action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
+      <p>Programs that use the key stop working at once. This cannot be undone.</p>
     </ConfirmDialog>
   );
 }

@@ -1,8 +1,7 @@
 import type { JSX } from "preact";
 import type { ApiKey } from "#sdk";
 import { now } from "../page/clock.ts";
-import { clockTime, dateOf } from "../page/format.ts";
-import { accessText as text } from "../texts/access.ts";
+import { clockTime, counted, dateOf } from "../page/format.ts";
 import { Menu } from "../ui/menu.tsx";
 import { PermissionList } from "./permission-choice.tsx";
 
@@ -28,22 +27,22 @@ export function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProp
           <span class="soft facts">{factsOf(apiKey, owner).join(" · ")}</span>
         </summary>
         <PermissionList permissions={permissions} />
-        {allowedAddresses !== undefined && <p class="soft">{text.onlyFrom(allowedAddresses.join(", "))}</p>}
-        {previousWorks && <p class="soft">{text.previousWorks(clockTime(Date.parse(previousExpiresAt)))}</p>}
+        {allowedAddresses !== undefined && <p class="soft">Only from {allowedAddresses.join(", ")}</p>}
+        {previousWorks && <p class="soft">The previous secret works until {clockTime(Date.parse(previousExpiresAt))}.</p>}
       </details>
-      <Menu label={text.actionsFor(name)} icon="more">
+      <Menu label={`Actions for ${name}`} icon="more">
         {owner === null && (
           <>
             <button type="button" onClick={onEdit}>
-              {text.edit}
+              Edit
             </button>
             <button type="button" onClick={onRotate}>
-              {text.rotate}
+              Replace the secret
             </button>
           </>
         )}
         <button type="button" onClick={onDelete}>
-          {text.delete}
+          Delete
         </button>
       </Menu>
     </div>
@@ -53,9 +52,9 @@ export function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProp
 function factsOf({ lastUsedAt, expiresAt, permissions }: ApiKey, owner: string | null): string[] {
   const isExpired = expiresAt !== undefined && Date.parse(expiresAt) <= now.value;
   return [
-    ...(owner === null ? [] : [text.ofMember(owner)]),
-    lastUsedAt === undefined ? text.neverUsed : text.usedAt(clockTime(Date.parse(lastUsedAt))),
-    expiresAt === undefined ? text.neverExpires : (isExpired ? text.expiredAt : text.expiresAt)(dateOf(expiresAt)),
-    text.permissionCount(permissions.length),
+    ...(owner === null ? [] : [`of ${owner}`]),
+    lastUsedAt === undefined ? "not used yet" : `last used ${clockTime(Date.parse(lastUsedAt))}`,
+    expiresAt === undefined ? "does not expire" : `${isExpired ? "expired" : "expires"} ${dateOf(expiresAt)}`,
+    counted(permissions.length, "permission"),
   ];
 }

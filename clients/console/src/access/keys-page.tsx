@@ -5,8 +5,6 @@ import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { accessText as text } from "../texts/access.ts";
-import { text as general } from "../texts/en.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -37,15 +35,15 @@ function Keys({ person }: { person: Identity }): JSX.Element {
   return (
     <>
       <ListSection
-        title={general.apiKeys}
-        description={text.keysWhy}
+        title="API keys"
+        description="Programs use a key in place of a sign-in. It acts for you, as long as you have its permissions."
         list={keys}
-        empty={text.noKeys}
-        searchLabel={text.findKey}
+        empty="There are no API keys yet."
+        searchLabel="Find an API key"
         matches={(key, search) => containsWords(`${key.name} dim_${key.id} ${ownerOf(key) ?? ""}`, search)}
         action={
           <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
-            {text.createKey}
+            Create a key
           </button>
         }
       >
@@ -64,12 +62,12 @@ function Keys({ person }: { person: Identity }): JSX.Element {
       {task?.name === "rotate" && <RotateKeyDialog apiKey={task.apiKey} onDone={done} onClose={close} />}
       {task?.name === "delete" && <DeleteKeyDialog apiKey={task.apiKey} onDone={done} onClose={close} />}
       {created !== null && (
-        <Dialog title={text.theKey} isForm onClose={() => setCreated(null)}>
-          <p>{text.keyIsNew(created.name)}</p>
-          <OneTimeText label={text.theKey} content={created.key} copy={text.copyKey} />
+        <Dialog title="API key" isForm onClose={() => setCreated(null)}>
+          <p>“{created.name}” is ready. Store the key where your program reads it.</p>
+          <OneTimeText label="API key" content={created.key} copy="Copy key" />
           <div class="dialog-actions">
             <button type="button" class="button" onClick={() => setCreated(null)}>
-              {text.done}
+              Done
             </button>
           </div>
         </Dialog>

@@ -4,13 +4,12 @@ import type { Identity, Member, RoleDefinition } from "#sdk";
 import { client, may } from "../gateway/client.ts";
 import { dateOf } from "../page/format.ts";
 import { type Rejection, RowProblem } from "../settings/row.tsx";
-import { accessText as text } from "../texts/access.ts";
-import { text as general, roleName } from "../texts/en.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
 import { memberLabel } from "../ui/use-lists.ts";
 import { changeableMember } from "./member-rules.ts";
+import { roleName } from "./role-name.ts";
 
 interface MemberRowProps {
   readonly member: Member;
@@ -56,11 +55,13 @@ export function MemberRow({ member, members, person, roles, assignable, onChange
           <span dir="auto" title={userId}>
             {name}
           </span>{" "}
-          {isSelf && <span class="soft">({general.you})</span>}
-          <p class="soft hint">{state === "last owner" ? text.lastOwner : text.since(dateOf(createdAt))}</p>
+          {isSelf && <span class="soft">(you)</span>}
+          <p class="soft hint">
+            {state === "last owner" ? "The only owner. To change this, make somebody else an owner first." : `since ${dateOf(createdAt)}`}
+          </p>
         </div>
         {state === "yes" ? (
-          <select class="input" aria-label={text.roleOf(name)} value={role} onChange={choose}>
+          <select class="input" aria-label={`Role of ${name}`} value={role} onChange={choose}>
             {!assignable.some((definition) => definition.name === role) && <option value={role}>{roleName(role)}</option>}
             {assignable.map((definition) => (
               <option key={definition.name} value={definition.name}>
@@ -72,7 +73,7 @@ export function MemberRow({ member, members, person, roles, assignable, onChange
           <span class="soft">{roleName(role)}</span>
         )}
         {state === "yes" && may("member:delete") && (
-          <button type="button" class="icon-button" aria-label={text.removeMember(name)} title={text.remove} onClick={onRemove}>
+          <button type="button" class="icon-button" aria-label={`Remove ${name}`} title="Remove" onClick={onRemove}>
             <Icon name="close" />
           </button>
         )}
@@ -80,13 +81,13 @@ export function MemberRow({ member, members, person, roles, assignable, onChange
       </div>
       {wanted !== null && (
         <ConfirmDialog
-          title={text.changeOwnRole}
-          action={text.change}
-          cancel={text.cancel}
+          title="Change your own role?"
+          action="Change"
+          cancel="Cancel"
           onConfirm={() => setRole(wanted)}
           onClose={() => setWanted(null)}
         >
-          <p>{text.changeOwnRoleWhy(roleName(wanted))}</p>
+          <p>You become {roleName(wanted)}. Only somebody else can undo this.</p>
         </ConfirmDialog>
       )}
     </>

@@ -5,8 +5,6 @@ import { hasAccounts } from "../gateway/authorization.ts";
 import { identity, may } from "../gateway/client.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { accessText as text } from "../texts/access.ts";
-import { text as general } from "../texts/en.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { memberLabel, useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";
@@ -25,7 +23,7 @@ export function MembersPage(): JSX.Element {
   const person = identity.value;
   return (
     <SettingsFrame>
-      {person !== null && (may("member:read") ? <Members person={person} /> : <p class="soft">{text.onlyAdmins}</p>)}
+      {person !== null && (may("member:read") ? <Members person={person} /> : <p class="soft">Owners and administrators see this page.</p>)}
     </SettingsFrame>
   );
 }
@@ -45,21 +43,21 @@ function Members({ person }: { person: Identity }): JSX.Element {
     <>
       {hasInvitations && isManager && <Invitations list={invitations} />}
       <ListSection
-        title={general.members}
+        title="Members"
         list={{ ...members, value: members.value && sorted(members.value, person) }}
-        searchLabel={text.findMember}
+        searchLabel="Find a member"
         matches={({ userId, email = "", role, customRole }, search) => containsWords(`${userId} ${email} ${customRole ?? role}`, search)}
         action={
           isManager && (
             <div class="list-actions">
               {!hasAccounts && (
                 <button type="button" class="button" disabled={roles.value === null} onClick={() => setAdding("add")}>
-                  {text.addMember}
+                  Add a member
                 </button>
               )}
               {hasInvitations && (
                 <button type="button" class="button primary" disabled={roles.value === null} onClick={() => setAdding("invite")}>
-                  {text.invite}
+                  Invite somebody
                 </button>
               )}
             </div>
@@ -67,8 +65,13 @@ function Members({ person }: { person: Identity }): JSX.Element {
         }
         footer={
           <>
-            {members.value?.some((member) => member.emailUnverified) && <p class="soft padded">{text.unconfirmedHint}</p>}
-            {!isManager && <p class="soft padded">{text.onlyAdminsManageMembers}</p>}
+            {members.value?.some((member) => member.emailUnverified) && (
+              <p class="soft padded">
+                An unconfirmed address may belong to somebody else. Invite the address: its owner confirms it by signing in on the link's
+                page, or takes it for a new account. Then remove any member whose address ends in @released.invalid.
+              </p>
+            )}
+            {!isManager && <p class="soft padded">Owners and administrators invite members and change their roles.</p>}
           </>
         }
       >

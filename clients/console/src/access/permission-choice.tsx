@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import type { Permission } from "#sdk";
-import { accessText as text } from "../texts/access.ts";
 import { type PermissionGroup, permissionGroups } from "./permission-groups.ts";
 
 interface PermissionChoiceProps {
@@ -36,8 +35,8 @@ function Group({ group: { title, permissions }, chosen }: { group: PermissionGro
     <fieldset>
       <legend>{title}</legend>
       {permissions.length > 1 && (
-        <button type="button" class="quiet" aria-label={text.chooseAllOf(title)} onClick={toggle}>
-          {text.chooseAll}
+        <button type="button" class="quiet" aria-label={`${title}: all or none`} onClick={toggle}>
+          All
         </button>
       )}
       {permissions.map(({ name, description }) => (

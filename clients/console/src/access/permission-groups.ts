@@ -1,6 +1,24 @@
 import type { Permission } from "#sdk";
 import { PERMISSION_DESCRIPTIONS } from "../../../../generated/gateway/permissions.ts";
-import { accessText as text } from "../texts/access.ts";
+
+/** Part of a permission before the colon: the kind of thing that it is about. */
+type Subject = Permission extends `${infer Kind}:${string}` ? Kind : never;
+
+const SUBJECTS: Record<Subject, string> = {
+  session: "Sessions",
+  member: "Members",
+  billing: "Billing",
+  tenant: "Tenant",
+  project: "Projects",
+  automation: "Automations",
+  skill: "Skills",
+  file: "Files",
+  room: "Rooms",
+  credential: "Credentials",
+  integration: "Integrations",
+  config: "Configuration",
+  audit: "Audit",
+};
 
 /** Permissions about one kind of thing. */
 export interface PermissionGroup {
@@ -12,7 +30,7 @@ export interface PermissionGroup {
 export function permissionGroups(permissions: readonly Permission[]): readonly PermissionGroup[] {
   const wanted = new Set(permissions);
   const known = (Object.keys(PERMISSION_DESCRIPTIONS) as Permission[]).filter((name) => wanted.has(name));
-  return Object.entries(text.subjects).flatMap(([subject, title]) => {
+  return Object.entries(SUBJECTS).flatMap(([subject, title]) => {
     const own = known.filter((name) => name.startsWith(`${subject}:`));
     return own.length === 0
       ? []

@@ -3,13 +3,29 @@ import { useRef, useState } from "preact/hooks";
 import type { Holding, Identity, Member, RoleDefinition } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { withRecentSignIn } from "../gateway/step-up.ts";
-import { accessText as text } from "../texts/access.ts";
+import { counted } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Problem } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { all, memberLabel, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { successorsOf } from "./member-rules.ts";
+
+/** Effects of a removal, by the kind of what the member holds. */
+const HOLDING_EFFECTS: Partial<Record<string, (holdings: number) => string>> = {
+  turn: (turns) => `${counted(turns, "running or queued turn is", "running or queued turns are")} stopped.`,
+  terminal: (terminals) => `${counted(terminals, "terminal is", "terminals are")} closed.`,
+  automation: (automations) => `${counted(automations, "automation is", "automations are")} paused and transferred.`,
+  webhook: (webhooks) => `${counted(webhooks, "webhook is", "webhooks are")} disabled and transferred.`,
+  apiKey: (keys) =>
+    `${counted(keys, "API key is", "API keys are")} deleted, and programs that use ${keys === 1 ? "it" : "them"} stop working.`,
+  invitation: (invitations) => `${counted(invitations, "open invitation is", "open invitations are")} withdrawn.`,
+  credential: (credentials) => `${counted(credentials, "personal credential is", "personal credentials are")} deleted.`,
+  agentSignIn: (signIns) => `${counted(signIns, "sign-in of an agent is", "sign-ins of agents are")} deleted.`,
+  integration: (services) => `${counted(services, "integration stays", "integrations stay")} connected. Replace tokens that are theirs.`,
+  strangers: (services) => `${counted(services, "integration rejects", "integrations reject")} people who are no members from now on.`,
+  roomAgents: (rooms) => `The agents of ${counted(rooms, "room")} stop answering.`,
+};
 
 interface RemoveMemberDialogProps {
   readonly member: Member;
@@ -40,26 +56,26 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
   };
   return (
     <ConfirmDialog
-      title={isSelf ? text.leaveTitle : text.removeMemberTitle(memberLabel(member))}
-      action={isSelf ? text.leave : text.remove}
-      cancel={text.cancel}
+      title={isSelf ? "Leave this tenant?" : `Remove ${memberLabel(member)}?`}
+      action={isSelf ? "Leave" : "Remove"}
+      cancel="Cancel"
       isDangerous
       onConfirm={remove}
       onClose={onClose}
     >
       <ul class="effects">
-        <li>{isSelf ? text.ends.ownConnections : text.ends.connections}</li>
+        <li>{isSelf ? "Everything that you have open here closes at once." : "Everything that they have open here closes at once."}</li>
         {[...Map.groupBy(holdings.value ?? [], ({ kind }) => kind)].map(([kind, ofKind]) => (
           <li key={kind}>
-            {text.holdings[kind]?.(ofKind.length) ?? kind} <p class="soft breakable">{namesOf(ofKind)}</p>
+            {HOLDING_EFFECTS[kind]?.(ofKind.length) ?? kind} <p class="soft breakable">{namesOf(ofKind)}</p>
           </li>
         ))}
-        <li>{isSelf ? text.ends.onlyOthers : text.ends.sessions}</li>
+        <li>{isSelf ? "Only somebody else can let you in again." : "Their sessions and files stay."}</li>
       </ul>
       <Problem message={holdings.problem?.message ?? null} />
       {transfers && (
         <SelectField
-          label={text.successor}
+          label="Who gets the automations and webhooks"
           name="successor"
           value={successor}
           choices={successors.map((one) => [one.userId, memberLabel(one)])}
@@ -68,7 +84,8 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
       )}
       {!isSelf && (
         <label class="check">
-          <input type="checkbox" checked={erases} onChange={({ currentTarget }) => setErases(currentTarget.checked)} /> {text.erase}
+          <input type="checkbox" checked={erases} onChange={({ currentTarget }) => setErases(currentTarget.checked)} /> Also erase their
+          account and personal data. This cannot be undone.
         </label>
       )}
     </ConfirmDialog>

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { GatewayError, type Permission, type RoleDefinition } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { accessText as text } from "../texts/access.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -25,17 +24,17 @@ export function RoleDialog({ role, offered, onDone, onClose }: RoleDialogProps):
     const condition = role === undefined ? { name, ifNoneMatch: "*" } : { name: role.name };
     await requested(() => rest.roles.write({ ...condition, body })).catch((error: Error) => {
       const { cause } = error;
-      throw cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED" ? new Error(text.roleExists(name)) : error;
+      throw cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED" ? new Error(`There is a role “${name}” already.`) : error;
     });
     onDone();
   };
   return (
-    <Dialog title={role === undefined ? text.createRoleTitle : text.editRole(role.name)} class="large" isForm onClose={onClose}>
-      <Form action={role === undefined ? text.createRole : text.save} onSubmit={submit}>
+    <Dialog title={role === undefined ? "New role" : `Edit the role “${role.name}”`} class="large" isForm onClose={onClose}>
+      <Form action={role === undefined ? "Create a role" : "Save"} onSubmit={submit}>
         {role === undefined && (
           <Field
-            label={text.roleNameField}
-            hint={text.roleNameHint}
+            label="Name"
+            hint="Lowercase letters, digits, “-” and “_”."
             name="name"
             pattern="[a-z][a-z0-9_\-]*"
             maxLength={64}
@@ -44,7 +43,7 @@ export function RoleDialog({ role, offered, onDone, onClose }: RoleDialogProps):
           />
         )}
         <Field
-          label={`${text.description} (${text.optional})`}
+          label="Description (optional)"
           name="description"
           maxLength={2000}
           required={false}
@@ -72,14 +71,14 @@ export function DeleteRoleDialog({
   };
   return (
     <ConfirmDialog
-      title={text.deleteRoleTitle(role.name)}
-      action={text.delete}
-      cancel={text.cancel}
+      title={`Delete the role “${role.name}”?`}
+      action="Delete"
+      cancel="Cancel"
       isDangerous
       onConfirm={remove}
       onClose={onClose}
     >
-      <p>{text.deleteRoleWhy}</p>
+      <p>Nobody has it. This cannot be undone.</p>
     </ConfirmDialog>
   );
 }

@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import type { Identity, Member, RoleDefinition } from "#sdk";
 import { may } from "../gateway/client.ts";
-import { accessText as text } from "../texts/access.ts";
-import { roleName } from "../texts/en.ts";
+import { counted } from "../page/format.ts";
 import { memberLabel } from "../ui/use-lists.ts";
 import { PermissionList } from "./permission-choice.tsx";
+import { roleName } from "./role-name.ts";
 
 /** Maximum number of members that are listed with their role. The page of members has all. */
 const NAMED = 20;
@@ -29,7 +29,7 @@ export function RoleRow({ role, members, person, onEdit, onDelete }: RoleRowProp
       <details class="access-details">
         <summary>
           <span>{roleName(name)}</span>
-          <span class="soft">{text.members(members.length)}</span>
+          <span class="soft">{members.length === 0 ? "nobody" : counted(members.length, "member")}</span>
           {description !== "" && (
             <span class="soft facts" dir="auto">
               {description}
@@ -39,29 +39,31 @@ export function RoleRow({ role, members, person, onEdit, onDelete }: RoleRowProp
         <PermissionList permissions={permissions} />
         {members.length > 0 && (
           <>
-            <h3>{text.whoHasIt}</h3>
+            <h3>Who has it</h3>
             <ul class="names">
               {members.slice(0, NAMED).map((member) => (
                 <li key={member.userId}>{memberLabel(member)}</li>
               ))}
-              {members.length > NAMED && <li class="soft">{text.andMore(members.length - NAMED)}</li>}
+              {members.length > NAMED && <li class="soft">and {counted(members.length - NAMED, "other")}</li>}
             </ul>
           </>
         )}
         {isChangeable && isWithin && (
           <p class="actions">
             <button type="button" class="button small" onClick={onEdit}>
-              {text.edit}
+              Edit
             </button>
             {members.length === 0 && (
               <button type="button" class="button small danger" onClick={onDelete}>
-                {text.delete}
+                Delete
               </button>
             )}
           </p>
         )}
-        {isChangeable && isWithin && members.length > 0 && <p class="soft">{text.roleIsUsed}</p>}
-        {isChangeable && !isWithin && <p class="soft">{text.roleIsBeyond}</p>}
+        {isChangeable && isWithin && members.length > 0 && (
+          <p class="soft">It can be deleted when nobody has it. Give its members another role first.</p>
+        )}
+        {isChangeable && !isWithin && <p class="soft">It has permissions that you lack, so you cannot change it.</p>}
       </details>
     </div>
   );

@@ -1,8 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { RoleDefinition } from "#sdk";
-import { accessText as text } from "../texts/access.ts";
-import { roleName } from "../texts/en.ts";
+import { roleName } from "./role-name.ts";
 
 /** The role that is chosen at first, because most people have it. */
 const USUAL = "member";
@@ -14,7 +13,7 @@ export function RoleField({ roles }: { roles: readonly RoleDefinition[] }): JSX.
   return (
     <div class="field">
       <label class="field">
-        {text.role}
+        Role
         <select class="input" name="role" value={chosen} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
           {roles.map(({ name }) => (
             <option key={name} value={name}>

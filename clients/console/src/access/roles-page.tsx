@@ -3,8 +3,6 @@ import { useState } from "preact/hooks";
 import type { Identity, RoleDefinition } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { accessText as text } from "../texts/access.ts";
-import { text as general } from "../texts/en.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { useMembers, useRoles } from "../ui/use-lists.ts";
 import { ApproversSection } from "./approvers-section.tsx";
@@ -19,7 +17,7 @@ export function RolesPage(): JSX.Element {
   const person = identity.value;
   return (
     <SettingsFrame>
-      {person !== null && (may("member:read") ? <Roles person={person} /> : <p class="soft">{text.onlyAdmins}</p>)}
+      {person !== null && (may("member:read") ? <Roles person={person} /> : <p class="soft">Owners and administrators see this page.</p>)}
     </SettingsFrame>
   );
 }
@@ -36,13 +34,13 @@ function Roles({ person }: { person: Identity }): JSX.Element {
   return (
     <>
       <ListSection
-        title={general.rolesPage}
-        description={text.rolesWhy}
+        title="Roles"
+        description="A role decides what its members may do. Changes apply at once, also to people who are connected."
         list={roles}
         action={
           may("member:write") && (
             <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
-              {text.createRole}
+              Create a role
             </button>
           )
         }

@@ -1,7 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { chooseTenant, chosenTenant } from "../page/tenant.ts";
-import { accountText as text } from "../texts/account.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth, currentSignIn, type User } from "./auth-client.ts";
@@ -9,8 +8,8 @@ import { NewPassword } from "./join-page.tsx";
 import { addPasskey } from "./passkeys.ts";
 import { go, type TenantOfPerson, tenants } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
-import { SingleSignOn, type SsoProvider, ssoProblem } from "./single-sign-on.tsx";
-import { leaveFor, type Service, socialProblem, useServices } from "./social-sign-in.tsx";
+import { SINGLE_SIGN_ON_HINT, SingleSignOn, type SsoProvider, ssoProblem } from "./single-sign-on.tsx";
+import { leaveFor, SERVICE_NAMES, type Service, socialProblem, useServices } from "./social-sign-in.tsx";
 import { TwoFactor } from "./two-factor.tsx";
 
 interface Account {
@@ -69,36 +68,36 @@ export function AccountPage(): JSX.Element {
   return (
     <div class="settings">
       <header>
-        <h1>{text.account}</h1>
+        <h1>Your account</h1>
         <p class="soft">
           {user.name} · {user.email}
         </p>
         <Problem message={problem ?? socialProblem() ?? ssoProblem()} />
         <p class="actions">
           <a class="button" href="./">
-            {text.backToConsole}
+            Open the console
           </a>
           <button type="button" class="button" disabled={isBusy} onClick={signOut}>
-            {text.signOut}
+            Sign out
           </button>
         </p>
       </header>
       {account.tenants.length > 1 && <Tenants tenants={account.tenants} />}
       {!isSso && (
         <section>
-          <h2>{text.passkeys}</h2>
-          <p class="soft">{text.passkeysHint}</p>
+          <h2>Passkeys</h2>
+          <p class="soft">Sign in with your fingerprint, your face or the PIN of your device, without a password.</p>
           <div class="card rows">
             {passkeys.map(({ id, name, createdAt }) => (
-              <Entry key={id} name={name || text.passkey} description={text.added(dateOf(createdAt))}>
+              <Entry key={id} name={name || "Passkey"} description={`Added on ${dateOf(createdAt)}`}>
                 <button type="button" class="button small" disabled={isBusy} onClick={() => change("passkey/delete-passkey", { id })}>
-                  {text.remove}
+                  Remove
                 </button>
               </Entry>
             ))}
             <div class="setting alone">
               <button type="button" class="button small" disabled={isBusy} onClick={() => run(add)}>
-                {text.addPasskey}
+                Add a passkey
               </button>
             </div>
           </div>
@@ -107,8 +106,12 @@ export function AccountPage(): JSX.Element {
       {account.ssoProviders.length === 0 && <SingleSignOn isInAccount />}
       {account.ssoProviders.length > 0 && (
         <section>
-          <h2>{text.sso}</h2>
-          <p class="soft">{isSso ? text.signedInWithSso : text.ssoHint}</p>
+          <h2>Single sign-on</h2>
+          <p class="soft">
+            {isSso
+              ? "You have signed in with single sign-on. If you also have a password or a passkey here, sign in with it to change them."
+              : SINGLE_SIGN_ON_HINT}
+          </p>
           <div class="card rows">
             {account.ssoProviders.map(({ id, company, tenantId }) => (
               <Entry key={id} name={company} description={tenantId} />
@@ -118,21 +121,25 @@ export function AccountPage(): JSX.Element {
       )}
       {services.length + linkable.length > 0 && (
         <section>
-          <h2>{text.linkedAccounts}</h2>
+          <h2>Linked accounts</h2>
           <div class="card rows">
             {services.map((service) => (
-              <Entry key={service} name={text.services[service]} description={text.linkedHint}>
+              <Entry
+                key={service}
+                name={SERVICE_NAMES[service]}
+                description="You can sign in with this account. Removing it signs your other devices out."
+              >
                 {!isSso && (hasPassword || services.length > 1) && (
                   <button type="button" class="button small" disabled={isBusy} onClick={() => run(() => unlink(service))}>
-                    {text.remove}
+                    Remove
                   </button>
                 )}
               </Entry>
             ))}
             {linkable.map((service) => (
-              <Entry key={service} name={text.services[service]} description={text.unlinkedHint}>
+              <Entry key={service} name={SERVICE_NAMES[service]} description="Not linked.">
                 <button type="button" class="button small" disabled={isBusy} onClick={() => run(() => link(service))}>
-                  {text.link(text.services[service])}
+                  Link {SERVICE_NAMES[service]}
                 </button>
               </Entry>
             ))}
@@ -140,10 +147,10 @@ export function AccountPage(): JSX.Element {
         </section>
       )}
       {waiting !== null && (
-        <Dialog title={text.secondStep} isForm onClose={() => setWaiting(null)}>
-          <p>{text.recentSignIn}</p>
+        <Dialog title="Confirm that it is you" isForm onClose={() => setWaiting(null)}>
+          <p>Your last sign-in was some time ago. Sign in again to change how you sign in.</p>
           <SignInForm
-            action={text.confirm}
+            action="Confirm"
             email={user.email}
             onSignedIn={async () => {
               setWaiting(null);
@@ -155,15 +162,19 @@ export function AccountPage(): JSX.Element {
       {!isSso && hasPassword && <TwoFactor isOn={user.twoFactorEnabled === true} onChange={load} />}
       {!isSso && hasPassword && <ChangePassword onChange={load} />}
       <section>
-        <h2>{text.sessions}</h2>
+        <h2>Devices</h2>
         <div class="card rows">
           {sessions.map(({ id, userAgent, updatedAt, address, isCurrent }) => (
-            <Entry key={id} name={deviceName(userAgent)} description={text.lastUsed(dateOf(updatedAt), address)}>
+            <Entry
+              key={id}
+              name={deviceName(userAgent)}
+              description={`Last used ${dateOf(updatedAt)}${address === "" ? "" : ` from ${address}`}`}
+            >
               {isCurrent ? (
-                <span class="soft">{text.thisDevice}</span>
+                <span class="soft">This device</span>
               ) : (
                 <button type="button" class="button small" disabled={isBusy} onClick={() => change("sessions/end", { id })}>
-                  {text.endSession}
+                  Sign out
                 </button>
               )}
             </Entry>
@@ -171,7 +182,7 @@ export function AccountPage(): JSX.Element {
           {sessions.length > 1 && (
             <div class="setting alone">
               <button type="button" class="button small" disabled={isBusy} onClick={() => change("sessions/end", { others: true })}>
-                {text.endOthers}
+                Sign out all other devices
               </button>
             </div>
           )}
@@ -200,13 +211,13 @@ function Tenants({ tenants }: Pick<Account, "tenants">): JSX.Element {
   };
   return (
     <section>
-      <h2>{text.tenant}</h2>
-      <p class="soft">{text.tenantHint}</p>
+      <h2>Tenant</h2>
+      <p class="soft">What the console shows in this tab</p>
       <div class="card rows">
         {tenants.map(({ tenantId, role }) => (
           <Entry key={tenantId} name={tenantId} description={role}>
             <button type="button" class="button small" aria-current={tenantId === chosenTenant()} onClick={() => open(tenantId)}>
-              {text.open}
+              Open
             </button>
           </Entry>
         ))}
@@ -226,18 +237,20 @@ function ChangePassword({ onChange }: { onChange: () => Promise<void> }): JSX.El
   };
   return (
     <section>
-      <h2>{text.password}</h2>
+      <h2>Password</h2>
       <div class="card rows">
         <div class="setting">
-          <p role="status">{isDone ? text.passwordChanged : text.passwordEnds}</p>
+          <p role="status">
+            {isDone ? "The password was changed, and all other devices were signed out." : "A new password signs out all other devices."}
+          </p>
           <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {text.changePassword}
+            Change password
           </button>
         </div>
         {isOpen && (
           <div class="padded">
-            <Form action={text.changePassword} onSubmit={submit}>
-              <Field label={text.currentPassword} name="current" type="password" autoComplete="current-password" autoFocus />
+            <Form action="Change password" onSubmit={submit}>
+              <Field label="Current password" name="current" type="password" autoComplete="current-password" autoFocus />
               <NewPassword />
             </Form>
           </div>
@@ -268,7 +281,7 @@ async function loaded(): Promise<Account | null> {
 function deviceName(userAgent: string): string {
   const browser = /Edg|Firefox|Chrome|Safari|diminuendo/i.exec(userAgent)?.[0];
   const system = /Windows|Android|iPhone|iPad|Mac|Linux/.exec(userAgent)?.[0];
-  return [browser === "Edg" ? "Edge" : browser, system].filter((part) => part !== undefined).join(", ") || text.unknownDevice;
+  return [browser === "Edg" ? "Edge" : browser, system].filter((part) => part !== undefined).join(", ") || "Unknown device";
 }
 
 function dateOf(time: string): string {

@@ -1,5 +1,4 @@
 import { ROOT } from "../page/root.ts";
-import { accountText as text } from "../texts/account.ts";
 
 /** The gateway rejected a request. The message is for the person. */
 export class AuthError extends Error {
@@ -21,7 +20,7 @@ export async function auth<Answer>(path: string, body?: object): Promise<Answer>
     fetch(new URL(`auth/${path}`, ROOT), {
       ...(body === undefined ? {} : { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
     }).catch(() => {
-      throw new AuthError("OFFLINE", text.offline);
+      throw new AuthError("OFFLINE", "The gateway does not respond. Check your connection, and try again.");
     });
   let response = await send();
   // A new gateway needs some seconds until people can sign in.
@@ -34,7 +33,7 @@ export async function auth<Answer>(path: string, body?: object): Promise<Answer>
   if (response.ok) return answer as Answer;
   // The message refers to a link, and that of the sign-up may have expired.
   if (answer.code === "EMAIL_NOT_VERIFIED") await auth("send-verification-email", { email: (await signedInUser())?.email });
-  throw new AuthError(answer.code ?? "", answer.message ?? answer.detail ?? text.failed);
+  throw new AuthError(answer.code ?? "", answer.message ?? answer.detail ?? "That did not work. Try again.");
 }
 
 export interface User {

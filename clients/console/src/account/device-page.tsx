@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { accountText as text } from "../texts/account.ts";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth, signedInUser } from "./auth-client.ts";
 import { SignInForm } from "./sign-in-page.tsx";
@@ -34,29 +33,29 @@ export function DevicePage(): JSX.Element {
     });
   return (
     <>
-      <h1>{text.device}</h1>
+      <h1>Sign in on another device</h1>
       {step === "code" && (
-        <Form action={text.continue} onSubmit={submit}>
-          <Field label={text.deviceCode} name="code" class="input mono" defaultValue={code} autoComplete="off" autoFocus />
+        <Form action="Continue" onSubmit={submit}>
+          <Field label="Code that the other device shows" name="code" class="input mono" defaultValue={code} autoComplete="off" autoFocus />
         </Form>
       )}
-      {step === "old sign-in" && <p>{text.deviceSignIn}</p>}
-      {(step === "sign-in" || step === "old sign-in") && <SignInForm action={text.signIn} onSignedIn={() => ask(code)} />}
+      {step === "old sign-in" && <p>Your last sign-in was some time ago. Sign in again to allow another device.</p>}
+      {(step === "sign-in" || step === "old sign-in") && <SignInForm action="Sign in" onSignedIn={() => ask(code)} />}
       {step === "question" && (
         <>
           <p class="device-code mono">{code}</p>
-          <p>{text.deviceQuestion}</p>
+          <p>A program on another device asks to act in your name. Allow it only if you started it yourself and the code is the same.</p>
           <Problem message={problem} />
           <button type="button" class="button primary wide" disabled={isBusy} onClick={() => answer("approve", "allowed")}>
-            {text.allow}
+            Allow
           </button>
           <button type="button" class="button wide" disabled={isBusy} onClick={() => answer("deny", "refused")}>
-            {text.deny}
+            Deny
           </button>
         </>
       )}
-      {step === "allowed" && <p role="status">{text.deviceAllowed}</p>}
-      {step === "refused" && <p role="status">{text.deviceDenied}</p>}
+      {step === "allowed" && <p role="status">Done. The other device is signed in; you can close this page.</p>}
+      {step === "refused" && <p role="status">Denied. You can close this page.</p>}
     </>
   );
 }

@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { accountText as text } from "../texts/account.ts";
 import { Field, Form } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
 import { NewPassword } from "./join-page.tsx";
@@ -11,27 +10,27 @@ export function ResetPasswordPage(): JSX.Element {
   const [result, setResult] = useState<string | null>(null);
   const sendLink = async ({ email = "" }: Readonly<Record<string, string>>) => {
     await auth("request-password-reset", { email });
-    setResult(text.linkSent);
+    setResult("If there is an account with this address, an email is on its way. Its link works for an hour.");
   };
   const setPassword = async ({ password = "" }: Readonly<Record<string, string>>) => {
     await auth("reset-password", { newPassword: password, token: fragment });
-    setResult(text.passwordSet);
+    setResult("Your password was changed. Sign in with the new one.");
   };
   return (
     <>
-      <h1>{text.resetPassword}</h1>
+      <h1>Reset your password</h1>
       {result !== null && <p role="status">{result}</p>}
       {result === null && fragment === "" && (
-        <Form action={text.sendLink} onSubmit={sendLink}>
-          <Field label={text.email} name="email" type="email" autoComplete="username" autoFocus />
+        <Form action="Send a link" onSubmit={sendLink}>
+          <Field label="Email address" name="email" type="email" autoComplete="username" autoFocus />
         </Form>
       )}
       {result === null && fragment !== "" && (
-        <Form action={text.changePassword} onSubmit={setPassword}>
+        <Form action="Change password" onSubmit={setPassword}>
           <NewPassword />
         </Form>
       )}
-      <a href="sign-in">{text.signIn}</a>
+      <a href="sign-in">Sign in</a>
     </>
   );
 }
@@ -45,9 +44,9 @@ export function VerifyEmailPage(): JSX.Element {
   };
   return (
     <>
-      <h1>{text.verifyEmail}</h1>
-      {isDone ? <p role="status">{text.emailVerified}</p> : <Form action={text.confirm} onSubmit={verify} />}
-      <a href="./">{text.backToConsole}</a>
+      <h1>Confirm your email address</h1>
+      {isDone ? <p role="status">Your address is confirmed.</p> : <Form action="Confirm" onSubmit={verify} />}
+      <a href="./">Open the console</a>
     </>
   );
 }

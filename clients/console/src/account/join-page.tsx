@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { chooseTenant } from "../page/tenant.ts";
-import { accountText as text } from "../texts/account.ts";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
 import { fragment, go, type TenantOfPerson } from "./places.ts";
@@ -44,7 +43,7 @@ export function JoinPage(): JSX.Element {
     if (account !== undefined) await auth("invitation", { token: fragment, isNotMine: !isNew });
     setNew(!isNew);
   };
-  const toNew = account === undefined ? text.noAccount : text.notMyAccount;
+  const toNew = account === undefined ? "I have no account yet" : "That account is not mine";
   const returnTo = new URL(isOpen ? "sign-in" : `join#${FROM_SSO}`, ROOT).href;
   const create = async ({ name = "", email = "", password = "" }: Readonly<Record<string, string>>) => {
     await auth("sign-up/email", { name, email, password });
@@ -52,25 +51,31 @@ export function JoinPage(): JSX.Element {
   };
   return (
     <>
-      <h1>{text.join}</h1>
-      <Problem message={fragment === "" && !isOpen ? text.joinNoToken : problem} />
-      {isBusy && <p role="status">{text.joinChecking}</p>}
+      <h1>Join Diminuendo</h1>
+      <Problem message={fragment === "" && !isOpen ? "The link is not complete. Open it exactly as you received it." : problem} />
+      {isBusy && <p role="status">Checking your invitation …</p>}
       {/* Many open the link again that they have joined by. */}
-      {!isValid && problem !== null && <a href="sign-in">{text.haveAccount}</a>}
-      {account !== undefined && <p role="status">{isNew ? text.takesAddress(account) : text.hasAccount(account)}</p>}
+      {!isValid && problem !== null && <a href="sign-in">I have an account already</a>}
+      {account !== undefined && (
+        <p role="status">
+          {isNew
+            ? `A new account takes ${account} from the existing one, unless that has confirmed it. The existing account is signed out, and you get none of its private sessions. This cannot be undone.`
+            : `There is an account for ${account} already. Sign in to keep it, and to confirm the address.`}
+        </p>
+      )}
       {isValid && isNew && (
-        <Form action={text.createAccount} onSubmit={create}>
-          <Field label={text.name} name="name" autoComplete="name" autoFocus />
-          <Field label={text.email} name="email" type="email" autoComplete="username" defaultValue={account} />
+        <Form action="Create account" onSubmit={create}>
+          <Field label="Name" name="name" autoComplete="name" autoFocus />
+          <Field label="Email address" name="email" type="email" autoComplete="username" defaultValue={account} />
           <NewPassword />
         </Form>
       )}
       {isValid && isNew && <SingleSignOn returnTo={returnTo} />}
       {isValid && isNew && <SocialSignIn returnTo={returnTo} />}
-      {isValid && !isNew && <SignInForm action={text.signInAndJoin} email={account} onSignedIn={accept} returnTo={returnTo} />}
+      {isValid && !isNew && <SignInForm action="Sign in and join" email={account} onSignedIn={accept} returnTo={returnTo} />}
       {isValid && (
         <button type="button" class="quiet" disabled={isBusy} onClick={() => run(toggle)}>
-          {isNew ? text.haveAccount : toNew}
+          {isNew ? "I have an account already" : toNew}
         </button>
       )}
     </>
@@ -80,13 +85,13 @@ export function JoinPage(): JSX.Element {
 export function NewPassword(): JSX.Element {
   return (
     <Field
-      label={text.newPassword}
+      label="New password"
       name="password"
       type="password"
       autoComplete="new-password"
       minLength={15}
       maxLength={128}
-      hint={text.passwordHint}
+      hint="At least 15 characters. A few random words are easy to remember."
     />
   );
 }

@@ -4,7 +4,6 @@ import {
   startAuthentication,
   startRegistration,
 } from "@simplewebauthn/browser";
-import { accountText as text } from "../texts/account.ts";
 import { AuthError, auth } from "./auth-client.ts";
 
 /** Signs in with a passkey of this device. @throws AuthError */
@@ -23,5 +22,5 @@ export async function addPasskey(name: string): Promise<void> {
 
 /** Replaces the browser's message, which explains a specification. */
 function cancelled(): never {
-  throw new AuthError("PASSKEY_CANCELLED", text.passkeyCancelled);
+  throw new AuthError("PASSKEY_CANCELLED", "No passkey was used. Try again, or choose another way.");
 }

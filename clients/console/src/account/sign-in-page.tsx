@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { SIGN_IN } from "../page/root.ts";
 import { chosenTenant } from "../page/tenant.ts";
-import { accountText as text } from "../texts/account.ts";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth, signedInUser } from "./auth-client.ts";
 import { signInWithPasskey } from "./passkeys.ts";
@@ -38,24 +37,30 @@ export function SignInPage(): JSX.Element {
   if (new URLSearchParams(location.search).get("step") === "code") {
     return (
       <>
-        <h1>{text.signIn}</h1>
+        <h1>Sign in</h1>
         <CodeForm onSignedIn={async () => go(fragment)} />
-        <a href="sign-in">{text.startAgain}</a>
+        <a href="sign-in">Start again</a>
       </>
     );
   }
   if (unconfirmed !== null) return <Unconfirmed email={unconfirmed} onContinue={enter} />;
-  if (state === "checking") return <p class="unseen">{text.signIn}</p>;
-  if (state === "no tenant") return <p>{text.noTenant}</p>;
+  if (state === "checking") return <p class="unseen">Sign in</p>;
+  if (state === "no tenant") return <p>You are signed in, but not a member of any tenant. Ask a colleague for an invitation.</p>;
   return (
     <>
-      <h1>{text.signIn}</h1>
-      <Problem message={socialProblem() ?? ssoProblem() ?? (state === "needs sso" ? text.ssoRequired : null)} />
-      {state === "too old" && <p role="status">{text.tooOld}</p>}
-      <SignInForm action={text.signIn} onSignedIn={signedIn} />
-      {state === "too old" && <a href="account">{text.account}</a>}
-      {SIGN_IN?.canSendMail && <a href="reset-password">{text.forgot}</a>}
-      {SIGN_IN?.isOpen && <a href="join">{text.createAccount}</a>}
+      <h1>Sign in</h1>
+      <Problem
+        message={
+          socialProblem() ??
+          ssoProblem() ??
+          (state === "needs sso" ? "Your company requires single sign-on. Continue with your company to sign in." : null)
+        }
+      />
+      {state === "too old" && <p role="status">Your sign-in is older than this tenant allows. Sign in again.</p>}
+      <SignInForm action="Sign in" onSignedIn={signedIn} />
+      {state === "too old" && <a href="account">Your account</a>}
+      {SIGN_IN?.canSendMail && <a href="reset-password">Forgot your password?</a>}
+      {SIGN_IN?.isOpen && <a href="join">Create account</a>}
     </>
   );
 }
@@ -65,14 +70,14 @@ function Unconfirmed({ email, onContinue }: { readonly email: string; readonly o
   const { run, isBusy, problem } = useAction();
   return (
     <>
-      <h1>{text.verifyEmail}</h1>
-      <p role="status">{text.unconfirmed(email)}</p>
+      <h1>Confirm your email address</h1>
+      <p role="status">Open the link that was sent to {email} to confirm your address. Then continue.</p>
       <Problem message={problem} />
       <button type="button" class="button primary wide" disabled={isBusy} onClick={() => run(onContinue)}>
-        {text.continue}
+        Continue
       </button>
       <button type="button" class="quiet" disabled={isBusy} onClick={() => run(() => auth("send-verification-email", { email }))}>
-        {text.sendAgain}
+        Send the link again
       </button>
     </>
   );
@@ -105,7 +110,7 @@ export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignI
     <>
       <Form action={action} onSubmit={submit}>
         <Field
-          label={text.email}
+          label="Email address"
           name="email"
           type="email"
           autoComplete="username webauthn"
@@ -113,11 +118,11 @@ export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignI
           readOnly={known !== undefined}
           autoFocus={known === undefined}
         />
-        <Field label={text.password} name="password" type="password" autoComplete="current-password" autoFocus={known !== undefined} />
+        <Field label="Password" name="password" type="password" autoComplete="current-password" autoFocus={known !== undefined} />
       </Form>
       <Problem message={problem} />
       <button type="button" class="button wide" disabled={isBusy} onClick={() => run(usePasskey)}>
-        {text.withPasskey}
+        Sign in with a passkey
       </button>
       <SingleSignOn {...(returnTo === undefined ? {} : { returnTo })} />
       <SocialSignIn {...(returnTo === undefined ? {} : { returnTo })} />
@@ -134,16 +139,23 @@ function CodeForm({ onSignedIn }: Pick<SignInFormProps, "onSignedIn">): JSX.Elem
   };
   return (
     <>
-      <h2>{text.secondStep}</h2>
-      <Form key={String(hasApp)} action={text.confirm} onSubmit={submit}>
+      <h2>Confirm that it is you</h2>
+      <Form key={String(hasApp)} action="Confirm" onSubmit={submit}>
         {hasApp ? (
-          <Field label={text.code} name="code" inputMode="numeric" autoComplete="one-time-code" pattern="\s*\d{6}\s*" autoFocus />
+          <Field
+            label="Code from your authenticator app"
+            name="code"
+            inputMode="numeric"
+            autoComplete="one-time-code"
+            pattern="\s*\d{6}\s*"
+            autoFocus
+          />
         ) : (
-          <Field label={text.backupCode} name="code" autoComplete="off" autoFocus />
+          <Field label="Backup code" name="code" autoComplete="off" autoFocus />
         )}
       </Form>
       <button type="button" class="quiet" onClick={() => setHasApp(!hasApp)}>
-        {hasApp ? text.useBackupCode : text.useApp}
+        {hasApp ? "Use a backup code" : "Use the authenticator app"}
       </button>
     </>
   );

@@ -1,11 +1,14 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ROOT } from "../page/root.ts";
-import { accountText as text } from "../texts/account.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
+import { NO_ADDRESS } from "./single-sign-on.tsx";
 
-export type Service = keyof typeof text.services;
+/** Names of the services with which people can sign in. */
+export const SERVICE_NAMES = { github: "GitHub", google: "Google", microsoft: "Microsoft" };
+
+export type Service = keyof typeof SERVICE_NAMES;
 
 /** Returns the services that the gateway offers. */
 export function useServices(): readonly Service[] {
@@ -40,7 +43,7 @@ export function SocialSignIn({ returnTo = location.href }: { readonly returnTo?:
           disabled={isBusy}
           onClick={() => run(() => leaveFor(service, "sign-in/social", returnTo))}
         >
-          {text.withCompany(text.services[service])}
+          Continue with {SERVICE_NAMES[service]}
         </button>
       ))}
       {problem !== null && <Problem message={problem} />}
@@ -51,18 +54,18 @@ export function SocialSignIn({ returnTo = location.href }: { readonly returnTo?:
 /** Returns why a sign-in with one of the services has failed, for the page to which it returns; null if none has. */
 export function socialProblem(): string | null {
   const query = new URLSearchParams(location.search);
-  const name = Object.entries(text.services).find(([service]) => service === query.get("service"))?.[1];
+  const name = Object.entries(SERVICE_NAMES).find(([service]) => service === query.get("service"))?.[1];
   const error = query.get("error");
   if (name === undefined || error === null) return null;
   const problems = new Map([
-    ["UNINVITED", text.uninvited],
-    ["UNVERIFIED", text.unverifiedAt(name)],
-    ["ADDRESS_TAKEN", text.takenAt(name)],
-    ["COMPANY_ACCOUNT", text.companyAccount],
-    ["OTHER_DIRECTORY", text.otherDirectory],
-    ["NO_ADDRESS", text.noAddress],
-    ["LINK_REQUIRED", text.linkRequired(name)],
-    ["LINKED_ELSEWHERE", text.linkedElsewhere(name)],
+    ["UNINVITED", "You have no account here yet. Open the link of your invitation, and use the address that it was sent to."],
+    ["UNVERIFIED", `${name} has not verified your email address. Verify it there, or sign in another way.`],
+    ["ADDRESS_TAKEN", `Your address belongs to an account that is linked to another ${name} user. Ask the operator of the gateway.`],
+    ["COMPANY_ACCOUNT", "Your company manages the account with your address. Use single sign-on."],
+    ["OTHER_DIRECTORY", "Accounts of your organization cannot sign in here. Choose another Microsoft account."],
+    ["NO_ADDRESS", NO_ADDRESS],
+    ["LINK_REQUIRED", `There is an account with your address already. Sign in as before, and link ${name} on your account page.`],
+    ["LINKED_ELSEWHERE", `This ${name} user is linked to another account.`],
   ]);
-  return problems.get(error) ?? text.failedAt(name);
+  return problems.get(error) ?? `The sign-in with ${name} was not completed. Try again.`;
 }

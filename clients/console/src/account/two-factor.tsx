@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { encode } from "uqr";
-import { accountText as text } from "../texts/account.ts";
 import { Field, Form } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
 
@@ -31,35 +30,41 @@ export function TwoFactor({ isOn, onChange }: { isOn: boolean; onChange: () => P
   };
   return (
     <section>
-      <h2>{text.twoFactor}</h2>
+      <h2>Two-factor authentication</h2>
       <div class="card rows">
         <div class="setting">
-          <p>{text.twoFactorHint}</p>
-          {isOn && <span class="good">{text.isOn}</span>}
+          <p>After your password, a code from an authenticator app is required.</p>
+          {isOn && <span class="good">On</span>}
           <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {isOn ? text.turnOff : text.turnOn}
+            {isOn ? "Turn off" : "Turn on"}
           </button>
         </div>
         {isOpen && enrolment === null && (
           <div class="padded">
-            <Form action={isOn ? text.turnOff : text.continue} onSubmit={begin}>
-              <Field label={text.currentPassword} name="password" type="password" autoComplete="current-password" autoFocus />
+            <Form action={isOn ? "Turn off" : "Continue"} onSubmit={begin}>
+              <Field label="Current password" name="password" type="password" autoComplete="current-password" autoFocus />
             </Form>
           </div>
         )}
         {isOpen && enrolment !== null && (
           <div class="padded enrolment">
-            <p>{text.scan}</p>
+            <p>Scan this with your authenticator app, or enter the key by hand.</p>
             <QrCode content={enrolment.totpURI} />
             <code>{new URL(enrolment.totpURI).searchParams.get("secret")}</code>
-            <p>{text.backupCodes}</p>
+            <p>Keep these backup codes in a safe place. Each works once, when you do not have the app.</p>
             <ul class="backup-codes mono">
               {enrolment.backupCodes.map((code) => (
                 <li key={code}>{code}</li>
               ))}
             </ul>
-            <Form action={text.turnOn} onSubmit={confirm}>
-              <Field label={text.code} name="code" inputMode="numeric" autoComplete="one-time-code" pattern="\s*\d{6}\s*" />
+            <Form action="Turn on" onSubmit={confirm}>
+              <Field
+                label="Code from your authenticator app"
+                name="code"
+                inputMode="numeric"
+                autoComplete="one-time-code"
+                pattern="\s*\d{6}\s*"
+              />
             </Form>
           </div>
         )}
@@ -73,7 +78,7 @@ function QrCode({ content }: { content: string }): JSX.Element {
   const { data, size } = encode(content, { border: 2 });
   const path = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : ""))).join("");
   return (
-    <svg class="qr-code" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={text.qrCode}>
+    <svg class="qr-code" viewBox={`0 0 ${size} ${size}`} role="img" aria-label="QR code for the authenticator app">
       <path d={path} />
     </svg>
   );

@@ -10,16 +10,17 @@ import { useIsOperator } from "../gateway/use-may-see.ts";
 import { McpDialog } from "../mcp/mcp-dialog.tsx";
 import { dateOf } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { agentsText as text } from "../texts/agents.ts";
-import { text as general } from "../texts/en.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { all, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
+import { creditAmount } from "../usage/usage-cost.ts";
 import { DeleteDialog } from "./delete-dialog.tsx";
 import { SandboxNotes } from "./sandbox-notes.tsx";
 import { SignInDialog } from "./sign-in-dialog.tsx";
 import { SignOutDialog } from "./sign-out-dialog.tsx";
+
+const KINDS: Readonly<Record<string, string>> = { demo: "Demo", acp: "Program", ensemble: "Language model", podium: "Podium" };
 
 /** The agent catalogue: what each agent is, what it lacks, and a button that tests it. */
 export function AgentsPage(): JSX.Element {
@@ -37,8 +38,12 @@ function Agents(): JSX.Element {
   const mayManage = may("credential:manage");
   return (
     <ListSection
-      title={general.agents}
-      description={mayManage ? text.why : text.whyForMembers}
+      title="Agents"
+      description={
+        mayManage
+          ? "Agents that sessions can use. Built-in ones and those of the operator are read-only."
+          : "Agents that sessions can use. To add one, ask an owner or admin of this tenant."
+      }
       list={{
         ...list,
         value: list.value?.toSorted((one, other) => Number(other.editable === true) - Number(one.editable === true)) ?? null,
@@ -46,11 +51,11 @@ function Agents(): JSX.Element {
       action={
         mayManage && (
           <Link to={{ page: "setup" }} class="button primary">
-            {text.add}
+            Add an agent
           </Link>
         )
       }
-      searchLabel={text.find}
+      searchLabel="Find an agent"
       matches={({ agentType, title, description }, search) => containsWords(`${agentType} ${title} ${description}`, search)}
     >
       {(agent) => (
@@ -105,64 +110,64 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: Ag
         <span dir="auto">{title}</span> <code class="soft">{agentType}</code>
         {description !== "" && <p class="soft">{description}</p>}
         <p class="soft">
-          {[...factsOf(agent), ...(signedInAt === undefined ? [] : [text.signedInForAll(dateOf(signedInAt))])].join(" · ")}
+          {[...factsOf(agent), ...(signedInAt === undefined ? [] : [`signed in for everybody ${dateOf(signedInAt)}`])].join(" · ")}
         </p>
         {agent.editable !== true &&
           models.slice(1).map((other) => (
             <p key={other.model} class="soft">
-              {text.otherModel(other.title)} · {priceOf(agent, other.pricing)}
+              or {other.title} · {priceOf(agent, other.pricing)}
             </p>
           ))}
         {pricing === undefined && agent.kind !== "demo" && may("billing:write") && (
           <p>
-            <Link to={{ page: "usage" }}>{text.setPrice}</Link>
+            <Link to={{ page: "usage" }}>Set a price, so that budgets cover it</Link>
           </p>
         )}
         <SandboxNotes agent={agent} />
         {test === null && problem !== undefined && <p class="bad">{problem}</p>}
         <div role="status">
-          {test === "running" && <p class="soft">{text.testing}</p>}
+          {test === "running" && <p class="soft">Testing… This can take half a minute.</p>}
           {test !== null && test !== "running" && (
-            <p class={test.ready ? "good" : "bad"}>{test.ready ? text.works : (test.message ?? text.fails)}</p>
+            <p class={test.ready ? "good" : "bad"}>{test.ready ? "Works." : (test.message ?? "The agent does not work.")}</p>
           )}
           {test !== null && test !== "running" && test.account?.signedIn === true && <p class="soft">{accountText(test.account)}</p>}
         </div>
         {isFailing && takesOwn && (
           <p>
-            <Link to={{ page: "myKeys" }}>{general.useOwnKey}</Link>
+            <Link to={{ page: "myKeys" }}>Use your own key or sign-in</Link>
           </p>
         )}
       </div>
       {maySignIn && signedInAt === undefined && (
-        <button type="button" class="button" aria-label={text.signInAgentForAll(title)} onClick={() => setSigning("in")}>
-          {text.signInForAll}
+        <button type="button" class="button" aria-label={`Sign in for everybody: ${title}`} onClick={() => setSigning("in")}>
+          Sign in for everybody
         </button>
       )}
       {signedInAt !== undefined && (
-        <button type="button" class="button" aria-label={text.signOutAgent(title)} onClick={() => setSigning("out")}>
-          {text.signOut}
+        <button type="button" class="button" aria-label={`Sign out ${title}`} onClick={() => setSigning("out")}>
+          Sign out
         </button>
       )}
       {signing === "in" && <SignInDialog agent={agent} onClose={closeSignIn} />}
       {signing === "out" && <SignOutDialog agent={agent} onClose={closeSignIn} />}
       {usesMcp(agent) && (
-        <button type="button" class="button" aria-label={text.mcpServersOf(title)} onClick={() => setShowingMcp(true)}>
-          {general.mcpServers}
+        <button type="button" class="button" aria-label={`MCP servers of ${title}`} onClick={() => setShowingMcp(true)}>
+          MCP servers
         </button>
       )}
       {isShowingMcp && <McpDialog owner={{ agentType }} onClose={() => setShowingMcp(false)} />}
       {may("session:create") && (
-        <button type="button" class="button" disabled={test === "running"} aria-label={text.testAgent(title)} onClick={() => void run()}>
-          {text.test}
+        <button type="button" class="button" disabled={test === "running"} aria-label={`Test ${title}`} onClick={() => void run()}>
+          Test
         </button>
       )}
       {agent.editable === true && may("credential:manage") && (
         <>
-          <Link to={{ page: "editAgent", agentType }} class="button" aria-label={text.editAgent(title)}>
-            {text.edit}
+          <Link to={{ page: "editAgent", agentType }} class="button" aria-label={`Edit ${title}`}>
+            Edit
           </Link>
-          <button type="button" class="button" aria-label={text.deleteAgent(title)} onClick={() => setDeleting(true)}>
-            {text.delete}
+          <button type="button" class="button" aria-label={`Delete ${title}`} onClick={() => setDeleting(true)}>
+            Delete
           </button>
         </>
       )}
@@ -172,13 +177,13 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: Ag
 }
 
 function factsOf({ kind, editable, models: [first, ...others] = [], pricing, sandbox, meteredByProxy }: Agent): string[] {
-  const metering = meteredByProxy === undefined ? [] : [meteredByProxy ? text.metered : text.notMetered];
-  const isolation = sandbox?.state === "active" ? [text.inSandbox] : [];
+  const metering = meteredByProxy === undefined ? [] : [meteredByProxy ? "metered by the key proxy" : "not metered by the key proxy"];
+  const isolation = sandbox?.state === "active" ? ["in a sandbox"] : [];
   return [
-    text.kinds[kind] ?? kind,
+    KINDS[kind] ?? kind,
     ...(first === undefined ? [] : [first.title]),
-    ...(editable && others.length > 0 ? [text.moreModels(others.length)] : []),
-    editable && pricing === undefined ? text.billedByProvider : priceOf({ kind, pricing }, first?.pricing),
+    ...(editable && others.length > 0 ? [others.length === 1 ? "1 other model" : `${others.length} other models`] : []),
+    editable && pricing === undefined ? "billed by its provider" : priceOf({ kind, pricing }, first?.pricing),
     ...isolation,
     ...metering,
   ];
@@ -186,15 +191,17 @@ function factsOf({ kind, editable, models: [first, ...others] = [], pricing, san
 
 /** @param tokens price of one of the agent's models */
 function priceOf({ kind, pricing }: { kind: Agent["kind"]; pricing?: AgentPricing | undefined }, tokens: TokenPricing | undefined): string {
-  if (pricing === undefined) return kind === "demo" ? text.free : text.noPrice;
-  if (isFree(pricing)) return text.free;
+  if (pricing === undefined) return kind === "demo" ? "free" : "no price";
+  if (isFree(pricing)) return "free";
   const { turn = "0" } = pricing;
   const { inputTokens = "0", outputTokens = "0", cachedInputTokens, cacheWriteTokens } = tokens ?? pricing;
   const parts = [
-    ...(Number(turn) === 0 ? [] : [text.perTurn(turn)]),
-    ...(Number(inputTokens) === 0 && Number(outputTokens) === 0 ? [] : [text.perTokens(inputTokens, outputTokens)]),
-    ...(cachedInputTokens === undefined ? [] : [text.perCacheRead(cachedInputTokens)]),
-    ...(cacheWriteTokens === undefined ? [] : [text.perCacheWrite(cacheWriteTokens)]),
+    ...(Number(turn) === 0 ? [] : [`${creditAmount(turn)} a turn`]),
+    ...(Number(inputTokens) === 0 && Number(outputTokens) === 0
+      ? []
+      : [`${creditAmount(inputTokens)} for 1,000 input tokens, ${outputTokens} for output`]),
+    ...(cachedInputTokens === undefined ? [] : [`${cachedInputTokens} for cache reads`]),
+    ...(cacheWriteTokens === undefined ? [] : [`${cacheWriteTokens} for cache writes`]),
   ];
-  return parts.length === 0 ? text.priced : parts.join(", ");
+  return parts.length === 0 ? "charged by use" : parts.join(", ");
 }

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import type { Agent } from "#sdk";
 import { loadAgents } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
-import { agentsText as text } from "../texts/agents.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -20,15 +19,8 @@ export function DeleteDialog({ agent: { agentType, title }, onDone, onClose }: D
     await loadAgents();
   };
   return (
-    <ConfirmDialog
-      title={text.deleteTitle(title)}
-      action={text.delete}
-      cancel={text.cancel}
-      isDangerous
-      onConfirm={remove}
-      onClose={onClose}
-    >
-      <p>{text.deleteWhy}</p>
+    <ConfirmDialog title={`Delete “${title}”?`} action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
+      <p>Its sessions stay, but cannot start the agent again. Its key stays in Credentials until you delete it there.</p>
     </ConfirmDialog>
   );
 }

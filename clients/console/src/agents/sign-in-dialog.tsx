@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Agent, AgentSignIn, RestClient } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { agentsText as text } from "../texts/agents.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form, Problem } from "../ui/form.tsx";
@@ -24,23 +23,27 @@ export function SignInDialog({ agent, isPersonal = false, onClose }: SignInDialo
   const { signIn, problem } = useSignIn(signIns, agent.agentType, methodId);
   const { status = "starting", methods = [], url, message } = signIn ?? {};
   return (
-    <Dialog title={text.signInAgent(agent.title)} onClose={onClose} isForm>
-      <p class="soft">{isPersonal ? text.personalScope : text.signInScope}</p>
+    <Dialog title={`Sign in ${agent.title}`} onClose={onClose} isForm>
+      <p class="soft">
+        {isPersonal
+          ? "Only sessions that you create use this sign-in."
+          : "Sessions of all tenants use this sign-in, unless they have a key or a sign-in of their own."}
+      </p>
       {methods.length > 1 && status !== "complete" && (
         <Choice
-          label={text.method}
+          label="Method"
           value={signIn?.methodId ?? ""}
           choices={methods.map((method) => [method.methodId, method.name] as const)}
           onChange={setMethodId}
         />
       )}
       <div role="status">
-        {status === "starting" && problem === null && <p class="soft">{text.starting}</p>}
+        {status === "starting" && problem === null && <p class="soft">Starting the agent…</p>}
         {url !== undefined && (
           <>
             <p>
               <a href={url} target="_blank" rel="noreferrer">
-                {text.openLink(new URL(url).host)}
+                Open the sign-in page at {new URL(url).host}
               </a>
             </p>
             {message?.split("\n").map((line) => (
@@ -48,16 +51,16 @@ export function SignInDialog({ agent, isPersonal = false, onClose }: SignInDialo
             ))}
           </>
         )}
-        {status === "complete" && <p class="good">{text.signedIn}</p>}
-        {status === "cancelled" && <p class="bad">{text.cancelled}</p>}
+        {status === "complete" && <p class="good">Signed in.</p>}
+        {status === "cancelled" && <p class="bad">The sign-in was cancelled.</p>}
       </div>
-      <Problem message={problem ?? (status === "failed" ? (message ?? text.fails) : null)} />
+      <Problem message={problem ?? (status === "failed" ? (message ?? "The agent does not work.") : null)} />
       {signIn?.needsCode === true && (
         <Form
-          action={text.sendCode}
+          action="Send code"
           onSubmit={async ({ code = "" }) => void (await signIns.sendCode({ signInId: signIn.id, body: { code: code.trim() } }))}
         >
-          <Field label={text.code} name="code" autocomplete="off" spellcheck={false} />
+          <Field label="Code from that page" name="code" autocomplete="off" spellcheck={false} />
         </Form>
       )}
     </Dialog>

@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { rest } from "../gateway/rest.ts";
-import { agentsText as text } from "../texts/agents.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { requested } from "../ui/requested.ts";
 import type { SignInDialogProps } from "./sign-in-dialog.tsx";
@@ -12,15 +11,8 @@ export function SignOutDialog({ agent: { agentType, title }, isPersonal = false,
     onClose();
   };
   return (
-    <ConfirmDialog
-      title={text.signOutTitle(title)}
-      action={text.signOut}
-      cancel={text.cancel}
-      isDangerous
-      onConfirm={signOut}
-      onClose={onClose}
-    >
-      <p>{text.signOutWhy}</p>
+    <ConfirmDialog title={`Sign out of “${title}”?`} action="Sign out" cancel="Cancel" isDangerous onConfirm={signOut} onClose={onClose}>
+      <p>The gateway deletes the sign-in, and sessions lose it with their next turn. To revoke it, use your account at the provider.</p>
     </ConfirmDialog>
   );
 }

@@ -6,7 +6,6 @@ import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { auditText as text } from "../texts/audit.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { EntryRow } from "./entry-row.tsx";
@@ -21,7 +20,9 @@ const TYPING_MS = 250;
 /** Who changed what in the tenant. */
 export function AuditPage(): JSX.Element {
   return (
-    <SettingsFrame>{identity.value !== null && (may("audit:read") ? <Audit /> : <p class="soft">{text.onlyAuditors}</p>)}</SettingsFrame>
+    <SettingsFrame>
+      {identity.value !== null && (may("audit:read") ? <Audit /> : <p class="soft">Owners and administrators see this page.</p>)}
+    </SettingsFrame>
   );
 }
 
@@ -33,19 +34,19 @@ function Audit(): JSX.Element {
   return (
     <section class="audit">
       <header class="list-header">
-        <h2>{text.title}</h2>
+        <h2>Audit</h2>
         <ExportButton request={request} />
       </header>
-      <p class="soft">{text.why}</p>
+      <p class="soft">Who changed what, and what was denied.</p>
       <FilterBar filters={filters} onChange={change} />
       {problem !== null && <Failure message={problem.message} onRetry={reload} />}
       {items === null && problem === null && <Skeleton lines={6} />}
       {items?.length === 0 && (
         <div class="card nothing">
-          <p class="soft">{isFiltered ? text.nothingFound : text.nothingYet}</p>
+          <p class="soft">{isFiltered ? "No entry matches these filters." : "Nothing was changed yet."}</p>
           {isFiltered && (
             <button type="button" class="button small" onClick={() => change(NO_FILTERS)}>
-              {text.clear}
+              Clear filters
             </button>
           )}
         </div>
@@ -64,7 +65,7 @@ function Audit(): JSX.Element {
       </div>
       {hasMore && (
         <button type="button" class="button earlier" disabled={isLoading} onClick={loadMore}>
-          {text.earlier}
+          Show earlier entries
         </button>
       )}
     </section>
@@ -84,7 +85,7 @@ function ExportButton({ request }: { request: AuditRequest }): JSX.Element {
   };
   return (
     <button type="button" class="button" disabled={isBusy} onClick={() => attempt(save())}>
-      {isBusy ? text.exporting : text.export}
+      {isBusy ? "Exporting …" : "Export as CSV"}
     </button>
   );
 }

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import type { AuditEntry } from "#sdk";
 import { changesOf, describeEntry } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
-import { auditText as text } from "../texts/audit.ts";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import type { AuditFilters } from "./filters.ts";
@@ -34,19 +33,19 @@ export const EntryRow = memo(({ entry, onFilter }: EntryRowProps): JSX.Element =
       <div class="entry-details">
         <Changes entry={entry} />
         <dl class="facts">
-          <Fact name={text.time} value={exactTime(entry.time)} />
-          {entry.address !== undefined && <Fact name={text.address} value={entry.address} />}
-          <Fact name={text.originator} value={entry.actor} />
-          <Fact name={text.resource} value={entry.subject} />
-          <Fact name={text.type} value={entry.type} />
-          {entry.correlationid !== undefined && <Fact name={text.request} value={entry.correlationid} />}
+          <Fact name="Time" value={exactTime(entry.time)} />
+          {entry.address !== undefined && <Fact name="Address" value={entry.address} />}
+          <Fact name="Originator" value={entry.actor} />
+          <Fact name="Resource" value={entry.subject} />
+          <Fact name="Type" value={entry.type} />
+          {entry.correlationid !== undefined && <Fact name="Request" value={entry.correlationid} />}
         </dl>
         <div class="actions">
           <button type="button" class="button small" onClick={() => onFilter({ subject: entry.subject })}>
-            {text.sameResource}
+            Everything about this
           </button>
           <button type="button" class="button small" onClick={() => onFilter({ actor: entry.actor })}>
-            {text.sameOriginator}
+            Everything by the same
           </button>
         </div>
       </div>
@@ -72,15 +71,15 @@ function Changes({ entry }: { entry: AuditEntry }): JSX.Element | null {
     <table class="differences">
       <thead>
         <tr>
-          <th scope="col">{text.field}</th>
-          {hasBefore && <th scope="col">{text.before}</th>}
-          {hasAfter && <th scope="col">{text.after}</th>}
+          <th scope="col">Field</th>
+          {hasBefore && <th scope="col">Before</th>}
+          {hasAfter && <th scope="col">After</th>}
         </tr>
       </thead>
       <tbody>
         {changes.map(({ name, before, after }) => (
           <tr key={name}>
-            <th scope="row">{visibleText(name || text.value)}</th>
+            <th scope="row">{visibleText(name || "value")}</th>
             {hasBefore && <td class="removed">{visibleText(valueText(before, after))}</td>}
             {hasAfter && <td class="added">{visibleText(valueText(after, before))}</td>}
           </tr>

@@ -1,10 +1,20 @@
 import type { JSX } from "preact";
 import type { ApiKey } from "#sdk";
 import { displayName } from "../gateway/names.ts";
-import { auditText as text } from "../texts/audit.ts";
 import { Icon } from "../ui/icon.tsx";
 import { memberLabel, useApiKeys, useMembers } from "../ui/use-lists.ts";
 import { type AuditFilters, KINDS, type Kind } from "./filters.ts";
+
+const KIND_NAMES = {
+  members: "Members and roles",
+  "sign-ins": "Sign-ins",
+  keys: "API keys",
+  sessions: "Sessions",
+  files: "Files",
+  settings: "Settings and projects",
+  billing: "Credits and budget",
+  denied: "Denied requests",
+};
 
 interface FilterBarProps {
   readonly filters: AuditFilters;
@@ -21,51 +31,51 @@ export function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
   return (
     <search class="audit-filters">
       <label class="field wide">
-        <span>{text.search}</span>
+        <span>Search</span>
         <input
           class="input"
           type="search"
           value={search}
           maxLength={200}
-          placeholder={text.searchHint}
+          placeholder="Names, IDs, actions"
           onInput={({ currentTarget }) => onChange({ search: currentTarget.value })}
         />
       </label>
       <label class="field">
-        <span>{text.person}</span>
+        <span>Who</span>
         <select class="input" value={actor} onChange={({ currentTarget }) => onChange({ actor: currentTarget.value })}>
-          <option value="">{text.everybody}</option>
+          <option value="">Everybody</option>
           {!isKnown && <option value={actor}>{nameOfActor(actor, keys)}</option>}
           {people.map(([value, name]) => (
             <option key={value} value={value}>
               {name}
             </option>
           ))}
-          <option value="system">{text.gateway}</option>
+          <option value="system">The gateway</option>
         </select>
       </label>
       <label class="field">
-        <span>{text.kind}</span>
+        <span>What</span>
         <select class="input" value={kind} onChange={({ currentTarget }) => onChange({ kind: currentTarget.value })}>
-          <option value="">{text.everything}</option>
+          <option value="">Everything</option>
           {(Object.keys(KINDS) as Kind[]).map((name) => (
             <option key={name} value={name}>
-              {text.kinds[name]}
+              {KIND_NAMES[name]}
             </option>
           ))}
         </select>
       </label>
       <label class="field">
-        <span>{text.from}</span>
+        <span>From</span>
         <input class="input" type="date" value={from} max={to} onInput={({ currentTarget }) => onChange({ from: currentTarget.value })} />
       </label>
       <label class="field">
-        <span>{text.to}</span>
+        <span>To</span>
         <input class="input" type="date" value={to} min={from} onInput={({ currentTarget }) => onChange({ to: currentTarget.value })} />
       </label>
       {subject !== "" && (
         <button type="button" class="button small chip" onClick={() => onChange({ subject: "" })}>
-          <span class="cut">{text.only(subject)}</span>
+          <span class="cut">Only {subject}</span>
           <Icon name="close" size={14} />
         </button>
       )}

@@ -3,7 +3,6 @@ import type { AuditEntry } from "#sdk";
 import { describeEntry } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { auditText as text } from "../texts/audit.ts";
 import type { AuditRequest } from "./filters.ts";
 
 /** Number of entries that are loaded at once. */
@@ -55,7 +54,7 @@ export function useEntries(request: AuditRequest): Entries {
       const { from, to, ...conditions } = request;
       for await (const entry of rest.followAudit({ ...conditions, after: items[0] ?? last ?? 0 }, { signal })) {
         const { who, action, resource } = describeEntry(entry);
-        announce(text.newEntry(`${who} ${action} ${resource}`));
+        announce(`New entry: ${who} ${action} ${resource}`);
         setState((before) => ({ ...before, items: [entry, ...(before.items ?? [])] }));
       }
     };

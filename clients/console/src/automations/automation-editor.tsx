@@ -1,10 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Automation } from "#sdk";
+import type { Automation, AutomationReport, CatchUpPolicy, OverlapPolicy } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { automationsText as text } from "../texts/automations.ts";
 import { ExampleCards } from "../ui/example-cards.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
@@ -22,6 +21,24 @@ import { PolicyFields } from "./policy-fields.tsx";
 import { TriggersField } from "./trigger-fields.tsx";
 import { WorkFields } from "./work-fields.tsx";
 
+const REPORT_CHOICES: Record<AutomationReport, string> = {
+  never: "Never",
+  findings: "Only if there is something to report",
+  always: "After every run",
+};
+
+const OVERLAP_CHOICES: Record<OverlapPolicy, string> = {
+  skip: "Skip the new one",
+  queue: "Start the new one afterwards",
+  allow: "Run both at once",
+};
+
+const CATCH_UP_CHOICES: Record<CatchUpPolicy, string> = {
+  one: "Make up for the last run",
+  all: "Make up for up to ten runs",
+  none: "Leave it out",
+};
+
 /** Creates an automation, or changes one. */
 export function AutomationEditorPage(): JSX.Element {
   const { value: page } = route;
@@ -34,7 +51,7 @@ export function AutomationEditorPage(): JSX.Element {
   if (automationId === null) return <Editor automation={null} />;
   if (found !== null) return <Editor key={found.id} automation={found} />;
   return (
-    <PageFrame title={text.edit} back={{ page: "automation", automationId }}>
+    <PageFrame title="Edit" back={{ page: "automation", automationId }}>
       {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={() => setAttempts(attempts + 1)} />}
     </PageFrame>
   );
@@ -69,23 +86,23 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
     run(save);
   };
   return (
-    <PageFrame title={automation === null ? text.newTitle : text.editTitle(automation.name)} back={back}>
+    <PageFrame title={automation === null ? "New automation" : `Edit ${automation.name}`} back={back}>
       {automation === null && (
         <section>
-          <h2>{text.examples}</h2>
-          <ExampleCards label={text.examples} examples={EXAMPLES} onChoose={(example) => setDraft(draftOf(example.automation))} />
+          <h2>Begin with an example</h2>
+          <ExampleCards label="Begin with an example" examples={EXAMPLES} onChoose={(example) => setDraft(draftOf(example.automation))} />
         </section>
       )}
       <form class="editor" onSubmit={submit}>
         <TextField
-          label={text.name}
+          label="Name"
           value={draft.name}
           onChange={(name) => change({ name })}
-          input={{ maxLength: 200, placeholder: text.nameExample, dir: "auto" }}
+          input={{ maxLength: 200, placeholder: "Nightly review", dir: "auto" }}
         />
         <WorkFields draft={draft} placeholders={placeholders} agents={agents} projects={projects} onChange={change} />
         <section>
-          <h2>{text.when}</h2>
+          <h2>When should it run?</h2>
           <TriggersField
             triggers={draft.triggers}
             onChange={(triggers) => change({ triggers })}
@@ -97,15 +114,20 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
         </section>
         <PolicyFields policy={draft.policy} triggers={draft.triggers} onChange={(policy) => change({ policy })} />
         <GithubFields draft={draft.github} onChange={(github) => change({ github })} />
-        <Choice label={text.report} value={draft.report} choices={entriesOf(text.reports)} onChange={(report) => change({ report })} />
+        <Choice
+          label="Send me the answer"
+          value={draft.report}
+          choices={entriesOf(REPORT_CHOICES)}
+          onChange={(report) => change({ report })}
+        />
         <Limits draft={draft} isNew={automation === null} onChange={change} />
         <Problem message={problem} />
         <footer>
           <button type="submit" class="button primary" disabled={isBusy}>
-            {automation === null ? text.create : text.save}
+            {automation === null ? "New automation" : "Save"}
           </button>
           <button type="button" class="button" onClick={() => open(back)}>
-            {text.cancel}
+            Cancel
           </button>
         </footer>
       </form>
@@ -121,23 +143,28 @@ interface LimitsProps {
 
 function Limits({ draft, isNew, onChange }: LimitsProps): JSX.Element {
   const { overlap, catchUp, timeoutMinutes, maxCost } = draft;
-  const overlaps = [...(isNew ? [["", text.defaultOverlap] as const] : []), ...entriesOf(text.overlaps)];
+  const overlaps = [...(isNew ? [["", "Queue with events or webhooks, else skip"] as const] : []), ...entriesOf(OVERLAP_CHOICES)];
   return (
     <details>
-      <summary>{text.more}</summary>
+      <summary>Limits and exceptions</summary>
       <FieldRow>
-        <Choice label={text.overlap} value={overlap} choices={overlaps} onChange={(next) => onChange({ overlap: next })} />
-        <Choice label={text.catchUp} value={catchUp} choices={entriesOf(text.catchUps)} onChange={(next) => onChange({ catchUp: next })} />
+        <Choice label="If the last run has not ended" value={overlap} choices={overlaps} onChange={(next) => onChange({ overlap: next })} />
+        <Choice
+          label="If the gateway was not running in time"
+          value={catchUp}
+          choices={entriesOf(CATCH_UP_CHOICES)}
+          onChange={(next) => onChange({ catchUp: next })}
+        />
       </FieldRow>
       <FieldRow>
         <TextField
-          label={text.timeout}
+          label="Longest run in minutes"
           value={String(timeoutMinutes)}
           onChange={(minutes) => onChange({ timeoutMinutes: Number(minutes) })}
           input={{ type: "number", min: 1, max: 1440 }}
         />
         <TextField
-          label={text.maxCost}
+          label="Highest cost of a run in credits (optional)"
           value={maxCost}
           onChange={(cost) => onChange({ maxCost: cost })}
           input={{ inputMode: "decimal", required: false }}

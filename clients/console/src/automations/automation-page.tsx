@@ -6,7 +6,6 @@ import { nameOf } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { automationsText as text } from "../texts/automations.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -57,14 +56,14 @@ function Details({ automation, changes, onChanged }: DetailsProps): JSX.Element 
       back={{ page: "automations" }}
       subtitle={
         <>
-          <span class="soft cut">{triggers.length === 0 ? text.onRequest : triggers.map(triggerWords).join(" · ")}</span>
-          {isPaused && <strong>{text.paused}</strong>}
+          <span class="soft cut">{triggers.length === 0 ? "Runs on request" : triggers.map(triggerWords).join(" · ")}</span>
+          {isPaused && <strong>Paused</strong>}
         </>
       }
       actions={<Actions automation={automation} onChanged={onChanged} />}
     >
       {reason !== undefined && <p class="banner bad">{reason}</p>}
-      {createdBy !== identity.value?.userId && <p class="soft">{text.actsFor(nameOf(createdBy))}</p>}
+      {createdBy !== identity.value?.userId && <p class="soft">Acts for {nameOf(createdBy)}</p>}
       {webhookUrl !== undefined && <WebhookAddress automationId={automationId} url={webhookUrl} onChanged={onChanged} />}
       {!isPaused && triggers.some(({ type }) => type === "schedule" || type === "interval") && <NextRuns automation={automation} />}
       <RunHistory automationId={automationId} createdBy={createdBy} isWorkflow={automation.steps !== undefined} changes={changes} />
@@ -87,28 +86,28 @@ function Actions({ automation, onChanged }: { automation: Automation; onChanged:
     <>
       <RunNowButton automation={automation} onStarted={onChanged} />
       {mayEnd && (
-        <Menu label={text.moreActions} icon="more">
+        <Menu label="More actions" icon="more">
           {isOwn && (
             <button type="button" onClick={() => open({ page: "automationEdit", automationId })}>
-              {text.edit}
+              Edit
             </button>
           )}
           {(state === "active" || isOwn) && (
             <button type="button" disabled={isBusy} onClick={() => set(state === "active" ? "pause" : "resume")}>
-              {state === "active" ? text.pause : text.resume}
+              {state === "active" ? "Pause" : "Resume"}
             </button>
           )}
           <button type="button" class="bad" onClick={() => setDeleting(true)}>
-            {text.delete}
+            Delete
           </button>
         </Menu>
       )}
       <Problem message={problem} />
       {isDeleting && (
         <ConfirmDialog
-          title={text.deleteTitle(name)}
-          action={text.delete}
-          cancel={text.cancel}
+          title={`Delete “${name}”?`}
+          action="Delete"
+          cancel="Cancel"
           isDangerous
           onConfirm={async () => {
             await requested(() => rest.automations.delete({ automationId }));
@@ -116,7 +115,7 @@ function Actions({ automation, onChanged }: { automation: Automation; onChanged:
           }}
           onClose={() => setDeleting(false)}
         >
-          <p>{text.deleteWhy}</p>
+          <p>Runs that have not ended are stopped, and the history is deleted. Sessions stay.</p>
         </ConfirmDialog>
       )}
     </>
@@ -127,11 +126,11 @@ function NextRuns({ automation: { id: automationId, nextRunAt } }: { automation:
   const { value, problem } = useLoaded(async () => (await rest.automations.next({ automationId })).body.items, [automationId, nextRunAt]);
   return (
     <section>
-      <h2>{text.nextRuns}</h2>
+      <h2>Next runs</h2>
       <div class="card padded">
         {problem !== null && <p class="bad">{problem.message}</p>}
         {value === null && problem === null && <Skeleton lines={2} />}
-        {value !== null && (value.length === 0 ? <p class="soft">{text.noNextRuns}</p> : <PlannedTimes times={value} />)}
+        {value !== null && (value.length === 0 ? <p class="soft">No run is planned.</p> : <PlannedTimes times={value} />)}
       </div>
     </section>
   );

@@ -5,8 +5,6 @@ import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { automationsText as text } from "../texts/automations.ts";
-import { text as general } from "../texts/en.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { ExampleCards } from "../ui/example-cards.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -20,21 +18,24 @@ import { soon } from "./soon.ts";
 import { triggerWords } from "./trigger-words.ts";
 import { useRunChanges } from "./use-run-changes.ts";
 
+const DESCRIPTION = "Work that agents do by themselves: at a time, at an event, or when another service calls.";
+
 /** All automations of the tenant. */
 export function AutomationsPage(): JSX.Element {
   return (
     <PageFrame
-      title={general.automations}
+      title="Automations"
       back={{ page: "home" }}
       actions={
         may("automation:write") && (
           <button type="button" class="button primary" onClick={() => begin(null)}>
-            {text.create}
+            New automation
           </button>
         )
       }
     >
-      {identity.value !== null && (may("automation:read") ? <AutomationList /> : <p class="soft">{text.onlyMembers}</p>)}
+      {identity.value !== null &&
+        (may("automation:read") ? <AutomationList /> : <p class="soft">You may not see the automations of this tenant.</p>)}
     </PageFrame>
   );
 }
@@ -54,13 +55,13 @@ function AutomationList(): JSX.Element {
   if (value.length === 0) return <EmptyState />;
   return (
     <section>
-      <p class="soft">{text.why}</p>
+      <p class="soft">{DESCRIPTION}</p>
       {isLong && (
         <input
           type="search"
           class="input list-search"
-          aria-label={text.find}
-          placeholder={text.find}
+          aria-label="Find an automation"
+          placeholder="Find an automation"
           value={search}
           onInput={({ currentTarget }) => setSearch(currentTarget.value)}
         />
@@ -69,7 +70,7 @@ function AutomationList(): JSX.Element {
         {found.map((automation) => (
           <AutomationRow key={automation.id} automation={automation} onStarted={reload} />
         ))}
-        {found.length === 0 && <li class="soft padded">{general.nothingFound}</li>}
+        {found.length === 0 && <li class="soft padded">Nothing found</li>}
       </ul>
     </section>
   );
@@ -77,12 +78,12 @@ function AutomationList(): JSX.Element {
 
 /** Shown in place of an empty list. */
 function EmptyState(): JSX.Element {
-  if (!may("automation:write")) return <p class="soft">{text.noneYet}</p>;
+  if (!may("automation:write")) return <p class="soft">There are no automations yet.</p>;
   return (
     <section>
-      <h2>{text.why}</h2>
-      <p class="soft">{text.none}</p>
-      <ExampleCards label={text.examples} examples={EXAMPLES} onChoose={begin} />
+      <h2>{DESCRIPTION}</h2>
+      <p class="soft">Choose an example to begin with, or start from nothing. You can change everything before it runs.</p>
+      <ExampleCards label="Begin with an example" examples={EXAMPLES} onChoose={begin} />
     </section>
   );
 }
@@ -100,11 +101,11 @@ function AutomationRow({ automation, onStarted }: { automation: Automation; onSt
         <Link to={{ page: "automation", automationId }}>
           <strong dir="auto">{name}</strong>
         </Link>
-        <p class="soft">{triggers.length === 0 ? text.onRequest : triggers.map(triggerWords).join(" · ")}</p>
+        <p class="soft">{triggers.length === 0 ? "Runs on request" : triggers.map(triggerWords).join(" · ")}</p>
         <p class="run-line">
           {lastRun !== undefined && <RunState run={lastRun} isLink />}
-          {state === "paused" && <span class="soft">{text.paused}</span>}
-          {state === "active" && nextRunAt !== undefined && <span class="soft">{text.next(soon(nextRunAt))}</span>}
+          {state === "paused" && <span class="soft">Paused</span>}
+          {state === "active" && nextRunAt !== undefined && <span class="soft">Next run {soon(nextRunAt)}</span>}
         </p>
       </div>
       <RunNowButton automation={automation} onStarted={onStarted} isSmall />

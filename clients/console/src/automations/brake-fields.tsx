@@ -1,24 +1,27 @@
 import type { JSX } from "preact";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { FieldRow, TextField } from "../ui/fields.tsx";
 import type { BrakesDraft } from "./brakes-draft.ts";
 
 /** The limits that stop an automation when nobody watches it. */
 export function BrakeFields({ brakes, onChange }: { brakes: BrakesDraft; onChange: (brakes: BrakesDraft) => void }): JSX.Element {
   const field = (name: keyof BrakesDraft) => ({
-    label: text[name],
     value: brakes[name],
     onChange: (value: string) => onChange({ ...brakes, [name]: value }),
   });
   return (
     <>
       <FieldRow>
-        <TextField {...field("maxRunsPerDay")} input={{ type: "number", min: 1, required: false }} />
-        <TextField {...field("maxCostPerDay")} input={{ inputMode: "decimal", required: false }} />
+        <TextField label="Most runs per day (optional)" {...field("maxRunsPerDay")} input={{ type: "number", min: 1, required: false }} />
+        <TextField
+          label="Highest cost per day in credits (optional)"
+          {...field("maxCostPerDay")}
+          input={{ inputMode: "decimal", required: false }}
+        />
       </FieldRow>
       <FieldRow>
         <TextField
+          label="Pause after this many failed runs in a row"
           {...field("maxFailures")}
           input={{ type: "number", min: 1, required: false, placeholder: String(LIMITS.automationFailures) }}
         />

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -16,7 +15,7 @@ export function CancelRunButton({ runId, onChanged }: { runId: string; onChanged
   return (
     <>
       <button type="button" class="button small" disabled={isBusy} onClick={() => run(cancel)}>
-        {text.cancelRun}
+        Cancel run
       </button>
       <Problem message={problem} />
     </>

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { WebhookCondition, WebhookTrigger } from "#sdk";
-import { automationsText as text } from "../texts/automations.ts";
 import { FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 
@@ -27,7 +26,7 @@ export function ConditionFields({ trigger, onChange }: ConditionFieldsProps): JS
       <p class="list-actions">
         <button type="button" class="button small" onClick={() => set([...conditions, { field: "body.action", values: [""] }])}>
           <Icon name="plus" size={14} />
-          {text.addCondition}
+          Only for some calls
         </button>
       </p>
     </>
@@ -52,14 +51,14 @@ function ConditionRow({ condition, onChange, onRemove }: ConditionRowProps): JSX
   return (
     <FieldRow>
       <TextField
-        label={text.conditionField}
+        label="If this field"
         value={condition.field}
-        hint={text.conditionHint}
+        hint="Such as body.action"
         onChange={(field) => onChange({ ...condition, field })}
         input={plain}
       />
-      <TextField label={text.conditionValues} value={isTyped ? typed : condition.values.join(", ")} onChange={change} input={plain} />
-      <button type="button" class="icon-button" aria-label={text.removeCondition(condition.field)} onClick={onRemove}>
+      <TextField label="is one of" value={isTyped ? typed : condition.values.join(", ")} onChange={change} input={plain} />
+      <button type="button" class="icon-button" aria-label={`Remove the condition for ${condition.field}`} onClick={onRemove}>
         <Icon name="close" />
       </button>
     </FieldRow>

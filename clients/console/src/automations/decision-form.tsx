@@ -5,7 +5,6 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { clockTime } from "../page/format.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -14,11 +13,11 @@ export function DecisionForm({ runId, step, onDecided }: { runId: string; step: 
   const id = useId();
   const [comment, setComment] = useState("");
   const { run, isBusy, problem } = useAction();
-  if (!may("automation:write")) return <p class="soft">{text.onlyWriters}</p>;
+  if (!may("automation:write")) return <p class="soft">You may not decide this.</p>;
   const decide = (approved: boolean) =>
     run(async () => {
       await requested(() => rest.automationRunSteps.decide({ runId, step: step.name, body: { approved, comment } }));
-      announce(text.decided(approved));
+      announce(approved ? "Approved. The run continues." : "Rejected.");
       onDecided();
     });
   return (
@@ -30,7 +29,7 @@ export function DecisionForm({ runId, step, onDecided }: { runId: string; step: 
       }}
     >
       <div class="field">
-        <label for={id}>{text.comment}</label>
+        <label for={id}>Comment for the next steps (optional)</label>
         <textarea
           id={id}
           class="input"
@@ -44,12 +43,12 @@ export function DecisionForm({ runId, step, onDecided }: { runId: string; step: 
       <Problem message={problem} />
       <div class="options">
         <button type="submit" class="button primary" disabled={isBusy}>
-          {text.approve}
+          Approve
         </button>
         <button type="button" class="button" disabled={isBusy} onClick={() => decide(false)}>
-          {text.reject}
+          Reject
         </button>
-        {step.decideUntil !== undefined && <span class="soft">{text.decideUntil(clockTime(Date.parse(step.decideUntil)))}</span>}
+        {step.decideUntil !== undefined && <span class="soft">Until {clockTime(Date.parse(step.decideUntil))}</span>}
       </div>
     </form>
   );

@@ -1,14 +1,21 @@
 import type { JSX } from "preact";
-import { githubResultsText as text } from "../texts/automation-github.ts";
+import type { GithubPostKind } from "#sdk";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
 import { type GithubDraft, githubFieldOf } from "./github-draft.ts";
 
+const POST_CHOICES: Record<GithubPostKind | "", string> = {
+  "": "No",
+  comment: "As a comment",
+  review: "As a review of the pull request",
+  pullRequest: "As a pull request with the changes",
+};
+
 /** Fields for the results at GitHub. */
 export function GithubFields({ draft, onChange }: { draft: GithubDraft; onChange: (draft: GithubDraft) => void }): JSX.Element {
-  const field = (name: "labels" | "repository" | "number", input: JSX.IntrinsicElements["input"] = {}) => (
+  const field = (name: "labels" | "repository" | "number", label: string, hint: string, input: JSX.IntrinsicElements["input"] = {}) => (
     <TextField
-      label={text[name]}
-      hint={text[`${name}Hint`]}
+      label={label}
+      hint={hint}
       value={draft[name]}
       onChange={(value) => onChange({ ...draft, [name]: value })}
       input={{ required: false, ...input }}
@@ -18,13 +25,21 @@ export function GithubFields({ draft, onChange }: { draft: GithubDraft; onChange
   return (
     <>
       <FieldRow>
-        <Choice label={text.post} value={draft.post} choices={entriesOf(text.posts)} onChange={(post) => onChange({ ...draft, post })} />
-        {hasThread && field("labels")}
+        <Choice
+          label="Post the answer at GitHub"
+          value={draft.post}
+          choices={entriesOf(POST_CHOICES)}
+          onChange={(post) => onChange({ ...draft, post })}
+        />
+        {hasThread && field("labels", "Labels that the agent may add (optional)", "Separated by commas, such as bug, question")}
       </FieldRow>
       {hasThread && githubFieldOf(draft).github !== undefined && (
         <FieldRow>
-          {field("repository")}
-          {field("number", { type: "number", min: 1 })}
+          {field("repository", "Only in this repository (optional)", "Such as acme/website")}
+          {field("number", "Issue or pull request (optional)", "Its number. By default the one that GitHub reports", {
+            type: "number",
+            min: 1,
+          })}
         </FieldRow>
       )}
     </>

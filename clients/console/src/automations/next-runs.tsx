@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { AutomationTrigger } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { requested } from "../ui/requested.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { PlannedTimes } from "./planned-times.tsx";
@@ -21,9 +20,9 @@ export function NextRuns({ triggers }: { triggers: readonly AutomationTrigger[] 
   if (timed.length === 0) return null;
   return (
     <div class="next-runs" role="status">
-      <h3>{text.nextRuns}</h3>
+      <h3>Next runs</h3>
       {problem !== null && <p class="bad">{problem.message}</p>}
-      {problem === null && value !== null && (value.length === 0 ? <p class="soft">{text.noNextRuns}</p> : <PlannedTimes times={value} />)}
+      {problem === null && value !== null && (value.length === 0 ? <p class="soft">No run is planned.</p> : <PlannedTimes times={value} />)}
     </div>
   );
 }

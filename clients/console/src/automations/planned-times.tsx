@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { automationsText as text } from "../texts/automations.ts";
 import { OWN_ZONE } from "./trigger-words.ts";
 
 const days = new Intl.DateTimeFormat("en", { weekday: "short", day: "numeric", month: "short" });
@@ -24,7 +23,7 @@ export function PlannedTimes({ times }: { times: readonly string[] }): JSX.Eleme
           </div>
         ))}
       </dl>
-      <p class="soft zone">{text.yourTime(OWN_ZONE)}</p>
+      <p class="soft zone">In your time zone, {OWN_ZONE}</p>
     </>
   );
 }

@@ -1,8 +1,13 @@
 import type { JSX } from "preact";
 import type { AutomationTrigger } from "#sdk";
-import { policyText as text } from "../texts/automation-policy.ts";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
 import type { PolicyDraft } from "./policy-draft.ts";
+
+const PERMISSION_CHOICES = { allow: "Allow", reject: "Reject", ask: "Ask me" };
+
+const QUESTION_CHOICES = { dismiss: "Dismiss", ask: "Ask me" };
+
+const GIT_CHOICES = { read: "Fetch only", write: "Fetch and push" };
 
 interface PolicyFieldsProps {
   readonly policy: PolicyDraft;
@@ -16,31 +21,31 @@ export function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps):
   const isExposed = triggers.some(({ type }) => type === "webhook" || type === "event");
   return (
     <section>
-      <h2>{text.title}</h2>
-      {isExposed && <p class="soft">{text.strangers}</p>}
+      <h2>What may the agent do?</h2>
+      {isExposed && <p class="soft">Calls and events carry text of strangers, so the defaults are read-only.</p>}
       <FieldRow>
         <Choice
-          label={text.permissions}
+          label="If it asks for permission"
           value={policy.permissions}
-          choices={withDefault(text.permissionChoices, isExposed ? "reject" : "ask")}
+          choices={withDefault(PERMISSION_CHOICES, isExposed ? "reject" : "ask")}
           onChange={(permissions) => onChange({ ...policy, permissions })}
         />
         <Choice
-          label={text.questions}
+          label="If it has a question"
           value={policy.questions}
-          choices={withDefault(text.questionChoices, isExposed ? "dismiss" : "ask")}
+          choices={withDefault(QUESTION_CHOICES, isExposed ? "dismiss" : "ask")}
           onChange={(questions) => onChange({ ...policy, questions })}
         />
         <Choice
-          label={text.git}
+          label="Git"
           value={policy.git}
-          choices={withDefault(text.gitChoices, isExposed ? "read" : "write")}
+          choices={withDefault(GIT_CHOICES, isExposed ? "read" : "write")}
           onChange={(git) => onChange({ ...policy, git })}
         />
       </FieldRow>
       <TextField
-        label={text.hosts}
-        hint={text.hostsHint}
+        label="Only these hosts (optional)"
+        hint="Such as github.com, *.npmjs.org, or none. Needs a sandbox."
         value={policy.hosts}
         onChange={(hosts) => onChange({ ...policy, hosts })}
         input={{ required: false, autocapitalize: "off", spellcheck: false }}
@@ -50,5 +55,5 @@ export function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps):
 }
 
 function withDefault<Value extends string>(names: Readonly<Record<Value, string>>, usual: NoInfer<Value>): [Value | "", string][] {
-  return [["", text.byDefault(names[usual])], ...entriesOf(names)];
+  return [["", `Default (${names[usual]})`], ...entriesOf(names)];
 }

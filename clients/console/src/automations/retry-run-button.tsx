@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import type { RecordedRun } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -21,7 +20,7 @@ export function RetryRunButton({ run: { id: runId, retryable }, createdBy, onRep
   return (
     <>
       <button type="button" class="button small" disabled={isBusy} onClick={() => run(retry)}>
-        {text.retryRun}
+        Run again
       </button>
       <Problem message={problem} />
     </>

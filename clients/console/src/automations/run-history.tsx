@@ -1,10 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { RecordedRun } from "#sdk";
+import type { RecordedRun, RunCause } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -12,8 +11,16 @@ import { useLoaded } from "../ui/use-loaded.ts";
 import { CancelRunButton } from "./cancel-run-button.tsx";
 import { GithubOutcome } from "./github-outcome.tsx";
 import { RetryRunButton } from "./retry-run-button.tsx";
-import { RunState } from "./run-state.tsx";
+import { HOLD_REASONS, RunState } from "./run-state.tsx";
 import { isOpen } from "./use-run-changes.ts";
+
+const CAUSES: Record<RunCause, string> = {
+  schedule: "by schedule",
+  interval: "by schedule",
+  event: "at an event",
+  webhook: "by a call",
+  user: "by hand",
+};
 
 /** Number of runs that are shown at first, and added on request. */
 const SHOWN = 20;
@@ -34,12 +41,12 @@ export function RunHistory({ automationId, createdBy, isWorkflow, changes }: Run
   const { value, problem } = useLoaded(() => runsOf(automationId, count), [automationId, count, changes, attempts]);
   return (
     <section>
-      <h2>{text.runs}</h2>
+      <h2>History</h2>
       {problem !== null && <Failure message={problem.message} onRetry={retry} />}
       {value === null && problem === null && <Skeleton lines={4} />}
       {value !== null && (
         <div class="card rows">
-          {value.runs.length === 0 && <p class="soft padded">{text.noRuns}</p>}
+          {value.runs.length === 0 && <p class="soft padded">It has not run yet.</p>}
           {value.runs.map((run) => (
             <RunRow key={run.id} run={run} createdBy={createdBy} isWorkflow={isWorkflow} onChanged={retry} />
           ))}
@@ -47,7 +54,7 @@ export function RunHistory({ automationId, createdBy, isWorkflow, changes }: Run
       )}
       {value?.hasMore === true && (
         <button type="button" class="button small" onClick={() => setCount(count + SHOWN)}>
-          {text.moreRuns}
+          Show earlier runs
         </button>
       )}
     </section>
@@ -63,11 +70,11 @@ function RunRow({ run, createdBy, isWorkflow, onChanged }: RunRowProps): JSX.Ele
   const { id: runId, status, sessionId, startedAt, endedAt, plannedAt, cost, error, answer, nothingToReport } = run;
   const time = clockTime(Date.parse(plannedAt));
   const facts = [
-    text.causes[run.cause],
-    ...(run.retryOf === undefined ? [] : [text.repetition]),
-    ...(run.retriedBy === undefined ? [] : [text.repeated]),
+    CAUSES[run.cause],
+    ...(run.retryOf === undefined ? [] : ["repeats an earlier run"]),
+    ...(run.retriedBy === undefined ? [] : ["was run again"]),
     ...(startedAt === undefined || endedAt === undefined ? [] : [duration(Date.parse(endedAt) - Date.parse(startedAt))]),
-    ...(cost === undefined ? [] : [text.credits(cost)]),
+    ...(cost === undefined ? [] : [`${cost} credits`]),
   ];
   return (
     <div class="setting run-row">
@@ -77,10 +84,10 @@ function RunRow({ run, createdBy, isWorkflow, onChanged }: RunRowProps): JSX.Ele
           <span class="soft">{facts.join(" · ")}</span>
         </p>
         {error !== undefined && <p class="bad">{error.message}</p>}
-        {run.heldBy !== undefined && <p class="soft">{text.holds[run.heldBy]}</p>}
+        {run.heldBy !== undefined && <p class="soft">{HOLD_REASONS[run.heldBy]}</p>}
         {run.github !== undefined && <GithubOutcome post={run.github} />}
-        {status === "skipped" && <p class="soft">{text.skippedWhy}</p>}
-        {status === "missed" && <p class="soft">{text.missedWhy}</p>}
+        {status === "skipped" && <p class="soft">The run before had not ended.</p>}
+        {status === "missed" && <p class="soft">The gateway was not running.</p>}
         {answer !== undefined && nothingToReport === undefined && (
           <p class="answer" dir="auto">
             {answer}
@@ -90,13 +97,13 @@ function RunRow({ run, createdBy, isWorkflow, onChanged }: RunRowProps): JSX.Ele
       {isOpen(run) && <CancelRunButton runId={runId} onChanged={onChanged} />}
       <RetryRunButton run={run} createdBy={createdBy} onRepeated={onChanged} />
       {isWorkflow && startedAt !== undefined && (
-        <Link to={{ page: "automationRun", runId }} class="button small" aria-label={text.stepsOfRun(time)}>
-          {text.openRun}
+        <Link to={{ page: "automationRun", runId }} class="button small" aria-label={`Show steps: ${time}`}>
+          Show steps
         </Link>
       )}
       {sessionId !== undefined && may("session:read") && (
-        <Link to={{ page: "conversation", sessionId }} class="button small" aria-label={text.openSessionOf(time)}>
-          {text.openSession}
+        <Link to={{ page: "conversation", sessionId }} class="button small" aria-label={`Open session: ${time}`}>
+          Open session
         </Link>
       )}
     </div>

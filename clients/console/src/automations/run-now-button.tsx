@@ -3,7 +3,6 @@ import type { Automation } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -20,7 +19,7 @@ export function RunNowButton({ automation, isSmall = false, onStarted }: RunNowB
   if (!may("automation:write") || createdBy !== identity.value?.userId) return null;
   const start = async () => {
     await requested(() => rest.automations.run({ automationId }));
-    announce(text.started(name));
+    announce(`${name} is running.`);
     onStarted();
   };
   return (
@@ -28,11 +27,11 @@ export function RunNowButton({ automation, isSmall = false, onStarted }: RunNowB
       <button
         type="button"
         class={`button ${isSmall ? "small" : "primary"}`}
-        aria-label={text.runNowOf(name)}
+        aria-label={`Run now: ${name}`}
         disabled={isBusy}
         onClick={() => run(start)}
       >
-        {text.runNow}
+        Run now
       </button>
       <Problem message={problem} />
     </>

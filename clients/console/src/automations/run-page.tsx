@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { RecordedRun, RecordedStep } from "#sdk";
+import type { RecordedRun, RecordedStep, StepStatus } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { may } from "../gateway/client.ts";
 import { nameOf } from "../gateway/names.ts";
@@ -8,7 +8,6 @@ import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { automationsText as text } from "../texts/automations.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
 import { Dot, Skeleton } from "../ui/status.tsx";
@@ -17,8 +16,19 @@ import { CancelRunButton } from "./cancel-run-button.tsx";
 import { DecisionForm } from "./decision-form.tsx";
 import { GithubOutcome } from "./github-outcome.tsx";
 import { RetryRunButton } from "./retry-run-button.tsx";
-import { RunState } from "./run-state.tsx";
+import { HOLD_REASONS, RunState } from "./run-state.tsx";
 import { isOpen, useRunChanges } from "./use-run-changes.ts";
+
+const STEP_STATUSES: Record<StepStatus, string> = {
+  pending: "Not started",
+  running: "Working",
+  waiting: "Needs your decision",
+  succeeded: "Done",
+  failed: "Failed",
+  rejected: "Rejected",
+  skipped: "Skipped",
+  cancelled: "Cancelled",
+};
 
 /** A run with its steps. Here people decide whether it continues. */
 export function RunPage(): JSX.Element {
@@ -34,7 +44,7 @@ export function RunPage(): JSX.Element {
   useRunChanges(reload, value?.run.steps !== undefined && isOpen(value.run));
   if (value === null) {
     return (
-      <PageFrame title={text.run} back={{ page: "automations" }}>
+      <PageFrame title="Run" back={{ page: "automations" }}>
         {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={reload} />}
       </PageFrame>
     );
@@ -59,10 +69,10 @@ export function RunPage(): JSX.Element {
       }
     >
       {run.error !== undefined && <p class="banner bad">{run.error.message}</p>}
-      {run.heldBy !== undefined && <p class="soft">{text.holds[run.heldBy]}</p>}
+      {run.heldBy !== undefined && <p class="soft">{HOLD_REASONS[run.heldBy]}</p>}
       {run.retriedBy !== undefined && (
         <p>
-          <Link to={{ page: "automationRun", runId: run.retriedBy }}>{text.openRepetition}</Link>
+          <Link to={{ page: "automationRun", runId: run.retriedBy }}>Show the run that repeats this one</Link>
         </p>
       )}
       {run.github !== undefined && <GithubOutcome post={run.github} />}
@@ -79,14 +89,14 @@ function Steps({ run, onChanged }: { run: RecordedRun; onChanged: () => void }):
         {answer !== undefined && <Markdown text={answer} sessionId={sessionId} />}
         {sessionId !== undefined && (
           <Link to={{ page: "conversation", sessionId }} class="button">
-            {text.openSession}
+            Open session
           </Link>
         )}
       </section>
     );
   }
   return (
-    <ol class="run-steps" aria-label={text.steps}>
+    <ol class="run-steps" aria-label="Steps">
       {steps.map((step) => (
         <StepItem key={step.name} step={step} runId={runId} onChanged={onChanged} />
       ))}
@@ -112,7 +122,7 @@ function StepItem({ step, runId, onChanged }: { step: RecordedStep; runId: strin
     ...(type === "agent" && startedAt !== undefined && endedAt !== undefined
       ? [duration(Date.parse(endedAt) - Date.parse(startedAt))]
       : []),
-    ...(cost === undefined ? [] : [text.credits(cost)]),
+    ...(cost === undefined ? [] : [`${cost} credits`]),
   ];
   return (
     <li>
@@ -122,8 +132,8 @@ function StepItem({ step, runId, onChanged }: { step: RecordedStep; runId: strin
           <strong>{name}</strong>
           <span class={status === "waiting" ? "needs-you" : "soft"}>{facts.join(" · ")}</span>
           {sessionId !== undefined && may("session:read") && (
-            <Link to={{ page: "conversation", sessionId }} aria-label={text.openSessionOf(name)}>
-              {text.openSession}
+            <Link to={{ page: "conversation", sessionId }} aria-label={`Open session: ${name}`}>
+              Open session
             </Link>
           )}
         </header>
@@ -145,7 +155,7 @@ function StepItem({ step, runId, onChanged }: { step: RecordedStep; runId: strin
 }
 
 function stateOf({ type, status, decidedBy }: RecordedStep): string {
-  const state = type === "approval" && status === "succeeded" ? text.approved : text.stepStatuses[status];
-  if (decidedBy !== undefined) return text.decidedBy(state, nameOf(decidedBy));
-  return type === "approval" && status === "rejected" ? text.nobodyDecided : state;
+  const state = type === "approval" && status === "succeeded" ? "Approved" : STEP_STATUSES[status];
+  if (decidedBy !== undefined) return `${state} by ${nameOf(decidedBy)}`;
+  return type === "approval" && status === "rejected" ? "Nobody decided in time" : state;
 }

@@ -1,10 +1,27 @@
 import type { JSX } from "preact";
-import type { RecordedRun, RunStatus } from "#sdk";
+import type { RecordedRun, RunHold, RunStatus } from "#sdk";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { Link } from "../ui/link.tsx";
 import { Dot } from "../ui/status.tsx";
+
+/** Reasons why a run waits to start. */
+export const HOLD_REASONS: Record<RunHold, string> = {
+  pause: "Starts when the automation is resumed.",
+  dailyLimit: "The daily limit is reached. Starts at midnight UTC, or when the limit is raised.",
+  overload: "The provider of the model was overloaded. Starts after a short wait.",
+};
+
+const STATUSES: Record<RunStatus, string> = {
+  queued: "Waiting to start",
+  running: "Running",
+  waiting: "Needs your decision",
+  succeeded: "Done",
+  failed: "Failed",
+  cancelled: "Cancelled",
+  skipped: "Skipped",
+  missed: "Missed",
+};
 
 const DOTS = {
   queued: "working",
@@ -26,7 +43,7 @@ const CLASSES: Readonly<Partial<Record<RunStatus, string>>> = {
 /** Whether a run works, needs somebody, or how it has ended. */
 export function RunState({ run, isLink = false }: { run: RecordedRun; isLink?: boolean }): JSX.Element {
   const { id: runId, status, nothingToReport, endedAt, startedAt, plannedAt } = run;
-  const name = nothingToReport === true ? text.nothingToReport : text.statuses[status];
+  const name = nothingToReport === true ? "Nothing to report" : STATUSES[status];
   const isQuiet = nothingToReport === true || CLASSES[status] === undefined;
   const label = (
     <span class={`run-state ${isQuiet ? "soft" : CLASSES[status]}`}>

@@ -1,12 +1,20 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ScheduleTrigger } from "#sdk";
-import { automationsText as text } from "../texts/automations.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
-import { cronOf, readCron, type SimpleSchedule, WEEKDAYS, type Weekday } from "./simple-schedule.ts";
+import { cronOf, DAY_NAMES, readCron, SHORT_DAY_NAMES, type SimpleSchedule, WEEKDAYS, type Weekday } from "./simple-schedule.ts";
 import { OWN_ZONE } from "./trigger-words.ts";
 
-type Frequency = (typeof text.everyChoices)[number][0];
+const FREQUENCIES = [
+  ["hour", "Every hour"],
+  ["day", "Every day"],
+  ["weekdays", "On weekdays"],
+  ["week", "On some days of the week"],
+  ["month", "Every month"],
+  ["cron", "By a cron pattern"],
+] as const;
+
+type Frequency = (typeof FREQUENCIES)[number][0];
 
 const WORKDAYS = WEEKDAYS.slice(0, 5);
 const ZONES = [OWN_ZONE, ...Intl.supportedValuesOf("timeZone").filter((zone) => zone !== OWN_ZONE && zone !== "UTC"), "UTC"];
@@ -30,10 +38,15 @@ export function ScheduleFields({ trigger, onChange }: ScheduleFieldsProps): JSX.
   return (
     <>
       <FieldRow>
-        <Choice label={text.every} value={way} choices={text.everyChoices} onChange={choose} />
+        <Choice label="Repeat" value={way} choices={FREQUENCIES} onChange={choose} />
         {way !== "cron" && schedule !== null && <TimeFields schedule={schedule} onChange={set} />}
         {way === "cron" && (
-          <TextField label={text.cron} value={cron} hint={text.cronHint} onChange={(next) => onChange({ ...trigger, cron: next })} />
+          <TextField
+            label="Cron pattern"
+            value={cron}
+            hint="Minute, hour, day of the month, month, day of the week"
+            onChange={(next) => onChange({ ...trigger, cron: next })}
+          />
         )}
         {way !== "hour" && <ZoneChoice value={timeZone} onChange={(next) => onChange({ ...trigger, timeZone: next })} />}
       </FieldRow>
@@ -47,19 +60,19 @@ export function ScheduleFields({ trigger, onChange }: ScheduleFieldsProps): JSX.
 function TimeFields({ schedule, onChange }: { schedule: SimpleSchedule; onChange: (schedule: SimpleSchedule) => void }): JSX.Element {
   if (schedule.every === "hour") {
     const set = (value: string) => onChange({ every: "hour", minute: within(value, 0, 59) });
-    return <TextField label={text.minute} value={String(schedule.minute)} onChange={set} input={{ type: "number", min: 0, max: 59 }} />;
+    return <TextField label="Minute" value={String(schedule.minute)} onChange={set} input={{ type: "number", min: 0, max: 59 }} />;
   }
   return (
     <>
       {schedule.every === "month" && (
         <TextField
-          label={text.dayOfMonth}
+          label="Day"
           value={String(schedule.day)}
           onChange={(day) => onChange({ ...schedule, day: within(day, 1, 31) })}
           input={{ type: "number", min: 1, max: 31 }}
         />
       )}
-      <TimeField label={text.time} value={schedule.time} onChange={(time) => onChange({ ...schedule, time })} />
+      <TimeField label="Time" value={schedule.time} onChange={(time) => onChange({ ...schedule, time })} />
     </>
   );
 }
@@ -71,12 +84,7 @@ export function TimeField({ label, value, onChange }: { label: string; value: st
 
 export function ZoneChoice({ value, onChange }: { value: string; onChange: (zone: string) => void }): JSX.Element {
   return (
-    <Choice
-      label={text.timeZone}
-      value={value}
-      choices={ZONES.map((zone) => [zone, zone.replaceAll("_", " ")] as const)}
-      onChange={onChange}
-    />
+    <Choice label="Time zone" value={value} choices={ZONES.map((zone) => [zone, zone.replaceAll("_", " ")] as const)} onChange={onChange} />
   );
 }
 
@@ -84,18 +92,18 @@ export function ZoneChoice({ value, onChange }: { value: string; onChange: (zone
 export function DaysField({ days, onChange }: { days: readonly Weekday[]; onChange: (days: readonly Weekday[]) => void }): JSX.Element {
   return (
     <fieldset class="days">
-      <legend class="unseen">{text.days}</legend>
+      <legend class="unseen">Days</legend>
       {WEEKDAYS.map((day) => (
         <label key={day}>
           <input
             type="checkbox"
-            aria-label={text.dayNames[day]}
+            aria-label={DAY_NAMES[day]}
             checked={days.includes(day)}
             onChange={({ currentTarget }) =>
               onChange(WEEKDAYS.filter((other) => (other === day ? currentTarget.checked : days.includes(other))))
             }
           />
-          <span aria-hidden="true">{text.shortDays[day]}</span>
+          <span aria-hidden="true">{SHORT_DAY_NAMES[day]}</span>
         </label>
       ))}
     </fieldset>

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { SettingValues } from "#sdk";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
-import { policyText as text } from "../texts/automation-policy.ts";
 import { FieldRow } from "../ui/fields.tsx";
 
 interface SettingsFieldProps {
@@ -22,7 +21,7 @@ export function SettingsField({ agentType, value, onChange }: SettingsFieldProps
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
       onChange={({ currentTarget }) => onChange(settingsIn(read(currentTarget)))}
     >
-      <summary>{chosen.length === 0 ? text.settings : text.settingsChosen(chosen)}</summary>
+      <summary>{chosen.length === 0 ? "Mode and model" : `Mode and model: ${chosen.join(", ")}`}</summary>
       {isOpen && agentType !== "" && (
         <FieldRow>
           <SettingFields key={agentType} agentType={agentType} values={value ?? undefined} />

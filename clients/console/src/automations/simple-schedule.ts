@@ -1,3 +1,25 @@
+/** Names of the days. */
+export const DAY_NAMES: Readonly<Record<Weekday, string>> = {
+  MON: "Monday",
+  TUE: "Tuesday",
+  WED: "Wednesday",
+  THU: "Thursday",
+  FRI: "Friday",
+  SAT: "Saturday",
+  SUN: "Sunday",
+};
+
+/** Short names of the days. */
+export const SHORT_DAY_NAMES: Readonly<Record<Weekday, string>> = {
+  MON: "Mon",
+  TUE: "Tue",
+  WED: "Wed",
+  THU: "Thu",
+  FRI: "Fri",
+  SAT: "Sat",
+  SUN: "Sun",
+};
+
 /** Days of the week, in the order and with the names of cron patterns. */
 export const WEEKDAYS = ["MON", "TUE", "WED", "THU", "FRI", "SAT", "SUN"] as const;
 

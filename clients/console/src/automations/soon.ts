@@ -1,5 +1,3 @@
-import { automationsText as text } from "../texts/automations.ts";
-
 const days = new Intl.DateTimeFormat("en", {
   weekday: "short",
   day: "numeric",
@@ -13,8 +11,8 @@ const MINUTE = 60_000;
 /** Formats a time that is to come: as a duration if it is within a day, otherwise as a date. @param now Unix milliseconds */
 export function soon(time: string, now = Date.now()): string {
   const minutes = Math.round((Date.parse(time) - now) / MINUTE);
-  if (minutes < 1) return text.now;
-  if (minutes < 60) return text.within(`${minutes} min`);
-  if (minutes < 24 * 60) return text.within(`${Math.floor(minutes / 60)} h ${minutes % 60 === 0 ? "" : `${minutes % 60} min`}`.trim());
-  return text.atTime(days.format(Date.parse(time)));
+  if (minutes < 1) return "now";
+  if (minutes < 60) return `in ${minutes} min`;
+  if (minutes < 24 * 60) return `in ${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? "" : ` ${minutes % 60} min`}`;
+  return `on ${days.format(Date.parse(time))}`;
 }

@@ -1,12 +1,13 @@
 import type { JSX } from "preact";
 import type { Agent } from "#sdk";
-import { automationsText as text } from "../texts/automations.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { freeName, type Start, type StepDraft } from "./draft.ts";
 import { SettingsField } from "./settings-field.tsx";
 import { moveStep, removeStep, renameStep } from "./step-changes.ts";
 import { TemplateField } from "./template-field.tsx";
+
+const STEP_KINDS = { agent: "An agent works", approval: "A person decides" };
 
 interface StepsFieldProps {
   readonly steps: readonly StepDraft[];
@@ -57,11 +58,11 @@ export function StepsField({ steps, usualAgent, agents, placeholders, onChange }
       <p class="list-actions">
         <button type="button" class="button small" onClick={() => add("agent")}>
           <Icon name="plus" size={14} />
-          {text.addStep}
+          Add a step
         </button>
         <button type="button" class="button small" onClick={() => add("approval")}>
           <Icon name="plus" size={14} />
-          {text.addApproval}
+          Add a decision
         </button>
       </p>
     </>
@@ -94,28 +95,30 @@ function StepFields(properties: StepFieldsProps): JSX.Element {
   const { step, earlier, isLast, agents, placeholders, onChange, onRename, onMove, onRemove } = properties;
   const { type, name, continues } = step;
   const results = earlier.map((other) => `steps.${other.name}.result`);
-  const sessions = earlier.filter((other) => other.type === "agent").map((other) => [other.name, text.continuesOf(other.name)] as const);
+  const sessions = earlier
+    .filter((other) => other.type === "agent")
+    .map((other) => [other.name, `Continue that of ${other.name}`] as const);
   return (
     <fieldset class="card step-draft">
-      <legend class="unseen">{text.step(earlier.length + 1)}</legend>
+      <legend class="unseen">Step {earlier.length + 1}</legend>
       <div class="part-header">
-        <strong>{text.stepKinds[type]}</strong>
+        <strong>{STEP_KINDS[type]}</strong>
         {earlier.length > 0 && (
-          <button type="button" class="icon-button" aria-label={text.moveUp(name)} onClick={() => onMove(-1)}>
+          <button type="button" class="icon-button" aria-label={`Move ${name} up`} onClick={() => onMove(-1)}>
             <Icon name="up" />
           </button>
         )}
         {!isLast && (
-          <button type="button" class="icon-button" aria-label={text.moveDown(name)} onClick={() => onMove(1)}>
+          <button type="button" class="icon-button" aria-label={`Move ${name} down`} onClick={() => onMove(1)}>
             <Icon name="down" />
           </button>
         )}
-        <button type="button" class="icon-button" aria-label={text.removeStep(name)} onClick={onRemove}>
+        <button type="button" class="icon-button" aria-label={`Remove ${name}`} onClick={onRemove}>
           <Icon name="close" />
         </button>
       </div>
       <TemplateField
-        label={type === "agent" ? text.prompt : text.question}
+        label={type === "agent" ? "What should the agent do?" : "What should the person decide?"}
         value={step.text}
         rows={type === "agent" ? 4 : 2}
         placeholders={[...results, ...placeholders]}
@@ -123,17 +126,17 @@ function StepFields(properties: StepFieldsProps): JSX.Element {
       />
       <FieldRow>
         <TextField
-          label={text.stepName}
+          label="Name"
           value={name}
           onChange={onRename}
-          input={{ pattern: "[a-z][a-z0-9_]{0,39}", title: text.stepNameHint, autocapitalize: "off", spellcheck: false }}
+          input={{ pattern: "[a-z][a-z0-9_]{0,39}", title: "Small letters, digits and _", autocapitalize: "off", spellcheck: false }}
         />
         {earlier.length > 0 && <StartChoice start={step.start} onChange={(start) => onChange({ start })} />}
         {type === "agent" && sessions.length > 0 && (
           <Choice
-            label={text.continues}
+            label="Session"
             value={continues}
-            choices={[["", text.ownSession], ...sessions]}
+            choices={[["", "A new session"], ...sessions]}
             onChange={(value) => onChange({ continues: value })}
           />
         )}
@@ -142,7 +145,7 @@ function StepFields(properties: StepFieldsProps): JSX.Element {
         )}
         {type === "approval" && (
           <TextField
-            label={text.withinHoursField}
+            label="Hours to decide"
             value={String(step.withinHours)}
             onChange={(value) => onChange({ withinHours: Number(value) })}
             input={{ type: "number", min: 1, max: 720 }}
@@ -161,13 +164,13 @@ const CUSTOM = "custom";
 
 function StartChoice({ start, onChange }: { start: Start; onChange: (start: Start) => void }): JSX.Element {
   const choices = [
-    ["after", text.startsAfter],
-    ["with", text.startsWith],
-    ...(typeof start === "string" ? [] : [[CUSTOM, text.startsCustom(start)] as const]),
+    ["after", "after the steps above"],
+    ["with", "together with the step above"],
+    ...(typeof start === "string" ? [] : [[CUSTOM, start.length === 0 ? "at once" : `after ${start.join(", ")}`] as const]),
   ] as const;
   return (
     <Choice
-      label={text.starts}
+      label="Starts"
       value={typeof start === "string" ? start : CUSTOM}
       choices={choices}
       onChange={(value) => value !== CUSTOM && onChange(value)}
@@ -183,7 +186,7 @@ interface AgentChoiceProps {
   readonly onChange: (agentType: string) => void;
 }
 
-export function AgentChoice({ label = text.agent, agents, value, onChange }: AgentChoiceProps): JSX.Element {
+export function AgentChoice({ label = "Agent", agents, value, onChange }: AgentChoiceProps): JSX.Element {
   const choices = agents.map(({ agentType, title }) => [agentType, title] as const);
-  return <Choice label={label} value={value} choices={[["", text.defaultAgent], ...choices]} onChange={onChange} />;
+  return <Choice label={label} value={value} choices={[["", "Default agent"], ...choices]} onChange={onChange} />;
 }

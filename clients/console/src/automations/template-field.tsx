@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { useId, useRef } from "preact/hooks";
-import { automationsText as text } from "../texts/automations.ts";
 
 interface TemplateFieldProps {
   readonly label: string;
@@ -36,7 +35,7 @@ export function TemplateField({ label, value, placeholders, rows = 5, isOptional
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
       />
       <p class="placeholders">
-        <span class="soft">{text.placeholders}</span>
+        <span class="soft">Insert:</span>
         {placeholders.map((placeholder) => (
           <button key={placeholder} type="button" class="quiet" onClick={() => insert(placeholder)}>
             <code>{placeholder}</code>

@@ -1,13 +1,21 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ActiveHours, AutomationTrigger, EventTrigger, IntervalTrigger, WebhookTrigger } from "#sdk";
-import { automationsText as text } from "../texts/automations.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { ConditionFields } from "./condition-fields.tsx";
 import { DaysField, ScheduleFields, TimeField, ZoneChoice } from "./schedule-fields.tsx";
 import { WEEKDAYS } from "./simple-schedule.ts";
-import { OWN_ZONE, triggerWords } from "./trigger-words.ts";
+import { OWN_ZONE, SCHEME_NAMES, triggerWords } from "./trigger-words.ts";
+
+const TRIGGER_KINDS = { schedule: "At a time", interval: "At an interval", event: "At an event", webhook: "When a service calls" };
+
+const UNITS = [
+  ["60", "minutes"],
+  ["3600", "hours"],
+  ["86400", "days"],
+  ["1", "seconds"],
+] as const;
 
 const KINDS = ["schedule", "interval", "event", "webhook"] as const;
 
@@ -39,11 +47,11 @@ export function TriggersField({ triggers, onChange, webhookSecret, onSecret, has
         <fieldset key={`${trigger.type}${index}`} class="card trigger">
           <legend class="unseen">{triggerWords(trigger)}</legend>
           <div class="part-header">
-            <strong>{text.triggerKinds[trigger.type]}</strong>
+            <strong>{TRIGGER_KINDS[trigger.type]}</strong>
             <button
               type="button"
               class="icon-button"
-              aria-label={text.removeTrigger(triggerWords(trigger))}
+              aria-label={`Remove: ${triggerWords(trigger)}`}
               onClick={() => onChange(triggers.filter((_, other) => other !== index))}
             >
               <Icon name="close" />
@@ -67,7 +75,7 @@ export function TriggersField({ triggers, onChange, webhookSecret, onSecret, has
         {possible.map((kind) => (
           <button key={kind} type="button" class="button small" onClick={() => onChange([...triggers, NEW[kind]])}>
             <Icon name="plus" size={14} />
-            {text.triggerKinds[kind]}
+            {TRIGGER_KINDS[kind]}
           </button>
         ))}
       </p>
@@ -91,15 +99,15 @@ function IntervalFields({ trigger, onChange }: { trigger: IntervalTrigger; onCha
     <>
       <FieldRow>
         <TextField
-          label={text.intervalField}
+          label="Every"
           value={String(count)}
           onChange={(value) => value !== "" && set(Number(value), unit)}
           input={{ type: "number", min: 1 }}
         />
         <Choice
-          label={text.unit}
+          label="Unit"
           value={unit}
-          choices={text.units}
+          choices={UNITS}
           onChange={(next) => {
             setUnit(next);
             set(count, next);
@@ -112,13 +120,13 @@ function IntervalFields({ trigger, onChange }: { trigger: IntervalTrigger; onCha
           checked={activeHours !== undefined}
           onChange={({ currentTarget }) => (currentTarget.checked ? setHours({}) : onChange({ type: "interval", seconds }))}
         />
-        {text.onlyActive}
+        Only in some hours of the day
       </label>
       {activeHours !== undefined && (
         <>
           <FieldRow>
-            <TimeField label={text.from} value={activeHours.from} onChange={(from) => setHours({ from })} />
-            <TimeField label={text.to} value={activeHours.to} onChange={(to) => setHours({ to })} />
+            <TimeField label="From" value={activeHours.from} onChange={(from) => setHours({ from })} />
+            <TimeField label="To" value={activeHours.to} onChange={(to) => setHours({ to })} />
             <ZoneChoice value={activeHours.timeZone} onChange={(timeZone) => setHours({ timeZone })} />
           </FieldRow>
           <DaysField days={activeHours.days ?? WEEKDAYS} onChange={(days) => setDays(activeHours, [...days])} />
@@ -137,9 +145,9 @@ function EventFields({ trigger, onChange }: { trigger: EventTrigger; onChange: (
   };
   return (
     <TextField
-      label={text.events}
+      label="Events"
       value={typed}
-      hint={text.eventsHint}
+      hint="Prefixes of journal entry types, separated by commas, such as turn.failed"
       onChange={change}
       input={{ autocapitalize: "off", spellcheck: false }}
     />
@@ -155,24 +163,29 @@ interface WebhookFieldsProps {
 }
 
 function WebhookFields({ trigger, onChange, secret, onSecret, hasSecret }: WebhookFieldsProps): JSX.Element {
-  const { none: _none, ...signing } = text.schemes;
-  const choices = [["none", text.noScheme], ...Object.entries(signing)] as [WebhookTrigger["scheme"], string][];
+  const { none: _none, ...signing } = SCHEME_NAMES;
+  const choices = [["none", "It does not. The address has a secret."], ...Object.entries(signing)] as [WebhookTrigger["scheme"], string][];
   return (
     <>
       <FieldRow>
-        <Choice label={text.scheme} value={trigger.scheme} choices={choices} onChange={(scheme) => onChange({ ...trigger, scheme })} />
+        <Choice
+          label="How does the service sign its calls?"
+          value={trigger.scheme}
+          choices={choices}
+          onChange={(scheme) => onChange({ ...trigger, scheme })}
+        />
         {trigger.scheme !== "none" && (
           <TextField
-            label={text.webhookSecret}
+            label="Secret for signatures"
             value={secret}
-            {...(hasSecret ? { hint: text.keepSecret } : {})}
+            {...(hasSecret ? { hint: "Leave it empty to keep the present one" } : {})}
             onChange={onSecret}
             input={{ class: "input secret", autocomplete: "off", required: !hasSecret }}
           />
         )}
       </FieldRow>
       <ConditionFields trigger={trigger} onChange={onChange} />
-      <p class="soft hint">{text.urlAfterSave}</p>
+      <p class="soft hint">You get the address for the service when you have saved.</p>
     </>
   );
 }

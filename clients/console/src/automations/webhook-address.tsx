@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { CopyButton } from "../content/code-block.tsx";
 import { rest } from "../gateway/rest.ts";
-import { automationsText as text } from "../texts/automations.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -20,19 +19,19 @@ export function WebhookAddress({ automationId, url, onChanged }: WebhookAddressP
   };
   return (
     <section>
-      <h2>{text.webhookUrl}</h2>
-      <p class="soft">{text.webhookUrlWhy}</p>
+      <h2>Address for the service</h2>
+      <p class="soft">Enter it at the service that should start the automation. It contains a secret.</p>
       <div class="webhook-address">
         <input
           class="input mono"
-          aria-label={text.webhookUrl}
+          aria-label="Address for the service"
           readOnly
           value={url}
           onFocus={({ currentTarget }) => currentTarget.select()}
         />
-        <CopyButton content={url} label={text.copy} class="button" />
+        <CopyButton content={url} label="Copy" class="button" />
         <button type="button" class="button" disabled={isBusy} onClick={() => run(replace)}>
-          {text.rotateUrl}
+          Replace the address
         </button>
       </div>
       <Problem message={problem} />

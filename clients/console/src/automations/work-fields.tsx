@@ -1,12 +1,18 @@
 import type { JSX } from "preact";
-import type { Agent, Project } from "#sdk";
-import { automationsText as text } from "../texts/automations.ts";
+import type { Agent, AutomationSession, Project } from "#sdk";
 import { Choice, entriesOf, FieldRow } from "../ui/fields.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { type Draft, draftOf } from "./draft.ts";
 import { SettingsField } from "./settings-field.tsx";
 import { AgentChoice, StepsField } from "./steps-field.tsx";
 import { TemplateField } from "./template-field.tsx";
+
+const KINDS = { task: "One task", workflow: "Several steps" };
+
+const SESSION_CHOICES: Record<AutomationSession, string> = {
+  own: "Continue the same session",
+  new: "A new session for each run",
+};
 
 interface WorkFieldsProps {
   readonly draft: Draft;
@@ -29,9 +35,9 @@ export function WorkFields({ draft, placeholders, agents, projects, onChange }: 
   return (
     <section>
       <Switch
-        label={text.kind}
+        label="Kind of work"
         value={isWorkflow ? "workflow" : "task"}
-        choices={(["task", "workflow"] as const).map((value) => ({ value, name: text.kinds[value] }))}
+        choices={(["task", "workflow"] as const).map((value) => ({ value, name: KINDS[value] }))}
         onChange={choose}
       />
       {isWorkflow ? (
@@ -43,28 +49,33 @@ export function WorkFields({ draft, placeholders, agents, projects, onChange }: 
           onChange={(next) => onChange({ steps: next })}
         />
       ) : (
-        <TemplateField label={text.prompt} value={prompt} placeholders={placeholders} onChange={(next) => onChange({ prompt: next })} />
+        <TemplateField
+          label="What should the agent do?"
+          value={prompt}
+          placeholders={placeholders}
+          onChange={(next) => onChange({ prompt: next })}
+        />
       )}
       <FieldRow>
         <AgentChoice
-          label={isWorkflow ? text.agentOfSteps : text.agent}
+          label={isWorkflow ? "Agent of steps without their own" : "Agent"}
           agents={agents}
           value={agentType}
           onChange={(next) => onChange({ agentType: next })}
         />
         {projects.length > 0 && (
           <Choice
-            label={text.project}
+            label="Project"
             value={projectId}
-            choices={[["", text.noProject], ...projects.map(({ id, name }) => [id, name] as const)]}
+            choices={[["", "No project"], ...projects.map(({ id, name }) => [id, name] as const)]}
             onChange={(next) => onChange({ projectId: next })}
           />
         )}
         {!isWorkflow && (
           <Choice
-            label={text.session}
+            label="Conversation"
             value={session}
-            choices={entriesOf(text.sessions)}
+            choices={entriesOf(SESSION_CHOICES)}
             onChange={(next) => onChange({ session: next })}
           />
         )}

@@ -5,7 +5,6 @@ import type { Comparison } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { ChangedFileCard } from "../review/changed-file.tsx";
-import { comparisonsText as text } from "../texts/comparisons.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -22,15 +21,15 @@ interface AttemptChangesProps {
 /** The files of two attempts side by side. */
 export function AttemptChanges({ comparison, from, to }: AttemptChangesProps): JSX.Element {
   const { id: comparisonId, attempts, round } = comparison;
-  const sides = [["base", text.before] as const, ...attempts.map(({ sessionId, name }) => [sessionId, name] as const)];
+  const sides = [["base", "Before the change"] as const, ...attempts.map(({ sessionId, name }) => [sessionId, name] as const)];
   const show = (side: { from: string } | { to: string }) => open({ page: "comparison", comparisonId, from, to, ...side }, true);
   const states = attempts.filter(({ sessionId }) => sessionId === from || sessionId === to).map(({ state }) => state);
   return (
     <div class="changes attempt-changes">
       <header>
-        <h2 class="unseen">{text.compareChanges}</h2>
-        <Choice label={text.from} value={from} choices={sides} onChange={(from) => show({ from })} />
-        <Choice label={text.to} value={to} choices={sides} onChange={(to) => show({ to })} />
+        <h2 class="unseen">Compare changes</h2>
+        <Choice label="From (−)" value={from} choices={sides} onChange={(from) => show({ from })} />
+        <Choice label="To (+)" value={to} choices={sides} onChange={(to) => show({ to })} />
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
       <div class="pane-scroller" tabIndex={0}>
@@ -48,7 +47,7 @@ function Files({ comparison: { id: comparisonId }, from, to }: AttemptChangesPro
   if (files === null) return <Skeleton />;
   return (
     <>
-      {files.length === 0 && <p class="soft padded">{text.sameFiles}</p>}
+      {files.length === 0 && <p class="soft padded">Their files are the same.</p>}
       {/* Comments and "Viewed" are stored by session. Those of the attempts do not apply here. */}
       {files.slice(0, shown).map((file) => (
         <ChangedFileCard
@@ -64,7 +63,7 @@ function Files({ comparison: { id: comparisonId }, from, to }: AttemptChangesPro
       {files.length > shown && (
         <p class="more-changes">
           <button type="button" class="button" onClick={() => setShown(shown + PAGE)}>
-            {text.moreFiles}
+            Show more files
           </button>
         </p>
       )}

@@ -5,8 +5,6 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { keepOffer, taskSettings } from "../composer/task-choices.ts";
 import { agents } from "../gateway/agents.ts";
-import { comparisonsText as text } from "../texts/comparisons.ts";
-import { text as general } from "../texts/en.ts";
 import { Choice } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 
@@ -48,13 +46,13 @@ export function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[];
           add.current?.focus();
         };
         return (
-          <fieldset key={key} aria-label={text.attemptNumber(index + 1)}>
-            <Choice label={general.agent} value={agentType} choices={choices} onChange={(other) => replace(attemptOf(other))} />
+          <fieldset key={key} aria-label={`Attempt ${index + 1}`}>
+            <Choice label="Agent" value={agentType} choices={choices} onChange={(other) => replace(attemptOf(other))} />
             <form key={agentType} onChange={({ currentTarget }) => replace(attemptOf(agentType, read(currentTarget)))}>
               <SettingFields agentType={agentType} values={settings} onLoad={(offered) => keepOffer(agentType, offered)} />
             </form>
             {rows.length > LIMITS.minComparisonAttempts && (
-              <button type="button" class="icon-button" aria-label={text.removeAttempt(index + 1)} onClick={remove}>
+              <button type="button" class="icon-button" aria-label={`Remove attempt ${index + 1}`} onClick={remove}>
                 <Icon name="close" />
               </button>
             )}
@@ -62,7 +60,7 @@ export function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[];
         );
       })}
       <button ref={add} type="button" class="button small" aria-disabled={isFull} onClick={() => isFull || onChange(withSuggestion(rows))}>
-        {isFull ? text.atMost(LIMITS.comparisonAttempts) : text.addAttempt}
+        {isFull ? `At most ${LIMITS.comparisonAttempts} attempts` : "Add an attempt"}
       </button>
     </div>
   );

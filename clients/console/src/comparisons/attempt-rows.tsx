@@ -6,15 +6,26 @@ import { offers } from "../composer/task-choices.ts";
 import { Counts } from "../content/counts.tsx";
 import { may } from "../gateway/client.ts";
 import { isActive } from "../gateway/open-comparisons.ts";
-import { duration } from "../page/format.ts";
-import { comparisonsText as text } from "../texts/comparisons.ts";
+import { counted, duration } from "../page/format.ts";
 import { entriesOf } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { usageCost } from "../usage/usage-cost.ts";
 import { ChangedTests } from "./changed-tests.tsx";
-import { attemptName, isUnfinished } from "./comparison-state.ts";
+import { attemptName, isUnfinished, testsName } from "./comparison-state.ts";
 import { TestResult } from "./test-result.tsx";
+
+/** Titles of the columns with test results. */
+export const TEST_COLUMNS = { existingTests: "Existing tests", ownTests: "Own tests", othersTests: "Others' tests" };
+
+const ATTEMPT_STATES = {
+  starting: "Starting",
+  running: "Working",
+  waiting: "Waits for your answer",
+  completed: "Done",
+  failed: "Failed",
+  stopped: "Stopped",
+};
 
 /** A dialog that a row opens. */
 export type AttemptTask =
@@ -41,39 +52,34 @@ export function AttemptRows(properties: AttemptRowsProps): JSX.Element {
           <p class="soft">{settingsOf(attempt)}</p>
         </th>
         {comparison.testCommand !== undefined && <VerdictCells {...properties} />}
-        <td data-label={text.changes}>
+        <td data-label="Changes">
           {changes === undefined ? (
             "–"
           ) : (
             <Link
               to={{ page: "comparison", comparisonId: comparison.id, from: "base", to: sessionId }}
               class="test-result"
-              title={text.files(changes.files)}
+              title={counted(changes.files, "file")}
             >
               {changes.additions + changes.deletions === 0 ? (
-                text.files(changes.files)
+                counted(changes.files, "file")
               ) : (
                 <Counts added={changes.additions} removed={changes.deletions} />
               )}
             </Link>
           )}
         </td>
-        <td data-label={text.time} class="time">
+        <td data-label="Time" class="time">
           {durationMs === undefined ? "–" : duration(durationMs)}
         </td>
-        <td data-label={text.cost}>{(attempt.usage && usageCost(attempt.usage)) || "–"}</td>
+        <td data-label="Cost">{(attempt.usage && usageCost(attempt.usage)) || "–"}</td>
         <td class="attempt-action">
-          {comparison.keptSessionId === sessionId && <strong class="good">{text.kept}</strong>}
+          {comparison.keptSessionId === sessionId && <strong class="good">Kept</strong>}
           {comparison.state !== "kept" &&
             (state === "completed" || state === "stopped" || changes !== undefined) &&
             may("session:archive") && (
-              <button
-                type="button"
-                class="button small"
-                aria-label={text.keepAttempt(name)}
-                onClick={() => onTask({ name: "keep", attempt })}
-              >
-                {text.keep}
+              <button type="button" class="button small" aria-label={`Keep ${name}`} onClick={() => onTask({ name: "keep", attempt })}>
+                Keep
               </button>
             )}
         </td>
@@ -103,14 +109,14 @@ function VerdictCells({ comparison, attempt, onTask }: AttemptRowsProps): JSX.El
   const labels = verdict && describeVerdict(verdict);
   return (
     <>
-      {entriesOf(text.columns).map(([column, title]) => {
+      {entriesOf(TEST_COLUMNS).map(([column, title]) => {
         const runs = evidence[column];
         const aborted = runs.find(({ status }) => status === "timed_out" || status === "error");
         const result = aborted && labels?.[column].tone === "neutral" ? describeTestRun(aborted) : labels?.[column];
         // The others' tests count only once they have passed with their own code.
         const label =
           (runs.some(isUnfinished) && tests.length > 0) || (labels && column === "othersTests" && isActive(comparison))
-            ? ({ text: text.states.testing, tone: "neutral" } as const)
+            ? ({ text: "Testing", tone: "neutral" } as const)
             : result;
         return (
           <td key={column} data-label={title}>
@@ -134,22 +140,25 @@ function Findings({ comparison, attempt, width, onTask }: AttemptRowsProps): JSX
       {state === "waiting" && (
         <Link to={{ page: "conversation", sessionId }} class="test-result caution">
           <Icon name="permission" size={14} />
-          <strong>{text.attemptStates.waiting}</strong>
+          <strong>{ATTEMPT_STATES.waiting}</strong>
         </Link>
       )}
       {state !== "waiting" && state !== "completed" && (
-        <p class={state === "failed" ? "bad" : "soft"}>{[text.attemptStates[state], error].filter(Boolean).join(": ")}</p>
+        <p class={state === "failed" ? "bad" : "soft"}>{[ATTEMPT_STATES[state], error].filter(Boolean).join(": ")}</p>
       )}
       <ChangedTests comparisonId={comparison.id} attempt={attempt} />
       {failures.length > 0 && (
         <p class="attempt-failures">
           <TestResult
-            label={{ text: text.fails(failures.map(({ of }) => attemptName(comparison, of))), tone: "bad" }}
+            label={{
+              text: `Fails ${new Intl.ListFormat("en").format(failures.map(({ of }) => testsName(attemptName(comparison, of))))}`,
+              tone: "bad",
+            }}
             onOpen={() => onTask({ name: "output", runs: failures })}
           />
           {comparison.state === "ready" && may("session:write") && (
             <button type="button" class="button small" onClick={() => onTask({ name: "feedback", attempt })}>
-              {text.sendFailures(name)}
+              Send failures to {name}
             </button>
           )}
         </p>

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import type { Attempt } from "#sdk";
 import { describeTestChanges } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
-import { comparisonsText as text } from "../texts/comparisons.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 
@@ -26,7 +25,7 @@ export function ChangedTests({ comparisonId, attempt }: { comparisonId: string; 
       <Icon name="alert" size={14} />
       <span>
         <strong>{summary}:</strong> {visibleText(names.slice(0, MAX_NAMES).join(", "))}{" "}
-        {names.length > MAX_NAMES && text.andMore(names.length - MAX_NAMES)}
+        {names.length > MAX_NAMES && `and ${names.length - MAX_NAMES} more`}
       </span>
     </Link>
   );

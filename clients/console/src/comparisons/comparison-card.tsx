@@ -5,12 +5,11 @@ import type { Attempt, Comparison } from "#sdk";
 import { hasFailed, isActive } from "../gateway/open-comparisons.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
-import { comparisonsText as text } from "../texts/comparisons.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Link } from "../ui/link.tsx";
 import { Dot } from "../ui/status.tsx";
-import { AttemptRows, type AttemptTask } from "./attempt-rows.tsx";
-import { isUnfinished, runsOf } from "./comparison-state.ts";
+import { AttemptRows, type AttemptTask, TEST_COLUMNS } from "./attempt-rows.tsx";
+import { isUnfinished, runsOf, STATE_NAMES } from "./comparison-state.ts";
 import { OutputDialog } from "./output-dialog.tsx";
 
 interface ComparisonCardProps {
@@ -33,10 +32,10 @@ export function ComparisonCard({ comparison, isBrief, onChange, children }: Comp
   };
   const send = ({ sessionId }: Attempt) => rest.comparisons.feedback({ comparisonId, body: { sessionId } }).then(onChange);
   const runs = runsOf(comparison);
-  const progress = state === "testing" && text.progress(runs.filter(({ run }) => !isUnfinished(run)).length, runs.length);
-  const facts = [progress, round > 1 && text.round(round), testCommand && text.testedWith];
+  const progress = state === "testing" && `${runs.filter(({ run }) => !isUnfinished(run)).length} of ${runs.length} test runs`;
+  const facts = [progress, round > 1 && `round ${round}`, testCommand && "tested with"];
   const [first, second] = attempts.filter(({ changes }) => changes !== undefined && changes.files > 0);
-  const columns = [text.attempt, ...(testCommand === undefined ? [] : Object.values(text.columns)), text.changes, text.time, text.cost];
+  const columns = ["Attempt", ...(testCommand === undefined ? [] : Object.values(TEST_COLUMNS)), "Changes", "Time", "Cost"];
   return (
     <div class="card comparison-card">
       <header>
@@ -46,13 +45,13 @@ export function ComparisonCard({ comparison, isBrief, onChange, children }: Comp
             <Link to={{ page: "comparison", comparisonId }}>{name}</Link>
           </h3>
         ) : (
-          <h2>{hasFailed(comparison) ? text.allFailed : text.states[state]}</h2>
+          <h2>{hasFailed(comparison) ? "All attempts failed" : STATE_NAMES[state]}</h2>
         )}
         <span class="soft">
           {facts.filter(Boolean).join(" · ")} <code>{testCommand}</code>
         </span>
         {first && second && (
-          <Link to={{ page: "comparison", comparisonId, from: first.sessionId, to: second.sessionId }}>{text.compareChanges}</Link>
+          <Link to={{ page: "comparison", comparisonId, from: first.sessionId, to: second.sessionId }}>Compare changes</Link>
         )}
         {children}
       </header>
@@ -66,7 +65,7 @@ export function ComparisonCard({ comparison, isBrief, onChange, children }: Comp
                 </th>
               ))}
               <th scope="col">
-                <span class="unseen">{text.choice}</span>
+                <span class="unseen">Choice</span>
               </th>
             </tr>
           </thead>
@@ -78,24 +77,24 @@ export function ComparisonCard({ comparison, isBrief, onChange, children }: Comp
       {task?.name === "output" && <OutputDialog comparison={comparison} runs={task.runs} onClose={close} />}
       {task?.name === "keep" && (
         <ConfirmDialog
-          title={text.keepAttempt(task.attempt.name)}
-          action={text.keep}
-          cancel={text.cancel}
+          title={`Keep ${task.attempt.name}`}
+          action="Keep"
+          cancel="Cancel"
           onConfirm={() => keep(task.attempt)}
           onClose={close}
         >
-          <p>{text.keepEffects}</p>
+          <p>This ends the comparison and archives the other attempts. You continue in the session of this one.</p>
         </ConfirmDialog>
       )}
       {task?.name === "feedback" && (
         <ConfirmDialog
-          title={text.sendFailures(task.attempt.name)}
-          action={text.send}
-          cancel={text.cancel}
+          title={`Send failures to ${task.attempt.name}`}
+          action="Send"
+          cancel="Cancel"
           onConfirm={() => send(task.attempt)}
           onClose={close}
         >
-          <p>{text.sendEffects}</p>
+          <p>It gets the failing tests and their output as its next prompt. After that turn, the attempts are compared again.</p>
         </ConfirmDialog>
       )}
     </div>

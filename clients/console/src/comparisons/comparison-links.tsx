@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { rest } from "../gateway/rest.ts";
-import { comparisonsText as text } from "../texts/comparisons.ts";
+import { counted } from "../page/format.ts";
 import { Link } from "../ui/link.tsx";
 import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -10,10 +10,10 @@ export function ComparisonLinks({ sessionId }: { sessionId: string }): JSX.Eleme
   const { value } = useLoaded(() => all(rest.comparisons.list({ sessionId, limit: PAGE })), [sessionId]);
   if (!value?.length) return null;
   return (
-    <nav class="banner" aria-label={text.comparisons}>
+    <nav class="banner" aria-label="Comparisons">
       {value.map(({ id, name, attempts }) => (
         <Link key={id} to={{ page: "comparison", comparisonId: id }} class="cut" title={name}>
-          {text.linkTo(attempts.length, name)}
+          Comparison of {counted(attempts.length, "attempt")}: {name}
         </Link>
       ))}
     </nav>

@@ -10,15 +10,13 @@ import { announce } from "../page/announce.ts";
 import { route } from "../page/router.ts";
 import { WaitingCard } from "../requests/waiting-card.tsx";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { comparisonsText as text } from "../texts/comparisons.ts";
-import { text as general } from "../texts/en.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { ComparisonCard } from "./comparison-card.tsx";
-import { runsOf } from "./comparison-state.ts";
+import { runsOf, STATE_NAMES } from "./comparison-state.ts";
 import { RunMatrix } from "./run-matrix.tsx";
 import { TestCommandHint } from "./test-command-hint.tsx";
 import { useRefreshed } from "./use-refreshed.ts";
@@ -42,13 +40,13 @@ function Page({ comparisonId, sides }: { comparisonId: string; sides: { from: st
   );
   useEffect(() => {
     if (comparison === null) return;
-    announce(hasFailed(comparison) ? text.allFailed : text.states[comparison.state]);
+    announce(hasFailed(comparison) ? "All attempts failed" : STATE_NAMES[comparison.state]);
     reloadComparisons();
   }, [comparison?.state]);
   return (
     <PageFrame
-      title={comparison?.name ?? text.comparison}
-      subtitle={comparison && <Link to={{ page: "conversation", sessionId: comparison.sessionId }}>{text.origin}</Link>}
+      title={comparison?.name ?? "Comparison"}
+      subtitle={comparison && <Link to={{ page: "conversation", sessionId: comparison.sessionId }}>Original session</Link>}
       back={sides === null ? { page: "home" } : { page: "comparison", comparisonId }}
       isFilled={sides !== null}
     >
@@ -75,7 +73,7 @@ function Results({ comparison, onChange }: { comparison: Comparison; onChange: (
       {waiting.length > 0 && (
         <section class="needs-you-cards">
           <header>
-            <h2>{general.needsYou}</h2>
+            <h2>Needs you</h2>
           </header>
           {waiting.map((entry) => (
             <WaitingCard key={entry.session.id} entry={entry} />
@@ -86,7 +84,7 @@ function Results({ comparison, onChange }: { comparison: Comparison; onChange: (
       <ComparisonCard comparison={comparison} isBrief={false} onChange={onChange}>
         {state !== "kept" && may("session:write") && (
           <button type="button" class="button small" aria-disabled={isBusy} onClick={() => isBusy || request(next)}>
-            {next === "retest" && testCommand === undefined ? text.compareAgain : text[next]}
+            {next === "stop" ? "Stop all" : testCommand === undefined ? "Compare again" : "Test again"}
           </button>
         )}
       </ComparisonCard>
@@ -96,7 +94,7 @@ function Results({ comparison, onChange }: { comparison: Comparison; onChange: (
       {testCommand !== undefined && hint !== undefined && <p class="comparison-note">{hint}</p>}
       {runsOf(comparison).length > 0 && <RunMatrix comparison={comparison} />}
       <details>
-        <summary>{text.prompt}</summary>
+        <summary>Prompt</summary>
         <p class="comparison-prompt" dir="auto">
           {comparison.text}
         </p>

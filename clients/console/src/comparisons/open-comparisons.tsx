@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { isActive, openComparisons, reloadComparisons } from "../gateway/open-comparisons.ts";
-import { comparisonsText as text } from "../texts/comparisons.ts";
 import { later } from "../ui/later.tsx";
 
 const MAX_CARDS = 5;
@@ -13,7 +12,7 @@ export function OpenComparisons(): JSX.Element | null {
   if (shown.length === 0) return null;
   return (
     <section class="open-comparisons">
-      <h2>{shown.some(isActive) ? text.comparisons : text.states.ready}</h2>
+      <h2>{shown.some(isActive) ? "Comparisons" : "Ready to compare"}</h2>
       {shown.map((comparison) => (
         <ComparisonCard key={comparison.id} comparison={comparison} isBrief onChange={reloadComparisons} />
       ))}

@@ -6,12 +6,10 @@ import { colored } from "../content/terminal.tsx";
 import { screenLines } from "../content/terminal-lines.ts";
 import { rest } from "../gateway/rest.ts";
 import { duration } from "../page/format.ts";
-import { comparisonsText as text } from "../texts/comparisons.ts";
-import { text as general } from "../texts/en.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/form.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { attemptName, isUnfinished, runsOf } from "./comparison-state.ts";
+import { attemptName, isUnfinished, runsOf, testsName } from "./comparison-state.ts";
 import { TestResult } from "./test-result.tsx";
 
 interface OutputDialogProps {
@@ -26,14 +24,14 @@ export function OutputDialog({ comparison, runs, onClose }: OutputDialogProps): 
     .filter(({ run }) => runs.some(({ id }) => id === run.id))
     .sort((one, other) => Number(other.run.passed === false) - Number(one.run.passed === false));
   return (
-    <Dialog title={text.output} class="large comparison-dialog" onClose={onClose}>
-      {shown.length === 0 && <p class="soft">{text.replacedRuns}</p>}
+    <Dialog title="Test output" class="large comparison-dialog" onClose={onClose}>
+      {shown.length === 0 && <p class="soft">A new round has replaced these test runs.</p>}
       {shown.map(({ run, code }) => (
         <Output
           key={`${run.id} ${run.status}`}
           comparisonId={comparison.id}
           run={run}
-          title={text.runTitle(code, attemptName(comparison, run.of))}
+          title={runTitle(code, attemptName(comparison, run.of))}
         />
       ))}
     </Dialog>
@@ -44,7 +42,7 @@ function Output({ comparisonId, run, title }: { comparisonId: string; run: TestR
   const { value: whole, problem } = useLoaded(async () => (await rest.comparisons.readRun({ comparisonId, runId: run.id })).body, []);
   const { output, exitCode, durationMs, message, missingNames } = whole ?? run;
   const screen = useMemo(() => colored(screenLines(output).join("\n")), [output]);
-  const facts = [exitCode !== undefined && general.exitCode(exitCode), durationMs !== undefined && duration(durationMs)];
+  const facts = [exitCode !== undefined && `Exit code ${exitCode}`, durationMs !== undefined && duration(durationMs)];
   return (
     <section class="test-output">
       <h3>{title}</h3>
@@ -54,13 +52,14 @@ function Output({ comparisonId, run, title }: { comparisonId: string; run: TestR
       </p>
       {run.status === "incompatible" && (
         <p>
-          {text.incompatible} <code>{missingNames?.join(", ")}</code>
+          These tests use names that this code does not have, so they do not show whether it is correct.{" "}
+          <code>{missingNames?.join(", ")}</code>
         </p>
       )}
       {message !== undefined && <p>{message}</p>}
       <Problem message={problem?.message ?? null} />
-      {whole?.outputTruncated && <p class="soft">{text.truncated}</p>}
-      {whole?.output === "" && !isUnfinished(run) && <p class="soft">{text.noOutput}</p>}
+      {whole?.outputTruncated && <p class="soft">The command wrote more than was stored.</p>}
+      {whole?.output === "" && !isUnfinished(run) && <p class="soft">No output.</p>}
       {output !== "" && (
         <div class="terminal card">
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
@@ -71,4 +70,8 @@ function Output({ comparisonId, run, title }: { comparisonId: string; run: TestR
       )}
     </section>
   );
+}
+
+function runTitle(code: string | undefined, tests: string | undefined): string {
+  return `Code ${code === undefined ? "before the change" : `of ${code}`} with ${testsName(tests)}`;
 }

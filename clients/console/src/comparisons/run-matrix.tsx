@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Comparison, TestRun } from "#sdk";
 import { describeTestRun } from "#sdk/view";
-import { comparisonsText as text } from "../texts/comparisons.ts";
 import { OutputDialog } from "./output-dialog.tsx";
 import { TestResult } from "./test-result.tsx";
 
@@ -10,20 +9,20 @@ import { TestResult } from "./test-result.tsx";
 export function RunMatrix({ comparison }: { comparison: Comparison }): JSX.Element {
   const [opened, setOpened] = useState<TestRun | null>(null);
   const { base, attempts } = comparison;
-  const sides = [{ ...base, sessionId: "base", name: text.before }, ...attempts];
+  const sides = [{ ...base, sessionId: "base", name: "Before the change" }, ...attempts];
   return (
     <section>
-      <h2>{text.allRuns}</h2>
-      <p class="soft">{text.allRunsWhy}</p>
+      <h2>All test runs</h2>
+      <p class="soft">Each row's code with each column's tests. Choose a result to read its output.</p>
       <div class="card comparison-scroller">
-        <table class="comparison-table" aria-label={text.allRuns}>
+        <table class="comparison-table" aria-label="All test runs">
           <thead>
             <tr>
-              <th scope="col">{text.code}</th>
-              <th scope="col">{text.columns.existingTests}</th>
+              <th scope="col">Code</th>
+              <th scope="col">Existing tests</th>
               {attempts.map(({ sessionId, name }) => (
                 <th key={sessionId} scope="col">
-                  {text.testsOf(name)}
+                  Tests of {name}
                 </th>
               ))}
             </tr>

@@ -4,7 +4,6 @@ import type { Repository } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { RegistrationDialog } from "../repositories/registration-dialog.tsx";
-import { comparisonsText as text } from "../texts/comparisons.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 
 /** Explains that nothing is tested, and opens the repository's form for people who may add a test command. */
@@ -18,7 +17,10 @@ export function TestCommandHint({ repositoryId, onSaved }: { repositoryId: strin
   return (
     <div class="comparison-note">
       <p>
-        {text.noTestCommand} {repositoryId === undefined ? text.needsRepository : !may("integration:manage") && text.askForCommand}
+        Without a test command, only changes and cost are compared.{" "}
+        {repositoryId === undefined
+          ? "Start the task in a repository that has one: see Settings, Repositories."
+          : !may("integration:manage") && "An administrator can add one under Settings, Repositories."}
       </p>
       {repositoryId !== undefined && may("integration:manage") && (
         <button
@@ -26,7 +28,7 @@ export function TestCommandHint({ repositoryId, onSaved }: { repositoryId: strin
           class="button small"
           onClick={() => run(async () => setEdited((await rest.repositories.read({ repositoryId })).body))}
         >
-          {text.addTestCommand}
+          Add a test command
         </button>
       )}
       <Problem message={problem} />

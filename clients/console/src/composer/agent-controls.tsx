@@ -4,7 +4,6 @@ import type { SessionOption } from "#sdk";
 import { type AgentSettings, distinctOptions } from "#sdk/view";
 import { accountText } from "../../../shared/account-text.ts";
 import { client } from "../gateway/client.ts";
-import { text } from "../texts/en.ts";
 import { Menu } from "../ui/menu.tsx";
 
 /** Mode and options of a session's agent. Changes are shown once the agent has confirmed them. */
@@ -24,7 +23,7 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
   const hasModes = modes !== null && modes.available.length > 1;
   const mode = hasModes && (
     <SmallChoice
-      label={text.mode}
+      label="Mode"
       hint={modes.available.find(({ modeId }) => modeId === modes.currentModeId)?.description}
       value={modes.currentModeId}
       choices={modes.available.map(({ modeId, name }) => ({ value: modeId, name }))}
@@ -46,13 +45,8 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
       )}
       {mode}
       {(options.length > 0 || hasMenu || hasModes) && (
-        <Menu label={text.agentOptions} icon="options" class={hasMenu ? "" : "phone-only"} isForm>
-          {hasModes && (
-            <div class="option phone-only">
-              {text.mode}
-              {mode}
-            </div>
-          )}
+        <Menu label="Options of the agent" icon="options" class={hasMenu ? "" : "phone-only"} isForm>
+          {hasModes && <div class="option phone-only">Mode{mode}</div>}
           {options.map((option) => (
             <Option
               key={option.optionId}

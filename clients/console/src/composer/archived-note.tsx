@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { client, may } from "../gateway/client.ts";
-import { text } from "../texts/en.ts";
 
 /** In place of the text field of an archived session: the reason, and the way to continue it. */
 export function ArchivedNote({ sessionId }: { sessionId: string }): JSX.Element {
@@ -12,10 +11,10 @@ export function ArchivedNote({ sessionId }: { sessionId: string }): JSX.Element 
   };
   return (
     <p class="soft closed">
-      {text.archivedTakesNothing}
+      This session is archived. Unarchive it to continue.
       {may("session:archive") && (
         <button type="button" class="button" onClick={unarchive}>
-          {text.unarchive}
+          Unarchive
         </button>
       )}
       {problem !== null && (

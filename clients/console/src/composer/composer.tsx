@@ -5,7 +5,6 @@ import { attach, detach, filesOf } from "../gateway/attachments.ts";
 import { connection } from "../gateway/client.ts";
 import { messageOf } from "../page/drafts.ts";
 import { preferences } from "../page/preferences.ts";
-import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Key } from "../ui/key.tsx";
 import { Switch } from "../ui/switch.tsx";
@@ -114,7 +113,7 @@ export function Composer({
       )}
       {isSending && connection.value !== "open" && (
         <p class="soft sent-later">
-          {text.sentLater} <q>{sending.value?.slice(0, MAX_QUOTE_LENGTH)}</q>
+          Will be sent when the connection is back: <q>{sending.value?.slice(0, MAX_QUOTE_LENGTH)}</q>
         </p>
       )}
       {above}
@@ -154,18 +153,18 @@ export function Composer({
             currentTarget.value = "";
           }}
         />
-        <button type="button" class="icon-button" aria-label={text.attach} title={text.attach} onClick={() => picker.current?.click()}>
+        <button type="button" class="icon-button" aria-label="Add files" title="Add files" onClick={() => picker.current?.click()}>
           <Icon name="attach" size={18} />
         </button>
         {children}
-        {isWorking && files.value.length > 0 && <span class="soft">{text.filesGoNext}</span>}
+        {isWorking && files.value.length > 0 && <span class="soft">Files go with the next task</span>}
         {isWorking && files.value.length === 0 && (
           <Switch
-            label={text.whenToSend}
+            label="When the agent gets the message"
             value={moment}
             choices={[
-              { value: "now", name: text.guideNow },
-              { value: "next", name: text.doNext },
+              { value: "now", name: "Guide now" },
+              { value: "next", name: "Do next" },
             ]}
             onChange={setMoment}
           />
@@ -174,15 +173,15 @@ export function Composer({
           {isWorking && (
             <button type="button" class="button stop" onClick={onStop}>
               <span class="square" aria-hidden="true" />
-              <span class="word">{text.stop}</span>
+              <span class="word">Stop</span>
               {preferences.value.shortcuts && <Key name="Esc" />}
             </button>
           )}
           <button
             type="submit"
             class={action ? "button primary" : "send"}
-            aria-label={action ?? text.send}
-            title={action ?? text.send}
+            aria-label={action ?? "Send"}
+            title={action ?? "Send"}
             disabled={isEmpty || isSending}
           >
             {action ?? <Icon name="up" size={18} />}

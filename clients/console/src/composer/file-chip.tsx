@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import type { AttachedFile } from "../gateway/attachments.ts";
 import { bytes } from "../page/format.ts";
-import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Dot } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -26,10 +25,10 @@ export function FileChip({ attached, isSending, onRemove }: FileChipProps): JSX.
       {value === null && problem === null && (
         <>
           <Dot state="working" />
-          <span class="unseen">{text.uploading}</span>
+          <span class="unseen">Uploading …</span>
         </>
       )}
-      <button type="button" aria-label={text.removeFile(name)} disabled={isSending} onClick={onRemove}>
+      <button type="button" aria-label={`Remove ${name}`} disabled={isSending} onClick={onRemove}>
         <Icon name="close" size={14} />
       </button>
     </li>

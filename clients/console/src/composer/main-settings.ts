@@ -1,6 +1,4 @@
 import type { Agent, AgentSettings, SessionOptionChoice, SettingValues } from "#sdk";
-import { text } from "../texts/en.ts";
-import { navigationText } from "../texts/navigation.ts";
 
 /** ID of the option whose values `Agent.models` lists. */
 const MODEL_OPTION = "model";
@@ -33,13 +31,13 @@ export function mainSettings(agent: Agent, offer: Offer | undefined): [model: Ma
   const modes = offer?.modes?.available.map(({ modeId, ...rest }) => ({ value: modeId, ...rest }));
   return [
     {
-      label: navigationText.model,
+      label: "Model",
       optionId: model?.optionId ?? MODEL_OPTION,
       choices: listed ?? model?.choices ?? (agent.kind === "demo" ? [] : unknown),
       usual: model === undefined ? agent.model : String(model.value),
     },
     {
-      label: text.mode,
+      label: "Mode",
       optionId: mode?.optionId ?? null,
       choices: modes ?? mode?.choices ?? unknown,
       usual: mode === undefined ? offer?.modes?.currentModeId : String(mode.value),
@@ -68,8 +66,8 @@ export function withValue(
 
 /** Returns the name of a value, and says so if the agent no longer offers it. Pure. */
 export function nameOfValue({ choices }: MainSetting, value: string | undefined): string {
-  if (value === undefined) return navigationText.byDefault;
-  return choices === null ? value : (choices.find((choice) => choice.value === value)?.name ?? navigationText.notOffered(value));
+  if (value === undefined) return "Default";
+  return choices === null ? value : (choices.find((choice) => choice.value === value)?.name ?? `${value} (not offered)`);
 }
 
 /** Lists the chosen values of the options besides model and mode. Pure. */
@@ -77,8 +75,13 @@ export function summaryOfOthers(values: SettingValues | undefined, offer: Offer 
   const others = Object.entries(values?.options ?? {}).filter(([id]) => !shown.some(({ optionId }) => optionId === id));
   const names = others.map(([id, value]) => {
     const option = offer?.options.find(({ optionId }) => optionId === id);
-    if (typeof value === "boolean") return `${option?.name ?? id}: ${value ? navigationText.on : navigationText.off}`;
+    if (typeof value === "boolean") return `${option?.name ?? id}: ${value ? "On" : "Off"}`;
     return option?.choices?.find((choice) => choice.value === value)?.name ?? value;
   });
   return names.join(", ");
+}
+
+/** Returns the label of the choice that leaves a setting to the agent. */
+export function defaultLabel(name: string | undefined): string {
+  return name === undefined ? "Default" : /^default\b/i.test(name) ? "Not set" : `Default (${name})`;
 }

@@ -4,8 +4,6 @@ import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { AgentCommand } from "#sdk";
 import { connection } from "../gateway/client.ts";
 import { isSubmitKey } from "../page/keyboard.ts";
-import { composerText } from "../texts/composer.ts";
-import { text } from "../texts/en.ts";
 import { type Completion, CompletionList } from "./completion-list.tsx";
 import type { FindFiles } from "./find-files.ts";
 import { mentionAt, mentionOf, splitAtMentions } from "./mentions.ts";
@@ -148,7 +146,7 @@ export function MessageField({ draft, placeholder, commands, findFiles, autoFocu
       {isOpen && (
         <CompletionList
           id={listId}
-          label={mention === null ? text.agentCommands : composerText.files}
+          label={mention === null ? "Commands of the agent" : "Files"}
           completions={found}
           active={active}
           note={matches.note}

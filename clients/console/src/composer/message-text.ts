@@ -1,5 +1,4 @@
 import type { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import { composerText as text } from "../texts/composer.ts";
 
 /** Maximum length of a prompt. The compiler compares it with the spec, whose table is too large for the first page. */
 export const MAX_PROMPT_LENGTH: (typeof SCALARS)["Prompt"]["maxLength"] = 100_000;
@@ -19,7 +18,7 @@ export function excerptOf(message: string, fileName: string): string {
   // Without half of a surrogate pair.
   const start = message.slice(0, EXCERPT_LENGTH).replace(/[\ud800-\udbff]$/, "");
   const end = message.slice(-EXCERPT_LENGTH).replace(/^[\udc00-\udfff]/, "");
-  return [start, text.restIsAttached(fileName), end].join("\n\n");
+  return [start, `[This message is too long to be shown here. The attached file ${fileName} has all of it.]`, end].join("\n\n");
 }
 
 /** Returns a text as a file whose name differs from the given ones. Pure. */

@@ -3,22 +3,21 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
-import { personalSessionText as text } from "../texts/credentials.ts";
 
 /** In place of the text field of another person's personal session: the reason, and the way to continue it. */
 export function PersonalNote({ sessionId, onStop }: { sessionId: string; onStop: (() => void) | undefined }): JSX.Element {
   const fork = async () => open({ page: "conversation", sessionId: (await rest.sessions.fork({ sessionId, body: {} })).body.id });
   return (
     <p class="soft closed">
-      {text.why}
+      This session uses a personal key or sign-in of its creator.
       {may("session:create") && (
         <button type="button" class="button" onClick={() => attempt(fork())}>
-          {text.fork}
+          Continue in a fork
         </button>
       )}
       {onStop !== undefined && (
         <button type="button" class="button" onClick={onStop}>
-          {text.stop}
+          Stop the turn
         </button>
       )}
     </p>

@@ -1,7 +1,6 @@
 import type { Attachment } from "#sdk";
 import { attach, attachmentsOf, detach, filesOf, release, retryFailed } from "../gateway/attachments.ts";
 import { joined, messageOf } from "../page/drafts.ts";
-import { composerText } from "../texts/composer.ts";
 import { excerptOf, MAX_PROMPT_LENGTH, textFile, trimDraft } from "./message-text.ts";
 
 /**
@@ -23,7 +22,7 @@ export async function sendDraft(
   // Text also arrives without a paste: by a drop, or from the clipboard of a phone's keyboard.
   const overflow = text.length > MAX_PROMPT_LENGTH ? attach([textFile(text, "message", sent)]) : [];
   const written = overflow[0] === undefined ? text : excerptOf(text, overflow[0].name);
-  const prompt = written === "" && !hasContent ? composerText.onlyFiles(sent.map(({ name }) => name)) : written;
+  const prompt = written === "" && !hasContent ? promptForFiles(sent.map(({ name }) => name)) : written;
   sending.value = text;
   problem.value = null;
   draft.value = "";
@@ -39,4 +38,9 @@ export async function sendDraft(
   } finally {
     sending.value = null;
   }
+}
+
+/** Returns the prompt of a message that has only files. */
+function promptForFiles(names: readonly string[]): string {
+  return `See the attached ${names.length === 1 ? "file" : "files"}: ${names.join(", ")}`;
 }

@@ -2,18 +2,18 @@ import type { JSX } from "preact";
 import type { AgentSettings, SettingValues } from "#sdk";
 import { distinctOptions } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
-import { agentSettingsText as text } from "../texts/agent-settings.ts";
 import { Problem } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { defaultLabel } from "./main-settings.ts";
 
 const MODE_FIELD = "modeId";
 /** Prefixes of the names of fields, before the ID of an option. */
 const SELECT_PREFIX = "select:";
 const BOOLEAN_PREFIX = "boolean:";
 const BOOLEAN_CHOICES = [
-  ["true", text.on],
-  ["false", text.off],
+  ["true", "On"],
+  ["false", "Off"],
 ] as const;
 
 interface SettingField {
@@ -44,15 +44,15 @@ export function SettingFields({ agentType, values, defaults, onLoad }: SettingFi
   const [chosen, usuals] = [byFieldName(values), byFieldName(defaults)];
   const known = offered === null ? [] : fieldsOf(offered);
   const others = [...chosen.keys()].filter((name) => !known.some((field) => field.name === name));
-  const fields = [...known, ...others.map((name): SettingField => ({ name, label: optionIdOf(name) ?? text.mode, choices: [] }))];
+  const fields = [...known, ...others.map((name): SettingField => ({ name, label: optionIdOf(name) ?? "Mode", choices: [] }))];
   return (
     <>
       {offered === null && problem === null && (
         <p class="soft" role="status">
-          {text.asking}
+          Asking the agent for its modes and options…
         </p>
       )}
-      {offered !== null && fields.length === 0 && <p class="soft">{text.none}</p>}
+      {offered !== null && fields.length === 0 && <p class="soft">This agent has no modes or options.</p>}
       <Problem message={problem?.message ?? null} />
       {fields.map(({ name, label, usual, choices }) => {
         const usualName = choices.find(([value]) => value === (usuals.get(name) ?? usual))?.[1];
@@ -62,7 +62,7 @@ export function SettingFields({ agentType, values, defaults, onLoad }: SettingFi
             label={label}
             name={name}
             value={chosen.get(name) ?? ""}
-            choices={[["", text.byDefault(usualName)], ...choices]}
+            choices={[["", defaultLabel(usualName)], ...choices]}
           />
         );
       })}
@@ -91,7 +91,7 @@ function fieldsOf(settings: AgentSettings): SettingField[] {
   }));
   if (modes === null) return options;
   const choices = modes.available.map(({ modeId, name }) => [modeId, name] as const);
-  return [{ name: MODE_FIELD, label: text.mode, usual: modes.currentModeId, choices }, ...options];
+  return [{ name: MODE_FIELD, label: "Mode", usual: modes.currentModeId, choices }, ...options];
 }
 
 function byFieldName({ modeId, options = {} }: SettingValues = {}): Map<string, string> {

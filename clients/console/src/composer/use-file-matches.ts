@@ -1,5 +1,4 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import { composerText as text } from "../texts/composer.ts";
 import type { FindFiles } from "./find-files.ts";
 
 /** Result of a search for files. */
@@ -39,8 +38,12 @@ async function matchesOf(find: FindFiles, query: string, signal: AbortSignal): P
     if (found === null) return { ...NONE, query };
     // A folder that was chosen lists its content.
     const paths = found.paths.filter((path) => path !== query || !path.endsWith("/"));
-    return { query, paths, note: found.incomplete ? text.notAllFiles : paths.length === 0 ? text.noFiles : null };
+    return {
+      query,
+      paths,
+      note: found.incomplete ? "There are too many files to search all of them." : paths.length === 0 ? "No file matches." : null,
+    };
   } catch (error) {
-    return { query, paths: [], note: text.filesFailed((error as Error).message), hasFailed: true };
+    return { query, paths: [], note: `Files cannot be searched. ${(error as Error).message}`, hasFailed: true };
   }
 }

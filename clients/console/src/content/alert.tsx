@@ -4,9 +4,10 @@ import Megaphone from "lucide/dist/esm/icons/megaphone.mjs";
 import OctagonAlert from "lucide/dist/esm/icons/octagon-exclamation-point.mjs";
 import TriangleAlert from "lucide/dist/esm/icons/triangle-exclamation-point.mjs";
 import type { ComponentChildren, JSX } from "preact";
-import { markdownText } from "../texts/markdown.ts";
 import { Drawing } from "../ui/icon.tsx";
 import type { AlertToken } from "./markdown-lexer.ts";
+
+const ALERTS = { note: "Note", tip: "Tip", important: "Important", warning: "Warning", caution: "Caution" };
 
 const ICONS = { note: Info, tip: Lightbulb, important: Megaphone, warning: TriangleAlert, caution: OctagonAlert };
 
@@ -16,7 +17,7 @@ export function Alert({ kind, children }: { kind: AlertToken["kind"]; children: 
     <div class={`prose-alert prose-${kind}`} role="note">
       <strong>
         <Drawing node={ICONS[kind]} size={16} />
-        {markdownText.alerts[kind]}
+        {ALERTS[kind]}
       </strong>
       {children}
     </div>

@@ -1,7 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { showProblem } from "../page/problems.ts";
-import { text } from "../texts/en.ts";
 import { memo } from "../ui/memo.ts";
 import type { CodeNode } from "./highlight.ts";
 
@@ -81,16 +80,16 @@ interface CopyButtonProps {
   readonly class?: string;
 }
 
-export function CopyButton({ content, label = text.copy, class: className = "quiet" }: CopyButtonProps): JSX.Element {
+export function CopyButton({ content, label = "Copy", class: className = "quiet" }: CopyButtonProps): JSX.Element {
   const [isCopied, setCopied] = useState(false);
   const copy = async () => {
-    if (!(await writeToClipboard(content))) return showProblem(text.cannotCopy);
+    if (!(await writeToClipboard(content))) return showProblem("This browser does not let the page copy. Select the text instead.");
     setCopied(true);
     setTimeout(() => setCopied(false), 1500);
   };
   return (
     <button type="button" class={className} onClick={() => void copy()}>
-      {isCopied ? text.copied : label}
+      {isCopied ? "Copied" : label}
     </button>
   );
 }

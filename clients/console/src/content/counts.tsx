@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { text } from "../texts/en.ts";
+import { counted } from "../page/format.ts";
 
 /** The numbers of added and removed lines. */
 export function Counts({ added, removed }: { added: number; removed: number }): JSX.Element {
@@ -8,13 +8,13 @@ export function Counts({ added, removed }: { added: number; removed: number }): 
       {added > 0 && (
         <span class="added">
           <span aria-hidden="true">+{added}</span>
-          <span class="unseen">{text.linesAdded(added)}</span>
+          <span class="unseen">{counted(added, "line")} added</span>
         </span>
       )}
       {removed > 0 && (
         <span class="removed">
           <span aria-hidden="true">−{removed}</span>
-          <span class="unseen">{text.linesRemoved(removed)}</span>
+          <span class="unseen">{counted(removed, "line")} removed</span>
         </span>
       )}
     </span>

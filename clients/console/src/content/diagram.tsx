@@ -2,7 +2,6 @@ import { computed, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { preferences } from "../page/preferences.ts";
-import { markdownText } from "../texts/markdown.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { CopyButton } from "./code-block.tsx";
@@ -26,9 +25,7 @@ export function Diagram({ source }: { source: string }): JSX.Element {
   const [broken, setBroken] = useState<string | null>(null);
   const image = () =>
     value !== null &&
-    address !== null && (
-      <img src={address} width={value.width} height={value.height} alt={markdownText.diagram} onError={() => setBroken(address)} />
-    );
+    address !== null && <img src={address} width={value.width} height={value.height} alt="Diagram" onError={() => setBroken(address)} />;
   const isDrawn = address !== null && address !== broken;
   return (
     <figure class="code diagram">
@@ -37,10 +34,10 @@ export function Diagram({ source }: { source: string }): JSX.Element {
         {isDrawn && (
           <>
             <button type="button" class="quiet" onClick={() => setShown("enlarged")}>
-              {markdownText.enlarge}
+              Enlarge
             </button>
             <button type="button" class="quiet" onClick={() => setShown(shown === "source" ? "image" : "source")}>
-              {shown === "source" ? markdownText.showDiagram : markdownText.showSource}
+              {shown === "source" ? "Show diagram" : "Show source"}
             </button>
           </>
         )}
@@ -54,9 +51,9 @@ export function Diagram({ source }: { source: string }): JSX.Element {
           <code>{source}</code>
         </pre>
       )}
-      {problem !== null && <p class="diagram-problem">{markdownText.cannotDraw(problem.message)}</p>}
+      {problem !== null && <p class="diagram-problem">This diagram cannot be drawn. {problem.message}</p>}
       {shown === "enlarged" && (
-        <Dialog title={markdownText.diagram} class="diagram-dialog" onClose={() => setShown("image")}>
+        <Dialog title="Diagram" class="diagram-dialog" onClose={() => setShown("image")}>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls sideways has to take the focus */}
           <div tabIndex={0}>{image()}</div>
         </Dialog>

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { text } from "../texts/en.ts";
+import { counted } from "../page/format.ts";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Counts } from "./counts.tsx";
@@ -23,7 +23,7 @@ const MAX_OPEN_LINES = 60;
 /** The change of a file: its name and the number of changed lines, and the diff below. */
 export const FileDiff = memo(({ path, oldText, newText }: FileDiffProps) => {
   const diff = useMemo(() => diffOf(oldText, newText), [oldText, newText]);
-  const remark = oldText === null ? text.newFile : diff.added + diff.removed === 0 ? text.unchanged : null;
+  const remark = oldText === null ? "new" : diff.added + diff.removed === 0 ? "unchanged" : null;
   const shown = diff.parts.reduce((sum, { isHidden, lines }) => sum + (isHidden ? 1 : lines.length), 0);
   return (
     <details class="card diff" open={shown <= MAX_OPEN_LINES}>
@@ -48,7 +48,7 @@ export function Lines({ diff, onQuote }: { diff: Diff; onQuote?: QuoteHandler })
         {diff.parts.map((part, index) => (
           <Part key={index} part={part} onQuote={onQuote} />
         ))}
-        {diff.parts.length === 0 && <p class="soft empty-file">{text.emptyFile}</p>}
+        {diff.parts.length === 0 && <p class="soft empty-file">Empty</p>}
       </div>
     </div>
   );
@@ -65,7 +65,7 @@ function Part({ part, onQuote }: { part: DiffPart; onQuote: QuoteHandler }): JSX
   if (part.isHidden && !isOpen) {
     return (
       <button type="button" class="gap" onClick={() => setOpen(true)}>
-        {text.hiddenLines(part.lines.length)}
+        {counted(part.lines.length, "unchanged line")}
       </button>
     );
   }
@@ -77,7 +77,12 @@ function Part({ part, onQuote }: { part: DiffPart; onQuote: QuoteHandler }): JSX
             (number === null ? (
               <span class="number" />
             ) : (
-              <button type="button" class="number" aria-label={text.quoteLine(number)} onClick={() => onQuote(number, content)}>
+              <button
+                type="button"
+                class="number"
+                aria-label={`Line ${number}: write to the agent about it`}
+                onClick={() => onQuote(number, content)}
+              >
                 {number}
               </button>
             ))}
@@ -87,7 +92,7 @@ function Part({ part, onQuote }: { part: DiffPart; onQuote: QuoteHandler }): JSX
       ))}
       {part.lines.length > limit && (
         <button type="button" class="gap" onClick={() => setLimit(limit + LINES_AT_ONCE)}>
-          {text.moreLines(part.lines.length - limit)}
+          Show more of {counted(part.lines.length - limit, "further line")}
         </button>
       )}
     </>

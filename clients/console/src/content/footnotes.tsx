@@ -1,6 +1,5 @@
 import { type ComponentChildren, createContext, type JSX } from "preact";
 import { useContext } from "preact/hooks";
-import { markdownText } from "../texts/markdown.ts";
 import type { FootnoteToken } from "./markdown-lexer.ts";
 import { jump } from "./markdown-link.tsx";
 
@@ -14,7 +13,7 @@ export function FootnoteReference({ token: { label, raw } }: { token: FootnoteTo
   const open = (event: MouseEvent) => jump(event, ({ dataset }) => dataset["footnote"] === label);
   return (
     <sup class="footnote-reference">
-      <a href={`#footnote-${number}`} data-reference={label} aria-label={markdownText.footnote(number)} onClick={open}>
+      <a href={`#footnote-${number}`} data-reference={label} aria-label={`Footnote ${number}`} onClick={open}>
         {number}
       </a>
     </sup>
@@ -27,8 +26,8 @@ export function Footnote({ label, number, children }: { label: string; number: n
   return (
     <li data-footnote={label}>
       {children}{" "}
-      <a href={`#reference-${number}`} aria-label={markdownText.backToReference(number)} onClick={back}>
-        {"\u21a9\ufe0e"}
+      <a href={`#reference-${number}`} aria-label={`Back to reference ${number}`} onClick={back}>
+        ↩︎
       </a>
     </li>
   );

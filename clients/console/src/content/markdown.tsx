@@ -1,7 +1,6 @@
 import type { Token, Tokens } from "marked";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useRef } from "preact/hooks";
-import { markdownText } from "../texts/markdown.ts";
 import { memo } from "../ui/memo.ts";
 import { Alert } from "./alert.tsx";
 import { CodeBlock } from "./code-block.tsx";
@@ -37,7 +36,7 @@ export const Markdown = memo(({ text, sessionId, path }: Origin & { text: string
             <Block key={index} token={token} />
           ))}
           {footnotes.length > 0 && (
-            <ol class="footnotes" aria-label={markdownText.footnotes} dir="auto">
+            <ol class="footnotes" aria-label="Footnotes" dir="auto">
               {footnotes.map(({ label, tokens }, index) => (
                 <Footnote key={index} label={label} number={index + 1}>
                   {blocksOf(tokens)}

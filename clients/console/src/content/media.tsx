@@ -5,7 +5,6 @@ import { connection } from "../gateway/client.ts";
 import { IMAGE_TYPE, loadMedia } from "../gateway/media.ts";
 import { route } from "../page/router.ts";
 import { saveFrom } from "../page/save-file.ts";
-import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { sourceOf } from "./media-source.ts";
@@ -42,7 +41,7 @@ export function MediaView({ media, description }: { media: Media; description: s
   const content = (
     <>
       <Icon name="file" />
-      {hasFailed ? text.fileIsGone(title) : title}
+      {hasFailed ? `${title} is not available` : title}
     </>
   );
   const { value } = route;

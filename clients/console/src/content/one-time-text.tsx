@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { CopyButton } from "../content/code-block.tsx";
-import { accessText as text } from "../texts/access.ts";
 
 interface OneTimeTextProps {
   readonly label: string;
@@ -15,7 +14,7 @@ export function OneTimeText({ label, content, copy }: OneTimeTextProps): JSX.Ele
     <div class="one-time">
       <input class="input mono" aria-label={label} readOnly value={content} onFocus={({ currentTarget }) => currentTarget.select()} />
       <CopyButton content={content} label={copy} class="button primary" />
-      <p class="soft">{text.copyNow}</p>
+      <p class="soft">Copy it now. It is not shown again.</p>
     </div>
   );
 }

@@ -6,7 +6,6 @@ import type { TerminalView } from "#sdk/view";
 import { bytes } from "../page/format.ts";
 import { showProblem } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
-import { text } from "../texts/en.ts";
 import { memo } from "../ui/memo.ts";
 import { endOf, screenLines } from "./terminal-lines.ts";
 import { visibleText } from "./visible-text.tsx";
@@ -28,7 +27,7 @@ export const Terminal = memo(({ terminal, start }: TerminalProps) => {
     <div class="terminal">
       {(omitted > 0 || end.length < output.length) && (
         <p class="soft only-end">
-          {text.onlyTheEnd}
+          This is the end of a long output.
           {start !== undefined && <SaveOutput start={start} terminalId={terminal.id} size={omitted + output.length} />}
         </p>
       )}
@@ -38,7 +37,7 @@ export const Terminal = memo(({ terminal, start }: TerminalProps) => {
           <pre>{colored(lines.join("\n"))}</pre>
         </div>
       )}
-      {hasFailed && <p class="bad">{signal === undefined ? text.exitCode(exitCode ?? 0) : text.endedBy(signal)}</p>}
+      {hasFailed && <p class="bad">{signal === undefined ? `Exit code ${exitCode ?? 0}` : `Ended by ${signal}`}</p>}
     </div>
   );
 });
@@ -58,7 +57,7 @@ function SaveOutput({ start, terminalId, size }: { start: TurnStarted; terminalI
   };
   return (
     <button type="button" class="quiet" disabled={isReading} onClick={save}>
-      {isReading ? text.loading : text.wholeOutput(bytes(size))}
+      {isReading ? "Loading …" : `Save all output (${bytes(size)})`}
     </button>
   );
 }

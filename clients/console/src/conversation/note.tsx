@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { NoteEvent } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
 import { nameOf } from "../gateway/names.ts";
-import { text } from "../texts/en.ts";
+import { counted } from "../page/format.ts";
 import { Icon } from "../ui/icon.tsx";
 
 /** An incident of a turn in one line. */
@@ -10,7 +10,7 @@ export function Note({ event }: { event: NoteEvent }): JSX.Element | null {
   if (event.type === "steered") {
     return (
       <div class="guidance">
-        <span class="soft">{text.guidanceBy(nameOf(event.userId))}</span>
+        <span class="soft">Guidance by {nameOf(event.userId)}</span>
         <p dir="auto">{visibleText(event.content)}</p>
       </div>
     );
@@ -32,15 +32,17 @@ function explanationOf(event: Exclude<NoteEvent, { type: "steered" }>): string |
       return event.description === undefined ? event.title : `${event.title.replace(/\.$/, "")}: ${event.description}`;
     case "context.restored":
       if (event.how === "loaded") return null;
-      return event.how === "lost" ? text.contextLost : text.contextRetold(event.messages);
+      return event.how === "lost"
+        ? "The agent was restarted and does not know the earlier conversation."
+        : `The agent was restarted with the last ${counted(event.messages, "message")} of the conversation.`;
     case "mcp_server.failed":
-      return text.mcpServerFailed(event.name, event.reason);
+      return `The MCP server “${event.name}” is not available. ${event.reason}`;
     case "files_skipped":
-      return text.filesSkipped(event.count);
+      return `${counted(event.count, "changed file has", "changed files have")} no stored version.`;
     case "sandbox.limit_exceeded":
       return event.message;
     case "sandbox.provisioning":
-      return event.message ?? text.sandboxStarts;
+      return event.message ?? "A sandbox is being prepared …";
     case "sandbox.init":
     case "sandbox.removed":
       return event.message ?? null;

@@ -5,9 +5,8 @@ import { MediaView } from "../content/media.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
-import { clockTime } from "../page/format.ts";
+import { clockTime, counted } from "../page/format.ts";
 import { partsOfPrompt } from "../review/comment-prompt.ts";
-import { turnText as text } from "../texts/turn.ts";
 import { foldedPrompt } from "./folded-prompt.ts";
 
 /** A prompt with its author and files. A long one is folded. */
@@ -42,7 +41,7 @@ export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
         ))}
         {folded !== null && (
           <button type="button" class="quiet fold" aria-expanded={isOpen} onClick={toggle}>
-            {isOpen ? text.showLess : text.showAll(folded.lines, prompt.length)}
+            {isOpen ? "Show less" : `Show all ${folded.lines > 1 ? counted(folded.lines, "line") : counted(prompt.length, "character")}`}
           </button>
         )}
         {attachments.length > 0 && (

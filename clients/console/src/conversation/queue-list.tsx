@@ -6,7 +6,6 @@ import { client, identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { draftOf } from "../page/drafts.ts";
 import { attempt, showProblem } from "../page/problems.ts";
-import { text } from "../texts/en.ts";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
 
@@ -14,7 +13,7 @@ import { Icon } from "../ui/icon.tsx";
 export function QueueList({ sessionId, queue }: { sessionId: string; queue: readonly QueuedTurn[] }): JSX.Element | null {
   if (queue.length === 0) return null;
   return (
-    <ol class="queue" aria-label={text.queue}>
+    <ol class="queue" aria-label="Next tasks">
       {queue.map((turn, index) => (
         <Queued key={turn.turnId} sessionId={sessionId} turn={turn} position={index + 1} />
       ))}
@@ -30,13 +29,13 @@ function Queued({ sessionId, turn, position }: { sessionId: string; turn: Queued
       // The turn may have started in the meantime, and then leaves the list.
       const draft = draftOf(sessionId);
       draft.value = [draft.value.trimEnd(), changed].filter(Boolean).join("\n\n");
-      showProblem(text.changeIsDraft(error.message));
+      showProblem(`The task could not be changed, and your text is now in the text field: ${error.message}`);
     });
   if (isEditing) {
     return (
       <li>
         <EditField
-          label={text.editTask(prompt)}
+          label={`Edit: ${prompt}`}
           text={prompt}
           isLong
           onSave={(changed) => void save(changed)}
@@ -47,7 +46,7 @@ function Queued({ sessionId, turn, position }: { sessionId: string; turn: Queued
   }
   return (
     <li>
-      <span class="soft">{position === 1 ? text.next : position}</span>
+      <span class="soft">{position === 1 ? "Next" : position}</span>
       <span class="cut" title={prompt} dir="auto">
         {visibleText(prompt.split("\n", 1)[0] ?? "")}
       </span>
@@ -57,16 +56,16 @@ function Queued({ sessionId, turn, position }: { sessionId: string; turn: Queued
           {position > 1 && (
             <Action
               icon="up"
-              label={text.moveUp}
-              description={text.moveTaskUp(prompt)}
+              label="Move up"
+              description={`Move up: ${prompt}`}
               onClick={() => attempt(client.changeQueuedTurn({ sessionId, turnId, position: position - 1 }))}
             />
           )}
-          {!truncated && <Action icon="edit" label={text.edit} description={text.editTask(prompt)} onClick={() => setEditing(true)} />}
+          {!truncated && <Action icon="edit" label="Edit" description={`Edit: ${prompt}`} onClick={() => setEditing(true)} />}
           <Action
             icon="close"
-            label={text.withdraw}
-            description={text.withdrawTask(prompt)}
+            label="Withdraw"
+            description={`Withdraw: ${prompt}`}
             onClick={() => attempt(client.withdrawTurn({ sessionId, turnId }))}
           />
         </>

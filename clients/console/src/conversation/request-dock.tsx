@@ -5,10 +5,10 @@ import type { SessionView } from "#sdk/view";
 import { identity } from "../gateway/client.ts";
 import { nameLoaded, nameOf } from "../gateway/names.ts";
 import { announce } from "../page/announce.ts";
+import { counted } from "../page/format.ts";
 import { answerOfOthers } from "../requests/answer-of-others.ts";
 import { outcomeOf } from "../requests/outcome.ts";
 import { RequestCard } from "../requests/request-card.tsx";
-import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 
 /** Time for which an answer of somebody else is shown, in ms. */
@@ -17,7 +17,7 @@ const SHOWN_MS = 4000;
 type Answer = ApprovalResolved | QuestionAnswered;
 
 function describe(answer: Answer): string | null {
-  return answer.type === "question_answered" ? text.answeredBy(nameOf(answer.userId)) : outcomeOf(answer);
+  return answer.type === "question_answered" ? `answered by ${nameOf(answer.userId)}` : outcomeOf(answer);
 }
 
 /** The oldest open request above the text field. When somebody else has answered it, it says who. */
@@ -45,7 +45,9 @@ export function RequestDock({ view }: { view: SessionView }): JSX.Element {
         </p>
       )}
       {request !== undefined && <RequestCard key={request.requestId} request={request} />}
-      {view.requests.length > 1 && <p class="soft more-requests">{text.moreRequests(view.requests.length - 1)}</p>}
+      {view.requests.length > 1 && (
+        <p class="soft more-requests">{counted(view.requests.length - 1, "more request waits", "more requests wait")}</p>
+      )}
     </>
   );
 }

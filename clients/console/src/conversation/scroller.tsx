@@ -1,7 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { messageOf } from "../page/drafts.ts";
-import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import type { ReadingPlace } from "./reading-place.ts";
 import { ScrollControl, type ScrollListeners } from "./scroll-control.ts";
@@ -57,7 +56,7 @@ export function Scroller(props: ScrollerProps): JSX.Element {
       </div>
       {isBehind && (
         <button type="button" class="to-end" onClick={() => control.current?.toEnd()}>
-          <Icon name="down" /> {text.toEnd}
+          <Icon name="down" /> To the end
         </button>
       )}
     </div>

@@ -11,7 +11,6 @@ import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
 import type { PaneState } from "../pane/use-pane.ts";
-import { paneText as text } from "../texts/pane.ts";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
@@ -45,13 +44,13 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
   const { id: sessionId, name, agentType, archived } = session;
   return (
     <header class="page-header">
-      <Link to={{ page: "home" }} class="icon-button back" aria-label={text.back}>
+      <Link to={{ page: "home" }} class="icon-button back" aria-label="Back to all sessions">
         <Icon name="back" size={20} />
       </Link>
       <div class="title">
         {isRenaming ? (
           <EditField
-            label={text.name}
+            label="Name"
             text={name}
             maxLength={SCALARS.SessionName.maxLength}
             onSave={(changed) => attempt(client.renameSession({ sessionId, name: changed }))}
@@ -63,66 +62,65 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
           </h1>
         )}
         <p>
-          <span class="soft cut">{agentTitle(agentType)}</span>{" "}
-          {session.visibility === "private" && <span class="soft">{text.private} </span>}
-          {archived ? <span class="soft">{text.archived}</span> : <State view={view} />}
+          <span class="soft cut">{agentTitle(agentType)}</span> {session.visibility === "private" && <span class="soft">Private </span>}
+          {archived ? <span class="soft">Archived</span> : <State view={view} />}
           {hasRepository(session) && <RepositoryLine session={session} view={view} />}
         </p>
       </div>
       {isWide.value && <div key="ways" ref={offerSlot} class="header-ways" />}
       {(pane.isOpen ? pane.isCovering : changes > 0) && (
-        <nav class="tabs" aria-label={text.pagesOfSession}>
+        <nav class="tabs" aria-label="Pages of this session">
           <Link to={{ page: pane.isOpen ? "conversation" : "changes", sessionId } as Route}>
-            {pane.isOpen ? text.conversation : `${text.changesTab} ${changes}`}
+            {pane.isOpen ? "Conversation" : `Changes ${changes}`}
           </Link>
         </nav>
       )}
-      <Menu label={text.moreActions} icon="more">
+      <Menu label="More actions" icon="more">
         {may("session:write") && (
           <button type="button" onClick={() => setRenaming(true)}>
-            {text.rename}
+            Rename
           </button>
         )}
         <button type="button" onClick={() => setSharing(true)}>
-          {text.sharing}
+          Who can see it
         </button>
         {may("skill:read") && (
           <button type="button" onClick={() => setShowingSkills(true)}>
-            {text.skills}
+            Skills
           </button>
         )}
         {!archived && may("session:write") && (
           <button type="button" onClick={() => attempt(resetSettings(session))}>
-            {text.resetSettings}
+            Reset the agent's settings
           </button>
         )}
         {usesMcp(agents.value?.find((agent) => agent.agentType === agentType)) && (
           <button type="button" onClick={() => setShowingMcp(true)}>
-            {text.mcpServers}
+            MCP servers
           </button>
         )}
         <button type="button" onClick={() => attempt(saveExport(session))}>
-          {text.saveAsFile}
+          Save as a file
         </button>
         {may("session:archive") && (
           <button
             type="button"
             onClick={() => attempt(archived ? client.unarchiveSession({ sessionId }) : client.archiveSession({ sessionId }))}
           >
-            {archived ? text.unarchive : text.archive}
+            {archived ? "Unarchive" : "Archive"}
           </button>
         )}
         {(may("session:delete") || (may("session:delete_own") && session.createdBy === identity.value?.userId)) && (
           <button type="button" class="bad" onClick={() => attempt(remove(session))}>
-            {text.delete}
+            Delete
           </button>
         )}
       </Menu>
       <button
         type="button"
         class="icon-button panel-button"
-        aria-label={text.pane}
-        title={text.pane}
+        aria-label="Workspace"
+        title="Workspace"
         aria-expanded={pane.isOpen}
         onClick={pane.toggle}
       >
@@ -137,15 +135,11 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
 
 function State({ view }: { view: SessionView | null }): JSX.Element | null {
   if (view === null) return null;
-  if (view.requests.length > 0) return <span class="needs-you">{text.waitsForYou}</span>;
+  if (view.requests.length > 0) return <span class="needs-you">Waits for you</span>;
   const { activeTurn } = view;
-  if (activeTurn === null) return view.status === "error" ? <span class="bad">{text.failed}</span> : null;
+  if (activeTurn === null) return view.status === "error" ? <span class="bad">Failed</span> : null;
   const since = activeTurn.startedAt ?? activeTurn.start?.ts;
-  return (
-    <span class="working">
-      {text.working} {since !== undefined && <Elapsed since={since} />}
-    </span>
-  );
+  return <span class="working">Working {since !== undefined && <Elapsed since={since} />}</span>;
 }
 
 async function resetSettings({ id: sessionId }: Session): Promise<void> {
@@ -154,7 +148,7 @@ async function resetSettings({ id: sessionId }: Session): Promise<void> {
 }
 
 async function remove({ id, name }: Session): Promise<void> {
-  if (!confirm(text.reallyDelete(name))) return;
+  if (!confirm(`Delete “${name}” with its conversation and files? This cannot be undone.`)) return;
   await client.deleteSession({ sessionId: id });
   open({ page: "home" }, true);
 }

@@ -28,8 +28,7 @@ import { Splitter } from "../pane/splitter.tsx";
 import { usePane } from "../pane/use-pane.ts";
 import { CommentChips } from "../review/comment-chips.tsx";
 import { pendingComments, sendWithComments } from "../review/line-comments.ts";
-import { paneText as text } from "../texts/pane.ts";
-import { ErrorBoundary } from "../ui/error-boundary.tsx";
+import { CANNOT_BE_SHOWN, ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
@@ -92,7 +91,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
           <Dock opened={opened} view={view} isArchived={session?.archived ?? false} isForeign={isForeign(session)} />
         </div>
       )}
-      {isBeside && <Splitter label={text.paneWidth} orientation="vertical" share={paneWidth} />}
+      {isBeside && <Splitter label="Width of the workspace" orientation="vertical" share={paneWidth} />}
       {pane.visited.length > 0 && session !== undefined && view !== null && (
         <Pane key={sessionId} session={session} view={view} pane={pane} changes={changes} />
       )}
@@ -125,7 +124,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
     <Scroller
       key={sessionId}
       sessionId={sessionId}
-      label={text.conversation}
+      label="Conversation"
       shown={shown}
       onStart={(isMovedUp) => {
         // If what was loaded is folded, the person is still at the start, and decides whether to continue.
@@ -138,9 +137,9 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
     >
       {opened.isLoadingEarlier.value && <Skeleton lines={3} />}
       {earlierProblem !== null && (
-        <Failure message={text.earlierFailed(earlierProblem.message)} onRetry={() => void opened.loadEarlier()} />
+        <Failure message={`Earlier turns were not loaded. ${earlierProblem.message}`} onRetry={() => void opened.loadEarlier()} />
       )}
-      {view.turns.length === 0 && <p class="empty">{text.emptyConversation}</p>}
+      {view.turns.length === 0 && <p class="empty">Nothing has happened here yet.</p>}
       {turns.flatMap((turn, index) => [
         linesBefore(index),
         <Turn
@@ -163,9 +162,9 @@ function Replaced({ opened }: { opened: OpenSession }): JSX.Element {
   };
   return (
     <p class="banner" role="status">
-      {text.logReplaced}
+      The log of this session was replaced, for example from a backup. This is its current content.
       <button type="button" class="button" onClick={close}>
-        {text.close}
+        Close
       </button>
     </p>
   );
@@ -190,7 +189,7 @@ function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
       if (!isWorking || !may("session:write")) return;
       const pressed = performance.now();
       if (pressed - lastEscape.current < TWICE_MS) stop();
-      else announce(text.escapeAgain);
+      else announce("Press Escape again to stop the turn");
       lastEscape.current = pressed;
     },
   });
@@ -220,14 +219,14 @@ function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
       {isArchived ? (
         <ArchivedNote sessionId={sessionId} />
       ) : !may("session:write") ? (
-        <p class="soft closed">{text.onlyMembersWrite}</p>
+        <p class="soft closed">You can read this session. Members can write to the agent.</p>
       ) : isForeign ? (
         <PersonalNote sessionId={sessionId} onStop={isWorking ? stop : undefined} />
       ) : (
         <Composer
           key={sessionId}
           draft={sessionId}
-          placeholder={isWorking ? text.guide : text.whatShouldTheAgentDo}
+          placeholder={isWorking ? "Guide the agent while it works" : "What should the agent do?"}
           findFiles={findInWorkspace(sessionId)}
           commands={view?.commands ?? []}
           onSend={send}
@@ -246,22 +245,22 @@ function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
 
 /** Takes the place of a part of the page that cannot be drawn. */
 function NotDrawn(): JSX.Element {
-  return <p class="bad not-drawn">{text.notDrawn}</p>;
+  return <p class="bad not-drawn">{CANNOT_BE_SHOWN}</p>;
 }
 
 function Missing({ sessionId, error }: { sessionId: string; error: Error }): JSX.Element {
   const isGone = error instanceof GatewayError && error.code === "SESSION_NOT_FOUND";
   return (
     <div class="missing">
-      <h1>{isGone ? text.noSuchSession : text.sessionFailed}</h1>
-      <p class="soft">{isGone ? text.noSuchSessionWhy : error.message}</p>
+      <h1>{isGone ? "There is no such session" : "The session cannot be shown"}</h1>
+      <p class="soft">{isGone ? "It was deleted, is private, or belongs to another tenant." : error.message}</p>
       {isGone && may("session:manage") && (
         <Link to={{ page: "privateSessions", query: `?open=${encodeURIComponent(sessionId)}` }} class="button">
-          {text.findPrivate}
+          Look among the private sessions
         </Link>
       )}
       <Link to={{ page: "home" }} class="button">
-        {text.toHome}
+        Go to the start page
       </Link>
     </div>
   );
@@ -276,7 +275,7 @@ function useTurnAnnouncements(view: SessionView | null): void {
     if (last.end !== undefined && running.current === last.id) {
       const took = duration(last.end.ts - (last.startedAt ?? last.start?.ts ?? last.end.ts));
       const { type } = last.end;
-      announce(type === "turn_error" ? text.turnFailed : type === "turn_stopped" ? text.stopped : text.doneIn(took));
+      announce(type === "turn_error" ? "The turn failed" : type === "turn_stopped" ? "Stopped" : `Done in ${took}`);
     }
     running.current = last.end === undefined ? last.id : null;
   }, [view?.activeTurn === null, view?.turns.length]);

@@ -11,8 +11,6 @@ import { visibleText } from "../content/visible-text.tsx";
 import { duration } from "../page/format.ts";
 import { outcomeOf } from "../requests/outcome.ts";
 import { commandOf } from "../requests/subject.ts";
-import { text } from "../texts/en.ts";
-import { turnText } from "../texts/turn.ts";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
@@ -42,7 +40,7 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
   const diffs = content.filter((block): block is DiffBlock => block.type === "diff");
   const hasFailed = tool.status === "failed" || tool.status === "interrupted";
   const isCommand = tool.kind === "execute" || terminals.length > 0;
-  const title = visibleText(isCommand ? (commandOf(tool.input) ?? tool.title ?? tool.name ?? text.command) : titleOf(tool));
+  const title = visibleText(isCommand ? (commandOf(tool.input) ?? tool.title ?? tool.name ?? "Command") : titleOf(tool));
   // Agents report a rejected call as failed, with a message that is meant for their model.
   if (typeof permission === "object" && !permission.approved && terminals.length === 0) {
     return (
@@ -51,7 +49,7 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
           <Icon name="permission" />
           <h3 class={isCommand ? "mono" : ""}>{title}</h3>
           <span class="push" />
-          <span class="soft outcome-of">{outcomeOf(permission) ?? turnText.notAllowed}</span>
+          <span class="soft outcome-of">{outcomeOf(permission) ?? "not allowed"}</span>
         </header>
       </section>
     );
@@ -120,7 +118,7 @@ function State({ tool, permission }: Omit<ToolProps, "start">): JSX.Element {
     <>
       {permission === "waiting" && (
         <span class="needs-you">
-          <Dot state="needs-you" /> {text.waitsForYou}
+          <Dot state="needs-you" /> Waits for you
         </span>
       )}
       {permission !== undefined && permission !== "waiting" && <span class="soft">{outcomeOf(permission)}</span>}
@@ -128,12 +126,12 @@ function State({ tool, permission }: Omit<ToolProps, "start">): JSX.Element {
       {(status === "pending" || status === "in_progress") && permission !== "waiting" && (
         <>
           <Dot state="working" />
-          <span class="unseen">{text.running}</span>
+          <span class="unseen">Running</span>
         </>
       )}
       {status === "completed" && took !== undefined && <span class="soft time">{duration(took)}</span>}
-      {status === "failed" && !isRejected && <span class="bad">{text.failed}</span>}
-      {status === "interrupted" && !isRejected && <span class="bad">{text.interrupted}</span>}
+      {status === "failed" && !isRejected && <span class="bad">Failed</span>}
+      {status === "interrupted" && !isRejected && <span class="bad">Interrupted</span>}
     </>
   );
 }

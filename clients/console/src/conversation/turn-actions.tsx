@@ -7,8 +7,6 @@ import { may } from "../gateway/client.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { attempt } from "../page/problems.ts";
 import { open, route } from "../page/router.ts";
-import { text as general } from "../texts/en.ts";
-import { turnText as text } from "../texts/turn.ts";
 import { Link } from "../ui/link.tsx";
 
 interface TurnActionsProps {
@@ -24,8 +22,8 @@ export function TurnActions({ turn, end, onRewind, children }: TurnActionsProps)
   return (
     <span class="turn-actions">
       {turn.files.length > 0 && (
-        <Link to={{ page: "changes", sessionId: end.sessionId, turnId: turn.id }} class="quiet" aria-label={text.changesOfTurn}>
-          {text.changes}
+        <Link to={{ page: "changes", sessionId: end.sessionId, turnId: turn.id }} class="quiet" aria-label="Changes of this turn">
+          Changes
         </Link>
       )}
       {may("session:create") && <ForkButton end={end} />}
@@ -33,17 +31,22 @@ export function TurnActions({ turn, end, onRewind, children }: TurnActionsProps)
         <button
           type="button"
           class="quiet"
-          title={text.compareWhy}
+          title="Gives the next prompt to several agents, each with the conversation and the files as they were after this turn"
           onClick={() => {
             comparedTurn.value = end;
           }}
         >
-          {text.compare}
+          Compare
         </button>
       )}
       {onRewind !== undefined && (
-        <button type="button" class="quiet" title={general.rewindWhy} onClick={() => onRewind(turn)}>
-          {general.rewind}
+        <button
+          type="button"
+          class="quiet"
+          title="Returns the conversation and the files to the time before this turn"
+          onClick={() => onRewind(turn)}
+        >
+          Rewind
         </button>
       )}
       {children}
@@ -56,7 +59,7 @@ function ForkButton({ end: { sessionId, seq } }: { end: TurnEnding }): JSX.Eleme
   const fork = async () => {
     setForking(true);
     const original = sessions.peek()?.get(sessionId)?.session.name;
-    const name = original && [...text.forkOf(original)].slice(0, SCALARS.SessionName.maxLength).join("");
+    const name = original && [...`Fork of ${original}`].slice(0, SCALARS.SessionName.maxLength).join("");
     try {
       const { rest } = await import("../gateway/rest.ts");
       const { body } = await rest.sessions.fork({ sessionId, body: { seq, ...(name && { name }) } });
@@ -68,8 +71,14 @@ function ForkButton({ end: { sessionId, seq } }: { end: TurnEnding }): JSX.Eleme
     }
   };
   return (
-    <button type="button" class="quiet" title={text.forkWhy} disabled={isForking} onClick={() => attempt(fork())}>
-      {isForking ? text.forking : text.fork}
+    <button
+      type="button"
+      class="quiet"
+      title="Continues in a new session, with the conversation and the files as they were after this turn"
+      disabled={isForking}
+      onClick={() => attempt(fork())}
+    >
+      {isForking ? "Forking …" : "Fork"}
     </button>
   );
 }

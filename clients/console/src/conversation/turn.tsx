@@ -11,11 +11,9 @@ import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName, nameOf } from "../gateway/names.ts";
 import { now } from "../page/clock.ts";
-import { clockTime, duration } from "../page/format.ts";
+import { clockTime, counted, duration, number } from "../page/format.ts";
 import { GATEWAY } from "../requests/answer-of-others.ts";
 import { outcomeOf } from "../requests/outcome.ts";
-import { text } from "../texts/en.ts";
-import { turnText } from "../texts/turn.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -30,6 +28,13 @@ import { QuietTool, Tool } from "./tool.tsx";
 import { TurnActions } from "./turn-actions.tsx";
 import { partsOf, type TurnPart } from "./turn-parts.ts";
 import "../styles/turn.css";
+
+const ENDINGS = {
+  end_turn: "Done",
+  max_tokens: "Ended at the token limit",
+  max_turn_requests: "Ended at the limit of model requests",
+  refusal: "The agent declined to continue",
+};
 
 /** Errors that a personal key or sign-in can remedy. */
 const NEEDS_KEY = /\b(?:key|credential|sign)/;
@@ -54,7 +59,7 @@ export const Turn = memo((properties: TurnProps) => {
   if (turn.start === undefined || !isQuiet(turn)) return <WholeTurn {...properties} />;
   return (
     <details class="quiet-turn">
-      <summary>{text.lookedIn(clockTime(turn.start.ts))}</summary>
+      <summary>Looked in at {clockTime(turn.start.ts)}: nothing to report</summary>
       <WholeTurn {...properties} />
     </details>
   );
@@ -69,20 +74,22 @@ function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
   return (
     <article class={`turn ${end === undefined ? "" : "finished"}`} aria-labelledby={`turn-${turn.id}`}>
       <h2 id={`turn-${turn.id}`} class="unseen" tabIndex={-1}>
-        {start === undefined || start.startedBy === "agent" ? text.turnOfAgent : text.turnOf(authorOf(start), start.text.slice(0, 80))}
+        {start === undefined || start.startedBy === "agent"
+          ? "The agent continued by itself"
+          : `${authorOf(start)}: ${start.text.slice(0, 80)}`}
       </h2>
       {start !== undefined && start.startedBy === undefined && <Prompt start={start} />}
       {earlierText !== undefined && <Markdown text={earlierText} />}
       {first > 0 && (
         <button type="button" class="button earlier-parts" onClick={() => setMore(more + 1)}>
-          {text.earlierParts(first)}
+          Show {counted(first, "earlier step")}
         </button>
       )}
       {drawAll(parts.slice(first), start)}
       {end === undefined && parts.length === 0 && starting !== undefined && (
         <p class="note">
           <Dot state="working" />
-          {text.agentStarts(starting.output)}
+          {starting.output === undefined ? "The agent is starting …" : `The agent is starting: ${starting.output}`}
         </p>
       )}
       {end === undefined && retry !== undefined && <RetryNote retry={retry} />}
@@ -92,7 +99,7 @@ function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
 }
 
 function authorOf({ userId }: TurnStarted): string {
-  return userId === identity.value?.userId ? turnText.you : displayName(userId);
+  return userId === identity.value?.userId ? "You" : displayName(userId);
 }
 
 function drawAll(parts: readonly TurnPart[], start: TurnStarted | undefined): ComponentChildren {
@@ -117,7 +124,7 @@ function draw(part: TurnPart, start: TurnStarted | undefined): ComponentChildren
       return (
         <p class="note">
           <Icon name="permission" />
-          {visibleText(part.title)}: {outcomeOf(part.answer) ?? text.noAnswer}
+          {visibleText(part.title)}: {outcomeOf(part.answer) ?? "No answer"}
         </p>
       );
     case "item": {
@@ -146,7 +153,7 @@ function Subagent({ parts, start }: { parts: readonly TurnPart[]; start: TurnSta
     <details class="quiet-item" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
         <Icon name="plan" />
-        <h3>{text.subagentWork(parts.length)}</h3>
+        <h3>{counted(parts.length, "step")} of a sub-agent</h3>
         <Icon name="open" size={14} />
       </summary>
       {isOpen && <div class="subagent">{drawAll(parts, start)}</div>}
@@ -162,8 +169,10 @@ const Thought = memo(({ thought }: { thought: Omit<ThoughtItem, "type" | "key"> 
         {endedAt === undefined ? <Dot state="working" /> : <Icon name="thought" />}
         <h3>
           {endedAt === undefined
-            ? text.thinking
-            : text.thoughtFor(startedAt === undefined || endedAt - startedAt < SHORT_MS ? null : duration(endedAt - startedAt))}
+            ? "Thinking …"
+            : startedAt === undefined || endedAt - startedAt < SHORT_MS
+              ? "Thought"
+              : `Thought for ${duration(endedAt - startedAt)}`}
         </h3>
         <Icon name="open" size={14} />
       </summary>
@@ -178,12 +187,16 @@ function Looks({ tools }: { tools: readonly ToolItem[] }): JSX.Element | null {
   const [first] = tools;
   if (first === undefined) return null;
   if (tools.length === 1) return <QuietTool tool={first} />;
-  const count = (kind: string) => tools.filter((tool) => tool.kind === kind).length;
+  const count = (kind: string, one: string, many: string) => {
+    const { length } = tools.filter((tool) => tool.kind === kind);
+    return length === 0 ? [] : [counted(length, one, many)];
+  };
+  const counts = [...count("search", "search", "searches"), ...count("read", "file", "files"), ...count("fetch", "web page", "web pages")];
   return (
     <details class="quiet-item">
       <summary>
         <Icon name="search" />
-        <h3>{text.lookedAround(count("search"), count("read"), count("fetch"))}</h3>
+        <h3>Looked around: {counts.join(", ")}</h3>
         <Icon name="open" size={14} />
       </summary>
       <div class="looks">
@@ -203,9 +216,9 @@ function Answered({ question, answer }: { question: QuestionRequested; answer: Q
     <p class="note answered">
       <Icon name="question" />
       <span>
-        {visibleText(question.question)} <strong>{dismissed ? text.noAnswer : visibleText(chosen ?? given.join(", "))}</strong>
+        {visibleText(question.question)} <strong>{dismissed ? "No answer" : visibleText(chosen ?? given.join(", "))}</strong>
       </span>
-      {userId !== GATEWAY && <span>{text.answeredBy(nameOf(userId))}</span>}
+      {userId !== GATEWAY && <span>answered by {nameOf(userId)}</span>}
     </p>
   );
 }
@@ -221,14 +234,14 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
       <div class="failure" role="note">
         <Icon name="alert" size={18} />
         <p>
-          {end.code === "GATEWAY_RESTARTED" ? text.gatewayRestarted : visibleText(failureText(end.message, turn))}{" "}
+          {end.code === "GATEWAY_RESTARTED" ? "The gateway was restarted while the turn ran." : visibleText(failureText(end.message, turn))}{" "}
           {end.code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(end.message) && (
-            <Link to={{ page: "myKeys" }}>{text.useOwnKey}</Link>
+            <Link to={{ page: "myKeys" }}>Use your own key or sign-in</Link>
           )}
         </p>
         {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && (
           <button type="button" class="button" onClick={() => onRepeat(start)}>
-            {text.runAgain}
+            Run it again
           </button>
         )}
         <TurnActions turn={turn} end={end} onRewind={onRewind} />
@@ -236,13 +249,22 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
     );
   }
   const { inputTokens, cachedInputTokens = 0, cacheWriteTokens = 0, outputTokens } = end.usage;
-  const reason = end.type === "turn_stopped" ? text.stopped : text.endings[end.stopReason];
-  const facts = [reason, took, text.tokens(inputTokens + outputTokens), usageCost(end.usage)];
+  const reason = end.type === "turn_stopped" ? "Stopped" : ENDINGS[end.stopReason];
+  const tokens = inputTokens + outputTokens;
+  const facts = [reason, took, tokens > 0 && counted(tokens, "token"), usageCost(end.usage)];
   return (
     <footer class="turn-end">
-      <span title={text.cacheUse(cachedInputTokens, cacheWriteTokens)}>{facts.filter(Boolean).join(" · ")}</span>
+      <span
+        title={
+          cachedInputTokens + cacheWriteTokens === 0
+            ? undefined
+            : `${counted(cachedInputTokens, "token")} read from the cache, ${number(cacheWriteTokens)} written to it`
+        }
+      >
+        {facts.filter(Boolean).join(" · ")}
+      </span>
       <TurnActions turn={turn} end={end} onRewind={onRewind}>
-        {written !== "" && <CopyButton content={written} label={text.copyAnswer} />}
+        {written !== "" && <CopyButton content={written} label="Copy answer" />}
       </TurnActions>
     </footer>
   );

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
 import { GatewayError, type RestClient } from "#sdk";
-import { credentialsText as text } from "../texts/credentials.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -29,17 +28,19 @@ export function CredentialDialog({
     const body = { value: value.replaceAll("\r\n", "\n") };
     await requested(() => resource.write({ ...condition, body })).catch((error: Error) => {
       const { cause } = error;
-      throw cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED" ? new Error(text.exists(name)) : error;
+      throw cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED"
+        ? new Error(`There is a credential “${name}” already. Replace its value in the list.`)
+        : error;
     });
     onDone();
   };
   return (
     <Dialog title={title} isForm onClose={onClose}>
-      <Form action={text.save} onSubmit={submit}>
+      <Form action="Save" onSubmit={submit}>
         {given === undefined && (
           <Field
-            label={text.name}
-            hint={text.nameHint}
+            label="Name"
+            hint="Of the environment variable that agents receive, such as GITLAB_TOKEN."
             name="name"
             class="input mono"
             pattern="[A-Za-z_][A-Za-z0-9_]*"
@@ -60,7 +61,7 @@ function ValueField(): JSX.Element {
   const id = useId();
   return (
     <div class="field">
-      <label for={id}>{text.value}</label>
+      <label for={id}>Value</label>
       <textarea
         id={id}
         class="input mono secret"
@@ -74,7 +75,7 @@ function ValueField(): JSX.Element {
         aria-describedby={`${id}-hint`}
       />
       <span id={`${id}-hint`} class="soft">
-        {text.valueHint}
+        Agents receive it with their next start.
       </span>
     </div>
   );
@@ -92,14 +93,7 @@ export function DeleteCredentialDialog({
     onDone();
   };
   return (
-    <ConfirmDialog
-      title={text.deleteTitle(name)}
-      action={text.delete}
-      cancel={text.cancel}
-      isDangerous
-      onConfirm={remove}
-      onClose={onClose}
-    >
+    <ConfirmDialog title={`Delete “${name}”?`} action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
       <p>{effect}</p>
     </ConfirmDialog>
   );

@@ -6,8 +6,6 @@ import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { credentialsText as text } from "../texts/credentials.ts";
-import { text as general } from "../texts/en.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu } from "../ui/menu.tsx";
@@ -39,16 +37,16 @@ function Credentials(): JSX.Element {
   return (
     <>
       <ListSection
-        title={general.credentials}
-        description={text.why}
+        title="Credentials"
+        description="Keys, tokens and passwords for agents. They are stored encrypted, and nobody can read them here."
         list={credentials}
-        empty={text.none}
-        searchLabel={text.find}
+        empty="There are no credentials yet."
+        searchLabel="Find a credential"
         matches={({ name, usedBy }, search) => containsWords(`${name} ${usedBy.join(" ")}`, search)}
         action={
           mayChange && (
             <button type="button" class="button primary" onClick={() => setTask({ name: "write" })}>
-              {text.add}
+              Add a credential
             </button>
           )
         }
@@ -60,12 +58,12 @@ function Credentials(): JSX.Element {
               <p class="soft">{factsOf(credential, displayName(credential.updatedBy)).join(" · ")}</p>
             </div>
             {mayChange && (
-              <Menu label={text.actionsFor(credential.name)} icon="more">
+              <Menu label={`Actions for ${credential.name}`} icon="more">
                 <button type="button" onClick={() => setTask({ name: "write", credential })}>
-                  {text.replace}
+                  Replace the value
                 </button>
                 <button type="button" onClick={() => setTask({ name: "delete", credential })}>
-                  {text.delete}
+                  Delete
                 </button>
               </Menu>
             )}
@@ -76,7 +74,7 @@ function Credentials(): JSX.Element {
         <CredentialDialog
           resource={rest.credentials}
           name={task.credential?.name}
-          title={task.credential === undefined ? text.addTitle : text.replaceTitle(task.credential.name)}
+          title={task.credential === undefined ? "New credential" : `Replace the value of “${task.credential.name}”`}
           onDone={done}
           onClose={close}
         />
@@ -85,7 +83,7 @@ function Credentials(): JSX.Element {
         <DeleteCredentialDialog
           resource={rest.credentials}
           name={task.credential.name}
-          effect={text.deleteWhy}
+          effect="Agents that need it can no longer start. Running ones keep its value until their turn ends."
           onDone={done}
           onClose={close}
         />
@@ -95,5 +93,5 @@ function Credentials(): JSX.Element {
 }
 
 function factsOf(credential: Credential, changedBy: string): string[] {
-  return [...usageOf(credential), text.changed(dateOf(credential.updatedAt), changedBy)];
+  return [...usageOf(credential), `changed ${dateOf(credential.updatedAt)} by ${changedBy}`];
 }

@@ -7,8 +7,6 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { agentsText } from "../texts/agents.ts";
-import { credentialsText, myKeysText as text } from "../texts/credentials.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { all, type Listed, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
@@ -19,7 +17,10 @@ export function MyKeysPage(): JSX.Element {
   const agents = useAgents();
   return (
     <SettingsFrame>
-      <p class="soft">{text.why}</p>
+      <p class="soft">
+        Sessions that you create use these in place of those of the tenant. Others can read and fork such a session, but only you can prompt
+        it.
+      </p>
       <Keys agents={agents.value ?? []} />
       <SignIns agents={agents.value ?? []} />
     </SettingsFrame>
@@ -41,10 +42,10 @@ function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
     agents.flatMap(({ agentType, personalCredentials }) => (personalCredentials?.includes(name) ? agentType : []));
   return (
     <>
-      <ListSection title={text.keys} list={names} empty={text.noKeys} isPartial>
+      <ListSection title="Keys" list={names} empty="No agent takes a key." isPartial>
         {(name) => {
           const credential = stored.value?.find((one) => one.name === name);
-          const facts = credential === undefined ? [credentialsText.usedBy(usersOf(name).join(", ")), text.notStored] : usageOf(credential);
+          const facts = credential === undefined ? [`for ${usersOf(name).join(", ")}`, "not stored"] : usageOf(credential);
           return (
             <div key={name} class="setting wraps">
               <div>
@@ -55,15 +56,15 @@ function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
                 <button
                   type="button"
                   class="button"
-                  aria-label={text.store(name, credential !== undefined)}
+                  aria-label={`${credential !== undefined ? "Replace" : "Add"} ${name}`}
                   onClick={() => setTask({ action: "write", name })}
                 >
-                  {credential === undefined ? text.add : text.replace}
+                  {credential === undefined ? "Add" : "Replace"}
                 </button>
               )}
               {credential !== undefined && (
-                <button type="button" class="button" aria-label={text.delete(name)} onClick={() => setTask({ action: "delete", name })}>
-                  {credentialsText.delete}
+                <button type="button" class="button" aria-label={`Delete ${name}`} onClick={() => setTask({ action: "delete", name })}>
+                  Delete
                 </button>
               )}
             </div>
@@ -74,7 +75,7 @@ function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
         <CredentialDialog
           resource={rest.personalCredentials}
           name={task.name}
-          title={text.keyTitle(task.name)}
+          title={`Your own ${task.name}`}
           onDone={done}
           onClose={close}
         />
@@ -83,7 +84,7 @@ function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
         <DeleteCredentialDialog
           resource={rest.personalCredentials}
           name={task.name}
-          effect={text.deleteWhy}
+          effect="From their next turn on, your sessions use the key of the tenant or the operator, if there is one."
           onDone={done}
           onClose={close}
         />
@@ -103,19 +104,24 @@ function SignIns({ agents }: { agents: readonly Agent[] }): JSX.Element {
   const programs = agents.flatMap(({ agentType, kind }) => (kind === "acp" ? agentType : []));
   return (
     <>
-      <ListSection title={text.signIns} list={withOffered(stored, ({ agentType }) => agentType, programs)} empty={text.noSignIns} isPartial>
+      <ListSection
+        title="Sign-ins"
+        list={withOffered(stored, ({ agentType }) => agentType, programs)}
+        empty="No agent has a sign-in."
+        isPartial
+      >
         {(agentType) => {
           const agent = agents.find((one) => one.agentType === agentType) ?? { agentType, title: agentType };
           const signedInAt = stored.value?.find((one) => one.agentType === agentType)?.signedInAt;
           const [action, name, label] =
             signedInAt === undefined
-              ? (["in", agentsText.signIn, text.signInTo(agent.title)] as const)
-              : (["out", agentsText.signOut, text.signOutOf(agent.title)] as const);
+              ? (["in", "Sign in", `Sign in to ${agent.title}`] as const)
+              : (["out", "Sign out", `Sign out of ${agent.title}`] as const);
           return (
             <div key={agentType} class="setting wraps">
               <div>
                 <span dir="auto">{agent.title}</span> <code class="soft">{agentType}</code>
-                <p class="soft">{signedInAt === undefined ? text.notSignedIn : text.signedIn(dateOf(signedInAt))}</p>
+                <p class="soft">{signedInAt === undefined ? "Not signed in" : `Signed in ${dateOf(signedInAt)}`}</p>
               </div>
               {(action === "out" || may("session:create")) && (
                 <button type="button" class="button" aria-label={label} onClick={() => setTask({ action, agent })}>

@@ -9,7 +9,7 @@ import { type FileVersion, loadVersion } from "../gateway/file-versions.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { openSession } from "../gateway/open-session.ts";
 import { rewinding } from "../gateway/rewinding.ts";
-import { bytes } from "../page/format.ts";
+import { bytes, counted } from "../page/format.ts";
 import { open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { ChangesFrame } from "../review/changes-frame.tsx";
@@ -19,7 +19,6 @@ import { FileSection } from "../review/file-section.tsx";
 import { GitChanges } from "../review/git-changes.tsx";
 import { CloneNote } from "../review/repository-notes.tsx";
 import { originOf } from "../review/session-origin.ts";
-import { diffText as text } from "../texts/diff.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -60,11 +59,11 @@ function VersionChanges({ session, view, route, failure }: TabProps & { failure:
   const listed = changes.slice(0, limit);
   const choice = (
     <Switch
-      label={text.whichChanges}
+      label="Which changes"
       value={isOfLastTurn || named !== undefined ? "turn" : "session"}
       choices={[
-        { value: "session", name: text.wholeSession },
-        { value: "turn", name: named === undefined || named === last ? text.lastTurn : text.earlierTurn },
+        { value: "session", name: "Whole session" },
+        { value: "turn", name: named === undefined || named === last ? "Last turn" : "An earlier turn" },
       ]}
       onChange={(scope) => {
         setOfLastTurn(scope === "turn");
@@ -76,9 +75,9 @@ function VersionChanges({ session, view, route, failure }: TabProps & { failure:
     <ChangesFrame scope={choice}>
       <div class="changes-notes">
         {failure}
-        <h2>{text.changedCount(changes.length)}</h2>
+        <h2>{counted(changes.length, "changed file")}</h2>
         {turn !== undefined && mayChange(session) && <ChosenTurn view={view} turn={turn} />}
-        {changes.length === 0 && <p class="empty">{text.noChanges}</p>}
+        {changes.length === 0 && <p class="empty">No file was changed.</p>}
         {turn === undefined && view.firstSeq > 1 && <EarlierChanges sessionId={sessionId} />}
       </div>
       <OtherComments sessionId={sessionId} listed={listed} />
@@ -88,7 +87,7 @@ function VersionChanges({ session, view, route, failure }: TabProps & { failure:
       {changes.length > limit && (
         <div class="more-changes">
           <button type="button" class="button" onClick={() => setLimit(limit + SHOWN)}>
-            {text.showMore(changes.length - limit)}
+            Show {counted(changes.length - limit, "more file")}
           </button>
         </div>
       )}
@@ -109,7 +108,7 @@ function ChosenTurn({ view, turn }: { view: SessionView; turn: TurnView }): JSX.
           rewinding.value = turn;
         }}
       >
-        {text.rewindTurn}
+        Rewind this turn
       </button>
     </div>
   );
@@ -120,12 +119,13 @@ function EarlierChanges({ sessionId }: { sessionId: string }): JSX.Element {
   const session = openSession(sessionId);
   const isLoading = session.isLoadingEarlier.value;
   const problem = session.earlierProblem.value;
-  if (problem !== null) return <Failure message={text.earlierFailed(problem.message)} onRetry={() => void session.loadEarlier()} />;
+  if (problem !== null)
+    return <Failure message={`Earlier turns were not loaded. ${problem.message}`} onRetry={() => void session.loadEarlier()} />;
   return (
     <p class="soft earlier-changes">
-      {text.earlierChanges}
+      Earlier turns of this long session are not loaded yet. They may have changed more files.
       <button type="button" class="button" disabled={isLoading} onClick={() => void session.loadEarlier()}>
-        {isLoading ? text.loading : text.loadEarlier}
+        {isLoading ? "Loading …" : "Load earlier turns"}
       </button>
     </p>
   );
@@ -152,7 +152,7 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
     () => (isLoading ? null : diff === null || diff.added + diff.removed === 0 ? [] : linesOf(diff)),
     [diff, isLoading],
   );
-  const origin = isEarlierUnknown ? [text.earlierUnknown] : from === null ? [text.newFile] : [];
+  const origin = isEarlierUnknown ? ["earlier content unknown"] : from === null ? ["new"] : [];
   return (
     <FileSection
       sessionId={sessionId}
@@ -162,22 +162,22 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
       isFile={to !== null}
       added={diff?.added ?? 0}
       removed={diff?.removed ?? 0}
-      remarks={oldPath !== undefined ? [text.renamedFrom(oldPath)] : to === null ? [text.changes.deleted] : origin}
+      remarks={oldPath !== undefined ? [`renamed from ${oldPath}`] : to === null ? ["deleted"] : origin}
       lines={lines}
       version={`${from} ${to}`}
       actions={
         <Link
           to={{ page: "file", sessionId, path, query: "?versions" }}
           class="icon-button"
-          aria-label={text.versionsOf(path)}
-          title={text.versions}
+          aria-label={`Versions of ${path}`}
+          title="Versions"
         >
           <Drawing node={RotateCcwClock} size={14} />
         </Link>
       }
     >
       {problem !== null && <Problem error={problem} size={size} />}
-      {diff !== null && <p class="soft padded">{size === 0 ? text.emptyFile : text.sameContent}</p>}
+      {diff !== null && <p class="soft padded">{size === 0 ? "Empty" : "Its content is unchanged."}</p>}
       {diff === null && value !== null && <BinaryChange before={value[0]} after={value[1]} />}
       {isLoading && <Skeleton lines={3} />}
     </FileSection>
@@ -187,11 +187,11 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
 /** The versions of a file that is not text: images beside each other, or their sizes. */
 function BinaryChange({ before, after }: { before: FileVersion | null; after: FileVersion | null }): JSX.Element {
   const shown = [
-    { version: before, name: text.before },
-    { version: after, name: text.after },
+    { version: before, name: "Before" },
+    { version: after, name: "After" },
   ].flatMap(({ version, name }) => (version === null ? [] : [{ version, name }]));
   if (shown.every(({ version }) => version.image === null)) {
-    return <p class="soft padded">{text.binaryFile(shown.map(({ version }) => bytes(version.size)).join(" → "))}</p>;
+    return <p class="soft padded">This file is not text ({shown.map(({ version }) => bytes(version.size)).join(" → ")}).</p>;
   }
   return (
     <div class="images">
@@ -211,5 +211,5 @@ function BinaryChange({ before, after }: { before: FileVersion | null; after: Fi
 /** The reason why a version is not shown. */
 function Problem({ error, size }: { error: Error; size: number }): JSX.Element {
   const isTooLarge = error instanceof GatewayError && error.code === "FILE_TOO_LARGE";
-  return <p class="soft padded">{isTooLarge ? text.tooLarge(bytes(size)) : error.message}</p>;
+  return <p class="soft padded">{isTooLarge ? `This file is too large to be shown (${bytes(size)}).` : error.message}</p>;
 }

@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Lines } from "../content/diff.tsx";
 import { diffOf } from "../content/diff-parts.ts";
 import { announce } from "../page/announce.ts";
-import { filesText as text } from "../texts/files.ts";
+import { counted } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { useAction } from "../ui/form.tsx";
 import { later } from "../ui/later.tsx";
@@ -36,7 +36,7 @@ export function Editing({ file, title, line, onClose }: EditingProps): JSX.Eleme
     run(async () => {
       if (!(await file.save(replaced))) return;
       setConflicts(null);
-      announce(text.saved);
+      announce("Saved");
     });
   const press = (event: KeyboardEvent) => {
     if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.key.toLowerCase() !== "s") return;
@@ -47,42 +47,44 @@ export function Editing({ file, title, line, onClose }: EditingProps): JSX.Eleme
     <section ref={section} class="file-view" tabIndex={-1} aria-label={file.path} onKeyDown={press}>
       <header class="file-bar">
         {title}
-        <span class="soft edit-state">{isUnsaved ? text.unsaved : text.saved}</span>
+        <span class="soft edit-state">{isUnsaved ? "Not saved" : "Saved"}</span>
         <button type="button" class="button small" onClick={isUnsaved ? () => setDiscarding(true) : onClose}>
-          {isUnsaved ? text.discard : text.doneEditing}
+          {isUnsaved ? "Discard" : "Done"}
         </button>
         <button
           type="button"
           class="button small primary"
-          title={text.saveKey}
+          title="Save (Ctrl S)"
           disabled={!isUnsaved || hasConflict || isBusy}
           onClick={() => save()}
         >
-          {text.saveFile}
+          Save
         </button>
       </header>
       {hasConflict && <Conflict file={file} onMerge={() => setConflicts(file.merge())} onReplace={() => save(file.content.value)} />}
       {!hasConflict && isUnsaved && conflicts !== null && (
         <p class="file-notice" role="status">
-          {text.merged(conflicts)}
+          {conflicts === 0
+            ? "The text has both changes now. Check it, and save."
+            : `Both changed the same lines in ${counted(conflicts, "place")}. Choose between <<<<<<< and >>>>>>>, and save.`}
         </p>
       )}
       {problem !== null && (
         <p class="file-notice bad" role="alert">
-          {text.notSaved(problem)}
+          The file is not saved. {problem}
         </p>
       )}
       <Editor file={file} line={line} />
       {isDiscarding && (
         <ConfirmDialog
-          title={text.discardTitle}
-          action={text.discard}
-          cancel={text.keepEditing}
+          title="Discard your changes?"
+          action="Discard"
+          cancel="Keep editing"
           isDangerous
           onConfirm={async () => onClose()}
           onClose={() => setDiscarding(false)}
         >
-          <p>{text.discardEffect(file.path)}</p>
+          <p>Your unsaved changes to {file.path} will be lost.</p>
         </ConfirmDialog>
       )}
     </section>
@@ -96,18 +98,22 @@ function Conflict({ file, onMerge, onReplace }: { file: WorkspaceFile; onMerge: 
   const isDeleted = file.content.value?.kind !== "file";
   return (
     <div class="file-notice conflict">
-      <p role="alert">{isDeleted ? text.deletedMeanwhile : text.changedMeanwhile}</p>
+      <p role="alert">
+        {isDeleted
+          ? "This file was deleted from the workspace since you began to edit it."
+          : "This file has changed in the workspace since you began to edit it."}
+      </p>
       {diff !== null && (
         <button type="button" class="button small primary" onClick={onMerge}>
-          {text.mergeBoth}
+          Merge both
         </button>
       )}
-      <button type="button" class="button small" title={isDeleted ? undefined : text.replaceEffect} onClick={onReplace}>
-        {isDeleted ? text.createAgain : text.replaceWithMine}
+      <button type="button" class="button small" title={isDeleted ? undefined : "The other text is kept in Versions"} onClick={onReplace}>
+        {isDeleted ? "Create it again" : "Replace with mine"}
       </button>
       {diff !== null && (
         <details>
-          <summary>{text.showTheirChanges}</summary>
+          <summary>Show what has changed</summary>
           <Lines diff={diff} />
         </details>
       )}

@@ -4,7 +4,6 @@ import { EditorState, Transaction } from "@codemirror/state";
 import { EditorView, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { filesText as text } from "../texts/files.ts";
 import { coloursOf } from "./editor-colours.ts";
 import { languageOf } from "./language-of.ts";
 import type { WorkspaceFile } from "./workspace-file.ts";
@@ -72,7 +71,11 @@ function stateOf(file: WorkspaceFile, content: string): EditorState {
       keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
       coloursOf(languageOf(file.path)),
       THEME,
-      EditorView.contentAttributes.of({ "aria-label": text.editorOf(file.path), "aria-description": text.leaveEditor, tabindex: "0" }),
+      EditorView.contentAttributes.of({
+        "aria-label": `Text of ${file.path}`,
+        "aria-description": "Tab indents. Press Escape and then Tab to leave the editor.",
+        tabindex: "0",
+      }),
       EditorView.updateListener.of(({ docChanged, state, transactions }) => {
         if (docChanged && !transactions.some((one) => one.annotation(Transaction.remote))) file.write(state.doc.toString());
       }),

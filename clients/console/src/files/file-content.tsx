@@ -6,7 +6,6 @@ import { quote } from "../page/drafts.ts";
 import { bytes } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { PreviewFrame } from "../preview/preview-frame.tsx";
-import { filesText as text } from "../texts/files.ts";
 import { PART_BYTES, type PresentContent } from "./load-content.ts";
 import { SourceView } from "./source-view.tsx";
 import type { WorkspaceFile } from "./workspace-file.ts";
@@ -38,9 +37,9 @@ export function FileContent({ file: { sessionId, path }, content, isSource, line
   if (decoded === null) {
     return (
       <div class="file-note">
-        <p>{text.notShown(bytes(size))}</p>
+        <p>This file cannot be shown here ({bytes(size)}).</p>
         <button type="button" class="button primary" onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}>
-          {text.downloadFile}
+          Download
         </button>
       </div>
     );
@@ -55,8 +54,14 @@ export function FileContent({ file: { sessionId, path }, content, isSource, line
   }
   return (
     <>
-      {isPart && <p class="file-notice">{text.onlyBeginning(bytes(PART_BYTES), bytes(size))}</p>}
-      {decoded.encoding === "unknown" && <p class="file-notice">{text.unknownEncoding}</p>}
+      {isPart && (
+        <p class="file-notice">
+          Only the first {bytes(PART_BYTES)} of {bytes(size)} are shown. Download the file to read all of it.
+        </p>
+      )}
+      {decoded.encoding === "unknown" && (
+        <p class="file-notice">This file is not UTF-8 or UTF-16. Some characters may be shown incorrectly, so it cannot be edited here.</p>
+      )}
       <SourceView
         code={decoded.text}
         path={path}
@@ -70,7 +75,7 @@ export function FileContent({ file: { sessionId, path }, content, isSource, line
 
 function ImageView({ source, path, size }: { source: string; path: string; size: number }): JSX.Element {
   const [dimensions, setDimensions] = useState<string | null>("");
-  if (dimensions === null) return <p class="file-note">{text.brokenImage(bytes(size))}</p>;
+  if (dimensions === null) return <p class="file-note">The browser cannot read this image ({bytes(size)}).</p>;
   return (
     <figure class="file-image">
       <img

@@ -3,7 +3,6 @@ import { useId, useState } from "preact/hooks";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
-import { filesText as text } from "../texts/files.ts";
 import { Icon } from "../ui/icon.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { nameOf } from "./tree-rows.ts";
@@ -45,11 +44,11 @@ export function FileFinder({ sessionId, children }: { sessionId: string; childre
         <Icon name="search" size={14} />
         <input
           role="combobox"
-          aria-label={text.goToFile}
+          aria-label="Go to file"
           aria-expanded={paths.length > 0}
           aria-controls={id}
           aria-activedescendant={active < paths.length ? `${id}-${active}` : undefined}
-          placeholder={text.goToFile}
+          placeholder="Go to file"
           autocomplete="off"
           autocapitalize="off"
           spellcheck={false}
@@ -63,7 +62,7 @@ export function FileFinder({ sessionId, children }: { sessionId: string; childre
       </label>
       <div class="files-list">
         {isFinding ? null : children}
-        <div id={id} class="file-matches" role="listbox" aria-label={text.matchingFiles} hidden={paths.length === 0}>
+        <div id={id} class="file-matches" role="listbox" aria-label="Matching files" hidden={paths.length === 0}>
           {paths.map((path, index) => (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the field handles the keys
             <div
@@ -81,8 +80,8 @@ export function FileFinder({ sessionId, children }: { sessionId: string; childre
           ))}
         </div>
         {isFinding && problem !== null && <p class="tree-note bad">{problem.message}</p>}
-        {isFinding && value?.paths.length === 0 && <p class="tree-note">{text.noMatchingFile}</p>}
-        {isFinding && value?.incomplete && <p class="tree-note">{text.notAllSearched}</p>}
+        {isFinding && value?.paths.length === 0 && <p class="tree-note">No file matches. Ignored folders are not searched.</p>}
+        {isFinding && value?.incomplete && <p class="tree-note">The workspace is too large to search all of it.</p>}
       </div>
     </>
   );

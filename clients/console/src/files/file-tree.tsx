@@ -7,13 +7,20 @@ import type { changeOf } from "#sdk/view";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { imageTypeOf } from "../gateway/workspace-files.ts";
+import { number } from "../page/format.ts";
 import { open } from "../page/router.ts";
-import { filesText as text } from "../texts/files.ts";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { actionOf, foldersOf, type Row, rowStartingWith } from "./tree-rows.ts";
 import type { WorkspaceTree } from "./workspace-tree.ts";
+
+const MARKS = {
+  created: { sign: "A", name: "new" },
+  modified: { sign: "M", name: "changed" },
+  inside: { sign: "•", name: "has changed files" },
+  unsaved: { sign: "●", name: "not saved" },
+};
 
 type Change = ReturnType<typeof changeOf>;
 
@@ -67,13 +74,13 @@ export function FileTree({ sessionId, tree, selected, changes, unsaved }: FileTr
     <>
       {tree.problem.value !== null && <p class="tree-note bad">{tree.problem.value}</p>}
       {!tree.isLoaded.value && tree.problem.value === null && <Skeleton lines={5} />}
-      {tree.isLoaded.value && rows.length === 0 && <p class="tree-note">{text.emptyWorkspace}</p>}
+      {tree.isLoaded.value && rows.length === 0 && <p class="tree-note">The workspace has no files yet.</p>}
       {rows.length > 0 && (
         <div
           ref={list}
           class="file-tree"
           role="tree"
-          aria-label={text.tree}
+          aria-label="Files of the workspace"
           onClick={(event) => activate(rowOf(event))}
           onKeyDown={press}
           onFocusIn={(event) => setFocused(rowOf(event)?.path)}
@@ -91,7 +98,7 @@ export function FileTree({ sessionId, tree, selected, changes, unsaved }: FileTr
       )}
       {cut.map((folder) => (
         <p key={folder} class="tree-note">
-          {text.cutFolder(folder, LIMITS.listedFiles)}
+          Only the first {number(LIMITS.listedFiles)} entries of {folder || "the workspace"} are listed.
         </p>
       ))}
     </>
@@ -107,7 +114,7 @@ interface TreeRowProps {
 }
 
 const TreeRow = memo(({ row: { path, name, level, position, siblings, type, isOpen }, isSelected, isTabStop, mark }: TreeRowProps) => {
-  const shown = mark === null || mark === "deleted" ? null : text.marks[mark];
+  const shown = mark === null || mark === "deleted" ? null : MARKS[mark];
   return (
     <div
       role="treeitem"

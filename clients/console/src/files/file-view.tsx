@@ -7,7 +7,6 @@ import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import { NewTabButton } from "../preview/preview-frame.tsx";
-import { filesText as text } from "../texts/files.ts";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
@@ -19,6 +18,8 @@ import { FileContent, isHtml, isMarkdown } from "./file-content.tsx";
 import { nameOf } from "./tree-rows.ts";
 import { Versions } from "./versions.tsx";
 import type { WorkspaceFile } from "./workspace-file.ts";
+
+const MODE_NAMES = { content: "Content", source: "Source", versions: "Versions" };
 
 interface FileViewProps {
   readonly file: WorkspaceFile;
@@ -69,14 +70,14 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
       <header class="file-bar">
         {title}
         <Switch
-          label={text.whatToShow}
+          label="What to show"
           value={mode}
-          choices={modes.map((value) => ({ value, name: value === "content" && hasPreview ? text.rendered : text.modes[value] }))}
+          choices={modes.map((value) => ({ value, name: value === "content" && hasPreview ? "Rendered" : MODE_NAMES[value] }))}
           onChange={(next) => setChosen({ mode: next, query })}
         />
         {isPage && <NewTabButton sessionId={sessionId} target={{ path }} />}
         {isEditable && (
-          <button type="button" class="icon-button" aria-label={text.editFile} title={text.editFile} onClick={edit}>
+          <button type="button" class="icon-button" aria-label="Edit" title="Edit" onClick={edit}>
             <Icon name="edit" size={15} />
           </button>
         )}
@@ -95,7 +96,7 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
           canQuote={isChangeable}
         />
       ) : content !== null ? (
-        <p class="file-note">{text.missingFile}</p>
+        <p class="file-note">The workspace has no such file.</p>
       ) : (
         problem === null && <Skeleton lines={8} />
       )}
@@ -107,7 +108,7 @@ function Title({ sessionId, path }: { sessionId: string; path: string }): JSX.El
   const name = nameOf(path);
   return (
     <div class="file-title">
-      <Link to={{ page: "file", sessionId }} class="icon-button to-tree" aria-label={text.allFiles} title={text.allFiles}>
+      <Link to={{ page: "file", sessionId }} class="icon-button to-tree" aria-label="All files" title="All files">
         <Icon name="back" />
       </Link>
       <h2 class="mono" title={path}>
@@ -129,8 +130,8 @@ function DownloadButton({ file: { sessionId, path } }: { file: WorkspaceFile }):
     <button
       type="button"
       class="icon-button"
-      aria-label={text.downloadFile}
-      title={text.downloadFile}
+      aria-label="Download"
+      title="Download"
       aria-busy={isBusy}
       onClick={() => isBusy || run(download)}
     >

@@ -6,7 +6,6 @@ import { changeOf, type SessionView } from "#sdk/view";
 import { mayChange } from "../gateway/may-change.ts";
 import { addressOf } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
-import { filesText as text } from "../texts/files.ts";
 import { Link } from "../ui/link.tsx";
 import { FileFinder } from "./file-finder.tsx";
 import { FileTree } from "./file-tree.tsx";
@@ -49,7 +48,7 @@ export function FilesTab({ session, view, route }: FilesTabProps): JSX.Element {
           </FileFinder>
         </div>
         {file === null || isFolder ? (
-          <p class="file-view file-note">{text.chooseFile}</p>
+          <p class="file-view file-note">Choose a file to read, edit or download it.</p>
         ) : (
           <FileView key={`${sessionId} ${path}`} file={file} view={view} query={query} isChangeable={mayChange(session)} />
         )}
@@ -63,7 +62,7 @@ function Unsaved({ sessionId, paths }: { sessionId: string; paths: readonly stri
   if (paths.length === 0) return null;
   return (
     <div class="unsaved-files">
-      <strong>{text.unsaved}</strong>
+      <strong>Not saved</strong>
       {paths.map((path) => (
         <Link key={path} to={{ page: "file", sessionId, path }} class="cut" title={path}>
           {path}

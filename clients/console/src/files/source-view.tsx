@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { Code } from "../content/code-block.tsx";
-import { filesText as text } from "../texts/files.ts";
 import { languageOf } from "./language-of.ts";
 
 interface SourceViewProps {
@@ -27,14 +26,19 @@ export function SourceView({ code, path, line, target, onQuote }: SourceViewProp
     const index = Math.min(lines.length - 1, Math.floor((offsetY / currentTarget.offsetHeight) * lines.length));
     onQuote?.(index + 1, lines[index] ?? "");
   };
-  if (code === "") return <p class="file-note">{text.emptyFile}</p>;
+  if (code === "") return <p class="file-note">This file is empty.</p>;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
     <div ref={frame} class="file-body" tabIndex={0}>
       <div class="source">
         {line !== undefined && <div ref={mark} class="target-line" style={{ "--index": Math.max(0, Math.min(line, lines.length) - 1) }} />}
         {/* By keyboard, lines are quoted in the view of the changes. */}
-        <pre class="numbers" aria-hidden="true" title={onQuote && text.quoteAnyLine} onClick={click}>
+        <pre
+          class="numbers"
+          aria-hidden="true"
+          title={onQuote && "Click a line number to write to the agent about the line"}
+          onClick={click}
+        >
           {numbers}
         </pre>
         <pre>{coloured}</pre>

@@ -11,7 +11,6 @@ import { loadVersion } from "../gateway/file-versions.ts";
 import { announce } from "../page/announce.ts";
 import { now } from "../page/clock.ts";
 import { ago, bytes } from "../page/format.ts";
-import { filesText as text } from "../texts/files.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -35,17 +34,17 @@ export function Versions({ sessionId, path, view, isDeleted, isChangeable }: Ver
   const shown = versions.find(({ iteration }) => iteration === chosen) ?? versions.at(-1);
   if (problem !== null) return <p class="file-note">{problem.message}</p>;
   if (history === null) return <Skeleton lines={8} />;
-  if (shown === undefined) return <p class="file-note">{text.noVersions}</p>;
+  if (shown === undefined) return <p class="file-note">No version of this file is stored.</p>;
   const restore = async () => {
     await client.restoreFile({ sessionId, path, iteration: shown.iteration });
     // The new version is shown.
     setChosen(null);
-    announce(text.restored(shown.iteration));
+    announce(`Version ${shown.iteration} is the newest again.`);
   };
   return (
     <>
-      {isDeleted && <p class="file-notice">{text.fileIsDeleted}</p>}
-      <ol class="versions" aria-label={text.modes.versions}>
+      {isDeleted && <p class="file-notice">This file is deleted. Restore a version to get it back.</p>}
+      <ol class="versions" aria-label="Versions">
         {versions.toReversed().map((version) => (
           <Version key={version.iteration} version={version} isShown={version === shown} onChoose={setChosen} />
         ))}
@@ -74,7 +73,7 @@ function RestoreButton({ isDisabled, onRestore }: { isDisabled: boolean; onResto
         </span>
       )}
       <button type="button" class="button small" disabled={isDisabled} onClick={restore}>
-        {text.restore}
+        Restore this version
       </button>
     </>
   );
@@ -93,7 +92,7 @@ function Version({
   return (
     <li>
       <button type="button" aria-current={isShown ? "true" : undefined} onClick={() => onChoose(iteration)}>
-        <strong>{text.version(iteration)}</strong>
+        <strong>v{iteration}</strong>
         <span class="soft">
           {ago(timestamp, now.value)} · {bytes(size)}
         </span>
@@ -124,11 +123,11 @@ function Content({ sessionId, path, version, previous, children }: ContentProps)
     <>
       <div class="version-bar">
         <Switch
-          label={text.ofVersion}
+          label="What to show of the version"
           value={mode}
           choices={[
-            { value: "text", name: text.wholeText },
-            { value: "changes", name: text.changedHere },
+            { value: "text", name: "Text" },
+            { value: "changes", name: "Changes" },
           ]}
           onChange={setMode}
         />
@@ -137,7 +136,7 @@ function Content({ sessionId, path, version, previous, children }: ContentProps)
         {children}
       </div>
       {(problem !== null || isBinary) && (
-        <p class="file-note">{isTooLarge || isBinary ? text.notShown(bytes(version.size)) : problem?.message}</p>
+        <p class="file-note">{isTooLarge || isBinary ? `This file cannot be shown here (${bytes(version.size)}).` : problem?.message}</p>
       )}
       {value === null && problem === null && <Skeleton lines={8} />}
       {current?.image != null && (

@@ -1,6 +1,7 @@
 import { GatewayError, RestClient } from "#sdk";
 import { ROOT } from "../page/root.ts";
-import { accessText as text } from "../texts/access.ts";
+
+const INCOMPLETE_LINK = "The link is not complete. Open it exactly as you received it.";
 
 /**
  * Makes the person a member by the invitation in the address of the page.
@@ -11,11 +12,11 @@ import { accessText as text } from "../texts/access.ts";
 export async function acceptInvitation(accessToken: string): Promise<void> {
   const invitationId = new URLSearchParams(location.search).get("invitation") ?? "";
   const token = location.hash.slice(1);
-  if (invitationId === "" || token === "") throw new Error(text.incompleteLink);
+  if (invitationId === "" || token === "") throw new Error(INCOMPLETE_LINK);
   try {
     await new RestClient({ url: ROOT.href, token: accessToken }).invitations.accept({ invitationId, body: { token } });
   } catch (error) {
     const isDamaged = error instanceof GatewayError && error.details.length > 0;
-    throw isDamaged ? new Error(text.incompleteLink, { cause: error }) : error;
+    throw isDamaged ? new Error(INCOMPLETE_LINK, { cause: error }) : error;
   }
 }

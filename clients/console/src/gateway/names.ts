@@ -1,6 +1,4 @@
 import { type Signal, signal } from "@preact/signals";
-import { text as general } from "../texts/en.ts";
-import { turnText as text } from "../texts/turn.ts";
 import { client, identity, may } from "./client.ts";
 
 /** IDs of the gateway and of the agents of rooms. */
@@ -22,12 +20,12 @@ export function displayName(userId: string): string {
     names.set(userId, name);
     load(userId, name);
   }
-  return name.value ?? text.nameLoading;
+  return name.value ?? "…";
 }
 
 /** Returns the name of a person in a sentence. */
 export function nameOf(userId: string): string {
-  return userId === identity.value?.userId ? general.you : displayName(userId);
+  return userId === identity.value?.userId ? "you" : displayName(userId);
 }
 
 /** Resolves once the name of a person has loaded. */

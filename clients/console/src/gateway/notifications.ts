@@ -4,7 +4,6 @@ import { ROOT } from "../page/root.ts";
 import { open, pages } from "../page/router.ts";
 import { pathOf, readPath } from "../page/routes.ts";
 import type { NotificationTarget } from "../service-worker.ts";
-import { text } from "../texts/en.ts";
 
 /** Address of the service worker, which shows the notifications. */
 const WORKER = new URL("service-worker.js", ROOT).href;
@@ -29,7 +28,7 @@ if (canNotify) {
 /** Shows a notification of the browser about a request of an agent, if the person wants them. A tap on it opens the session. */
 export async function notify({ id: sessionId, name }: Session, request: PendingRequest): Promise<void> {
   if (!canNotify || !preferences.value.notifications || Notification.permission !== "granted") return;
-  const body = request.type === "permission_requested" ? text.asksToDo(request.title) : request.question;
+  const body = request.type === "permission_requested" ? `The agent asks for permission: ${request.title}` : request.question;
   const data: NotificationTarget = { path: pathOf(pages, { page: "conversation", sessionId }) };
   // The tag replaces an earlier notification of the same request, for instance of another tab.
   await (await startWorker()).showNotification(name, { body, tag: `${sessionId} ${request.requestId}`, data });

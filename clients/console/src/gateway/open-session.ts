@@ -1,9 +1,9 @@
 import { computed, signal } from "@preact/signals";
 import { type Attachment, type Cursor, type DurableEvent, GatewayError, type History, type JoinedSession, type TurnStarted } from "#sdk";
 import { advance, EMPTY_VIEW, keepLatest, prepend, type SessionView, type ViewEvent } from "#sdk/view";
+import { counted } from "../page/format.ts";
 import { oncePerFrame } from "../page/frames.ts";
 import { showProblem } from "../page/problems.ts";
-import { text } from "../texts/en.ts";
 import { client, closedBy } from "./client.ts";
 import { type EarlierEvents, withEarlier, withoutFirstItems, withoutFirstTurn } from "./earlier-events.ts";
 import { connected, isInterruption, untilAnswered } from "./patience.ts";
@@ -148,7 +148,7 @@ export class OpenSession {
     this.#receive(joined.snapshot);
     // Also sent when the person loses access to a private session.
     joined.on("session_deleted", () => {
-      this.problem.value = new GatewayError({ code: "SESSION_NOT_FOUND", message: text.noSuchSession });
+      this.problem.value = new GatewayError({ code: "SESSION_NOT_FOUND", message: "There is no such session" });
     });
     for await (const item of joined.events()) {
       if (item.type === "reset") {
@@ -162,7 +162,7 @@ export class OpenSession {
 
   #receive(event: ViewEvent): void {
     if (event.type === "session_rewound" && event.filesLeft !== undefined && event.seq > this.#syncedAt) {
-      showProblem(text.filesLeft(event.filesLeft, event.pathsLeft ?? []));
+      showProblem(filesLeftNote(event.filesLeft, event.pathsLeft ?? []));
     }
     this.#queue.push(event);
     this.#update();
@@ -258,4 +258,10 @@ export function openSession(id: string): OpenSession {
 /** Returns the `seq` at which the first whole turn of a page begins. */
 function startOf({ messages, nextBeforeSeq }: History): number {
   return nextBeforeSeq === null ? 1 : (messages.find(({ role }) => role === "user")?.seq ?? messages[0]?.seq ?? 1);
+}
+
+/** Returns the message about files that a rewind could not restore. */
+function filesLeftNote(files: number, paths: readonly string[]): string {
+  const end = paths.length === 0 ? "." : `: ${paths.join(", ")}${paths.length < files ? ", …" : ""}`;
+  return `${counted(files, "file was", "files were")} left unchanged, because the earlier content is unknown or not stored${end}`;
 }

@@ -1,8 +1,13 @@
 import type { JSX } from "preact";
 import type { GatewayClaim } from "#sdk";
 import { sessions } from "../gateway/sessions.ts";
-import { gatewaysText as text } from "../texts/gateways.ts";
 import { Link } from "../ui/link.tsx";
+
+/** Names of one and of several claims, by their kinds. Other kinds are shown as they are. */
+export const CLAIM_NAMES: Readonly<Record<string, readonly [one: string, several: string]>> = {
+  session: ["session", "sessions"],
+  rooms: ["tenant’s rooms", "tenants’ rooms"],
+};
 
 type Subject = Omit<GatewayClaim, "owner">;
 
@@ -13,14 +18,14 @@ export function ClaimName({ claim: { kind, id, tenantId } }: { claim: Subject })
     <span class="claim-name">
       {name === undefined ? (
         <span>
-          {text.kind(kind)} <span class="mono">{id}</span>
+          {(CLAIM_NAMES[kind]?.[0] ?? kind).replace(/^./, (first) => first.toUpperCase())} <span class="mono">{id}</span>
         </span>
       ) : (
         <Link to={{ page: "conversation", sessionId: id }}>
           <bdi>{name}</bdi>
         </Link>
       )}
-      {tenantId !== null && tenantId !== id && <span class="soft">{text.inTenant(tenantId)}</span>}
+      {tenantId !== null && tenantId !== id && <span class="soft">Tenant {tenantId}</span>}
     </span>
   );
 }
@@ -30,7 +35,7 @@ export function MoreRow({ onClick }: { onClick: (() => void) | null }): JSX.Elem
   return onClick === null ? null : (
     <div class="setting">
       <button type="button" class="button" onClick={onClick}>
-        {text.showMore}
+        Show more
       </button>
     </div>
   );

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { GatewayStatus } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { gatewaysText as text } from "../texts/gateways.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { ClaimName, MoreRow } from "./claim-parts.tsx";
 import { useWatched } from "./use-watched.ts";
@@ -18,13 +17,8 @@ export function ClaimsSection({ gateways }: { gateways: readonly GatewayStatus[]
     gatewayId,
   ]);
   const filter = (
-    <select
-      class="input job-filter"
-      aria-label={text.owner}
-      value={gatewayId}
-      onChange={({ currentTarget }) => choose(currentTarget.value)}
-    >
-      <option value="">{text.allGateways}</option>
+    <select class="input job-filter" aria-label="Owner" value={gatewayId} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+      <option value="">All gateways</option>
       {gateways.map(({ id, name }) => (
         <option key={id} value={id}>
           {name}
@@ -34,10 +28,10 @@ export function ClaimsSection({ gateways }: { gateways: readonly GatewayStatus[]
   );
   return (
     <ListSection
-      title={text.claims}
-      description={text.claimsWhy}
+      title="Who owns what"
+      description="A session that nobody has used for a minute has no owner, until it is opened again."
       list={claims}
-      empty={text.noClaims}
+      empty="Nothing is owned at the moment."
       action={filter}
       isPartial={claims.showMore !== null}
       footer={<MoreRow onClick={claims.showMore} />}

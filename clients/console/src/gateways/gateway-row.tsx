@@ -1,8 +1,11 @@
 import type { JSX } from "preact";
-import type { GatewayStatus } from "#sdk";
-import { clockTime } from "../page/format.ts";
-import { gatewaysText as text } from "../texts/gateways.ts";
+import type { ClaimCount, GatewayState, GatewayStatus } from "#sdk";
+import { clockTime, counted } from "../page/format.ts";
 import { Dot } from "../ui/status.tsx";
+import { CLAIM_NAMES } from "./claim-parts.tsx";
+
+/** Names of the states of a gateway. */
+export const STATE_NAMES: Record<GatewayState, string> = { serving: "Serving", draining: "Draining", silent: "Silent" };
 
 const DOTS = { serving: "done", draining: "working", silent: "failed" } as const;
 
@@ -17,11 +20,11 @@ interface GatewayRowProps {
 export function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProps): JSX.Element {
   const { name, address, version, state, startedAt, lastBeatAt, owns, runningTurns } = gateway;
   const isMute = runningTurns === undefined;
-  const load = [...(isMute ? [] : [text.turns(runningTurns)]), ...owns.map(text.owns)];
+  const load = [...(isMute ? [] : [counted(runningTurns, "running turn")]), ...owns.map(claimCount)];
   const facts = [
-    text.version(version),
-    text.started(clockTime(Date.parse(startedAt))),
-    ...(address === null ? [] : [text.lastHeartbeat(latestHeartbeat - Date.parse(lastBeatAt)), address]),
+    `Version ${version}`,
+    `Started ${clockTime(Date.parse(startedAt))}`,
+    ...(address === null ? [] : [lastHeartbeat(latestHeartbeat - Date.parse(lastBeatAt)), address]),
   ];
   return (
     <div class="setting job">
@@ -29,16 +32,24 @@ export function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProp
         <p class="job-name">
           <Dot state={isMute ? "failed" : DOTS[state]} />
           <span class="breakable">{name}</span>
-          <span class={isMute ? "bad" : "soft"}>{isMute && state !== "silent" ? text.noAnswer : text.states[state]}</span>
+          <span class={isMute ? "bad" : "soft"}>{isMute && state !== "silent" ? "Does not answer" : STATE_NAMES[state]}</span>
         </p>
         {load.length > 0 && <p>{load.join(" · ")}</p>}
         <p class="soft facts">{facts.join(" · ")}</p>
       </div>
       {state === "serving" && !isMute && (
-        <button type="button" class="button" aria-label={text.drainNamed(name)} onClick={onDrain}>
-          {text.drain}
+        <button type="button" class="button" aria-label={`Drain ${name}`} onClick={onDrain}>
+          Drain
         </button>
       )}
     </div>
   );
+}
+
+function claimCount({ kind, count }: ClaimCount): string {
+  return counted(count, ...(CLAIM_NAMES[kind] ?? [kind, `× ${kind}`]));
+}
+
+function lastHeartbeat(ms: number): string {
+  return `Last heartbeat ${ms < 1500 ? "just now" : `${Math.round(ms / 1000)} s ago`}`;
 }

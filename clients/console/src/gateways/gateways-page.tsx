@@ -3,15 +3,13 @@ import { useState } from "preact/hooks";
 import type { GatewayStatus } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { gatewaysText as text } from "../texts/gateways.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { MoreRow } from "./claim-parts.tsx";
 import { ClaimsSection } from "./claims-section.tsx";
-import { GatewayRow } from "./gateway-row.tsx";
+import { GatewayRow, STATE_NAMES } from "./gateway-row.tsx";
 import { TakeoversSection } from "./takeovers-section.tsx";
 import { useWatched } from "./use-watched.ts";
 import "../styles/gateways.css";
@@ -35,16 +33,20 @@ export function GatewaysPage(): JSX.Element {
     <SettingsFrame>
       {list.staleness !== null && (
         <p class="bad" role="alert">
-          {text.stale(list.staleness.message)}
+          This page is not up to date, and keeps trying. {list.staleness.message}
         </p>
       )}
       <ListSection
-        title={general.gateways}
-        description={isAlone ? text.alone : text.why}
+        title="Gateways"
+        description={
+          isAlone
+            ? "This gateway is alone: it keeps its data in its own folder."
+            : "The gateways that serve this data. Each session runs on one of them. When a gateway is lost, the others take over its sessions."
+        }
         list={list}
-        empty={text.none}
-        searchLabel={text.find}
-        matches={({ id, name, version, state }, search) => containsWords(`${id} ${name} ${version} ${text.states[state]}`, search)}
+        empty="No gateway is running."
+        searchLabel="Find a gateway"
+        matches={({ id, name, version, state }, search) => containsWords(`${id} ${name} ${version} ${STATE_NAMES[state]}`, search)}
         isPartial={list.showMore !== null}
         footer={<MoreRow onClick={list.showMore} />}
       >
@@ -54,22 +56,27 @@ export function GatewaysPage(): JSX.Element {
       </ListSection>
       {isAlone && (
         <p class="soft">
-          {text.more} <code>{text.moreCommand}</code>
+          To run several, give them a PostgreSQL database in DATABASE_URL, as docs/operate/cluster.md describes. To try it in a checkout:{" "}
+          <code>npm run cluster</code>
         </p>
       )}
       {isCluster && <TakeoversSection />}
       {isCluster && <ClaimsSection gateways={gateways} />}
       {drained !== null && (
         <ConfirmDialog
-          title={text.drainTitle(drained.name)}
-          action={text.drain}
-          cancel={text.cancel}
+          title={`Drain ${drained.name}?`}
+          action="Drain"
+          cancel="Cancel"
           isDangerous
           onConfirm={() => drain(drained.id)}
           onClose={() => setDrained(null)}
         >
-          <p>{text.drainEffect}</p>
-          <p>{gateways.some(({ id, state }) => id !== drained.id && state === "serving") ? text.drainOthers : text.drainLast}</p>
+          <p>It starts no further turn, and exits when its running turns have ended. This cannot be cancelled.</p>
+          <p>
+            {gateways.some(({ id, state }) => id !== drained.id && state === "serving")
+              ? "Its clients and sessions continue on the other gateways."
+              : "No other gateway is serving. Nobody can work until a gateway is started again."}
+          </p>
         </ConfirmDialog>
       )}
     </SettingsFrame>

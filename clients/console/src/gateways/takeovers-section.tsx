@@ -1,14 +1,15 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Takeover } from "#sdk";
+import type { Takeover, TakeoverCause } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { clockTime } from "../page/format.ts";
-import { gatewaysText as text } from "../texts/gateways.ts";
+import { clockTime, duration, number } from "../page/format.ts";
 import { Failure } from "../ui/failure.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { Dot } from "../ui/status.tsx";
 import { ClaimName, MoreRow } from "./claim-parts.tsx";
 import { useWatched } from "./use-watched.ts";
+
+const CAUSES: Record<TakeoverCause, string> = { lost: "Lost", left: "Shut down" };
 
 /** Numbers of takeovers, and of the moves of one, that are shown at first. */
 const TAKEOVERS = 5;
@@ -19,9 +20,9 @@ export function TakeoversSection(): JSX.Element {
   const takeovers = useWatched((page) => rest.gateways.listTakeovers(page), TAKEOVERS);
   return (
     <ListSection
-      title={text.takeovers}
+      title="Takeovers"
       list={takeovers}
-      empty={text.noTakeovers}
+      empty="No gateway has ended yet."
       isPartial={takeovers.showMore !== null}
       footer={<MoreRow onClick={takeovers.showMore} />}
     >
@@ -34,8 +35,10 @@ function TakeoverRow({ takeover, isLatest }: { takeover: Takeover; isLatest: boo
   const { gateway, cause, lastBeatAt, endedAt, receivers } = takeover;
   const [isOpen, setOpen] = useState(isLatest);
   const facts = [
-    ...(cause === "lost" ? [text.noticed(Date.parse(endedAt) - Date.parse(lastBeatAt))] : []),
-    ...(receivers.length === 0 ? [text.nothingMoved] : receivers.map(({ name, count }) => text.took(name, count))),
+    ...(cause === "lost" ? [`Noticed ${duration(Date.parse(endedAt) - Date.parse(lastBeatAt))} after its last heartbeat`] : []),
+    ...(receivers.length === 0
+      ? ["Nothing had to be taken over"]
+      : receivers.map(({ name, count }) => `${name} took over ${number(count)}`)),
   ];
   return (
     <div class="setting job">
@@ -43,12 +46,14 @@ function TakeoverRow({ takeover, isLatest }: { takeover: Takeover; isLatest: boo
         <p class="job-name">
           <Dot state={cause === "lost" ? "failed" : "idle"} />
           <span class="breakable">{gateway.name}</span>
-          <span class="soft">{`${text.causes[cause]}, ${clockTime(Date.parse(endedAt))}`}</span>
+          <span class="soft">
+            {CAUSES[cause]}, {clockTime(Date.parse(endedAt))}
+          </span>
         </p>
         <p class="soft facts">{facts.join(" · ")}</p>
         {receivers.length > 0 && (
           <details class="moves" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-            <summary>{text.moves}</summary>
+            <summary>What went where</summary>
             {isOpen && <Moves gatewayId={gateway.id} />}
           </details>
         )}
@@ -66,7 +71,7 @@ function Moves({ gatewayId }: { gatewayId: string }): JSX.Element {
         {moves.value?.map((move) => (
           <li key={`${move.kind}/${move.id}`} class="claim">
             <ClaimName claim={move} />
-            <span>{text.movedTo(move.to.name)}</span>
+            <span>→ {move.to.name}</span>
           </li>
         ))}
       </ul>

@@ -22,14 +22,20 @@ import { DecisionCard } from "../requests/decision-card.tsx";
 import { WaitingCard } from "../requests/waiting-card.tsx";
 import { SessionList } from "../shell/session-list.tsx";
 import { Brand, ConnectionState, PageLinks, SearchField, SettingsLink } from "../shell/sidebar.tsx";
-import { text } from "../texts/en.ts";
-import { navigationText } from "../texts/navigation.ts";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Later, later } from "../ui/later.tsx";
 import { McpChoice } from "./mcp-choice.tsx";
 import { SandboxNotice } from "./sandbox-notice.tsx";
 import { TaskSettings, TaskSettingsControls } from "./task-settings.tsx";
+
+const DEMO_TASKS = ["Write a program that greets people", "/plan a program for a party", "/hello Grace Hopper"];
+
+const MODEL_TASKS = [
+  "Write a program that greets people",
+  "Explain the files in this workspace",
+  "Write tests for a function that I paste",
+];
 
 /** Name of the draft of a new task. */
 const DRAFT = "new";
@@ -55,7 +61,7 @@ export function Home(): JSX.Element {
         <Brand>
           <ConnectionState />
         </Brand>
-        <nav class="pages" aria-label={navigationText.pages}>
+        <nav class="pages" aria-label="Pages">
           <PageLinks />
           <SettingsLink />
         </nav>
@@ -64,7 +70,7 @@ export function Home(): JSX.Element {
         {waiting > 0 && (
           <section class="needs-you-cards">
             <header>
-              <h2>{text.needsYou}</h2>
+              <h2>Needs you</h2>
               <span>{waiting}</span>
             </header>
             {needsYou.map((entry) => (
@@ -80,9 +86,11 @@ export function Home(): JSX.Element {
           <SessionList search={search} hasNeedsYou={false} />
         </div>
         <div class="new-task">
-          <h1>{text.whatShouldBeDone}</h1>
+          <h1>What should be done?</h1>
           {may("session:create") && <NewTask />}
-          {identity.value !== null && !may("session:create") && <p class="soft">{text.onlyMembersCreate}</p>}
+          {identity.value !== null && !may("session:create") && (
+            <p class="soft">You can read all sessions. Members can give tasks to agents.</p>
+          )}
           {isNew && may("session:create") && <FirstSteps />}
           {hasOnlyDemos && may("session:create") && sessions.value !== null && <SetupOffer isFirstVisit={isNew} />}
         </div>
@@ -134,38 +142,44 @@ function NewTask(): JSX.Element {
         <div class="source-bar">
           <SourceBar draft={DRAFT} onIssue={fill} />
         </div>
-        <Composer draft={DRAFT} placeholder={text.describeTask} onSend={start} findFiles={findInChosenRepository} autoFocus>
+        <Composer
+          draft={DRAFT}
+          placeholder="Describe a task. It keeps running when you close this page."
+          onSend={start}
+          findFiles={findInChosenRepository}
+          autoFocus
+        >
           {chosen !== undefined && (
             <ChipSelect
-              label={text.agent}
+              label="Agent"
               title={chosen.description}
               value={chosen.agentType}
               choices={known.map(({ agentType, title }) => [agentType, title])}
               onChange={(agent) => prefer({ agent })}
             >
-              <span class="soft label">{text.agent}</span>
+              <span class="soft label">Agent</span>
               <span class="cut">{chosen.title}</span>
             </ChipSelect>
           )}
           {chosen !== undefined && <TaskSettingsControls key={chosen.agentType} agent={chosen} />}
           {project !== null && (
-            <button type="button" class="agent-choice cut" title={text.leaveProject(project.name)} onClick={leaveProject}>
+            <button type="button" class="agent-choice cut" title={`Not in ${project.name}`} onClick={leaveProject}>
               {project.name} <Icon name="close" size={12} />
             </button>
           )}
           <button
             type="button"
             class={isPrivate ? "agent-choice" : "icon-button"}
-            aria-label={text.keepPrivate}
-            title={text.keepPrivate}
+            aria-label="Private session"
+            title="Private session"
             aria-pressed={isPrivate}
             onClick={() => setPrivate(!isPrivate)}
           >
-            <Drawing node={Lock} size={14} /> {isPrivate && text.private}
+            <Drawing node={Lock} size={14} /> {isPrivate && "Private"}
           </button>
           <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
           <button type="button" class="choice-chip" onClick={() => setComparing(true)}>
-            <Icon name="plus" size={14} /> {navigationText.compare}
+            <Icon name="plus" size={14} /> Compare
           </button>
         </Composer>
       </div>
@@ -197,9 +211,11 @@ function FirstSteps(): JSX.Element {
   const isDemo = chosen?.kind === "demo";
   return (
     <>
-      <Examples tasks={isDemo ? text.exampleTasks : text.modelTasks} />
+      <Examples tasks={isDemo ? DEMO_TASKS : MODEL_TASKS} />
       {chosen !== undefined && !isDemo && chosen.description !== "" && (
-        <p class="soft">{text.agentOfTask(chosen.title, chosen.description)}</p>
+        <p class="soft">
+          {chosen.title} takes the task. {chosen.description}
+        </p>
       )}
     </>
   );
@@ -211,7 +227,7 @@ function Examples({ tasks }: { tasks: readonly string[] }): JSX.Element {
     focusComposer();
   };
   return (
-    <ul class="examples" aria-label={text.examples}>
+    <ul class="examples" aria-label="Tasks to try">
       {tasks.map((example) => (
         <li key={example}>
           <button type="button" onClick={() => choose(example)}>

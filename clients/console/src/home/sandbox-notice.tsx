@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import type { Agent } from "#sdk";
-import { text } from "../texts/en.ts";
 import { Link } from "../ui/link.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 
@@ -10,7 +9,7 @@ export function SandboxNotice({ agent }: { agent: Agent }): JSX.Element | null {
   if (value?.body.isOperator !== true) return null;
   return (
     <p class="soft sandbox-notice">
-      <span class="bad">{text.withoutSandbox(agent.title)}</span> <Link to={{ page: "agents" }}>{text.showCause}</Link>
+      <span class="bad">{agent.title} runs without a sandbox.</span> <Link to={{ page: "agents" }}>Show cause and remedy</Link>
     </p>
   );
 }

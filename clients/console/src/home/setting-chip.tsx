@@ -1,9 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type MainSetting, nameOfValue, valueIn, withValue } from "../composer/main-settings.ts";
+import { defaultLabel, type MainSetting, nameOfValue, valueIn, withValue } from "../composer/main-settings.ts";
 import { loadOffer, projectDefaults, taskSettings } from "../composer/task-choices.ts";
-import { agentSettingsText } from "../texts/agent-settings.ts";
-import { navigationText as text } from "../texts/navigation.ts";
 import { Icon } from "../ui/icon.tsx";
 import { placeMenu } from "../ui/menu.tsx";
 
@@ -59,7 +57,7 @@ export function SettingChip({ agentType, setting, isListed }: SettingChipProps):
       <div ref={menu} id={id} class="menu chip-menu" popover="auto" onToggle={toggle}>
         {isOpen && (
           <>
-            {item(undefined, agentSettingsText.byDefault(usual === undefined ? undefined : nameOfValue(setting, usual)))}
+            {item(undefined, defaultLabel(usual === undefined ? undefined : nameOfValue(setting, usual)))}
             {choices?.map(({ value, name, description }) => item(value, name, description))}
             {problem !== null && (
               <p class="bad" role="alert">
@@ -68,7 +66,7 @@ export function SettingChip({ agentType, setting, isListed }: SettingChipProps):
             )}
             {problem === null && !choices?.length && (
               <p class="soft" role="status">
-                {choices === null ? agentSettingsText.asking : text.noChoice}
+                {choices === null ? "Asking the agent for its modes and options…" : "This agent offers no choice."}
               </p>
             )}
           </>

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import type { Agent } from "#sdk";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { keepOffer, projectDefaults, taskSettings } from "../composer/task-choices.ts";
-import { agentSettingsText as text } from "../texts/agent-settings.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Form } from "../ui/form.tsx";
 
@@ -18,8 +17,8 @@ export function TaskSettingsDialog({ agent: { agentType, title }, onClose }: Tas
     onClose();
   };
   return (
-    <Dialog title={text.title(title)} isForm onClose={onClose}>
-      <Form action={text.use} onSubmit={submit}>
+    <Dialog title={`Settings of ${title}`} isForm onClose={onClose}>
+      <Form action="Use these settings" onSubmit={submit}>
         <SettingFields
           agentType={agentType}
           values={taskSettings.all.value.get(agentType)}

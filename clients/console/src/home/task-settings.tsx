@@ -3,7 +3,6 @@ import type { JSX } from "preact";
 import type { Agent } from "#sdk";
 import { mainSettings, summaryOfOthers } from "../composer/main-settings.ts";
 import { offers, taskSettings } from "../composer/task-choices.ts";
-import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
 import { SettingChip } from "./setting-chip.tsx";
@@ -25,7 +24,12 @@ export function TaskSettingsControls({ agent }: { agent: Agent }): JSX.Element {
     <>
       <SettingChip agentType={agentType} setting={model} isListed={agent.models !== undefined} />
       <SettingChip agentType={agentType} setting={mode} isListed={false} />
-      <button type="button" class={summary === "" ? "icon-button" : "agent-choice cut"} title={text.taskSettings} onClick={openDialog}>
+      <button
+        type="button"
+        class={summary === "" ? "icon-button" : "agent-choice cut"}
+        title="Mode, model and options"
+        onClick={openDialog}
+      >
         {summary === "" ? <Icon name="options" size={18} /> : summary}
       </button>
     </>

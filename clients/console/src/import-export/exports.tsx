@@ -4,12 +4,20 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { bytes, clockTime, dateOf } from "../page/format.ts";
 import { Row, Section } from "../settings/row.tsx";
-import { importExportText as text } from "../texts/import-export.ts";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { download } from "../uploads/download.ts";
 import { TransferRow } from "./transfer-row.tsx";
 import { SHOWN, useTransfers } from "./use-transfers.ts";
+
+const EXTENT_NAMES = { tenant: "Everything", sessions: "All sessions" };
+
+const CONTENTS = {
+  tenant: "Sessions with their files, projects, uploads, skills, automations, settings, roles and rooms.",
+  sessions: "Conversations with their workspaces and the versions of their files.",
+};
+
+const ARCHIVE_NAMES = { tenant: "Archive of everything", sessions: "Archive of all sessions", session: "Archive of one session" };
 
 /** Buttons that start exports, and the person's archives. */
 export function Exports(): JSX.Element {
@@ -21,17 +29,20 @@ export function Exports(): JSX.Element {
   };
   const offered = may("member:read") && may("credential:read") ? (["tenant", "sessions"] as const) : (["sessions"] as const);
   return (
-    <Section title={text.export} description={text.exportWhy}>
+    <Section
+      title="Export"
+      description="An archive takes your work to another gateway, or keeps it elsewhere. The values of credentials are not in it."
+    >
       {offered.map((what) => (
-        <Row key={what} name={text.extents[what]} description={text[`${what}Why`]}>
+        <Row key={what} name={EXTENT_NAMES[what]} description={CONTENTS[what]}>
           <button
             type="button"
             class="button"
-            aria-label={text.exportOf(text.extents[what])}
+            aria-label={`Export: ${EXTENT_NAMES[what]}`}
             disabled={isBusy}
             onClick={() => run(() => start(what))}
           >
-            {text.export}
+            Export
           </button>
         </Row>
       ))}
@@ -50,10 +61,10 @@ export function Exports(): JSX.Element {
 
 function ExportRow({ exported, onChanged }: { exported: Export; onChanged: () => void }): JSX.Element {
   const { what, file, expiresAt = "", createdAt } = exported;
-  const name = text.archiveOf[what];
+  const name = ARCHIVE_NAMES[what];
   if (file === undefined) return <TransferRow transfer={exported} name={name} onChanged={onChanged} />;
   const isExpired = Date.parse(expiresAt) <= Date.now();
-  const action = { text: text.download, label: text.downloadOf(name, clockTime(Date.parse(createdAt))), run: () => download(file) };
-  const facts = [bytes(file.size), isExpired ? text.expired : text.availableUntil(dateOf(expiresAt))];
+  const action = { text: "Download", label: `Download: ${name}, ${clockTime(Date.parse(createdAt))}`, run: () => download(file) };
+  const facts = [bytes(file.size), isExpired ? "expired" : `available until ${dateOf(expiresAt)}`];
   return <TransferRow transfer={exported} name={name} facts={facts} action={isExpired ? undefined : action} onChanged={onChanged} />;
 }

@@ -3,7 +3,6 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Import, ImportReport } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { Row, Section } from "../settings/row.tsx";
-import { importExportText as text } from "../texts/import-export.ts";
 import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
@@ -43,10 +42,16 @@ export function Imports(): JSX.Element {
   );
   return (
     <DropArea isEnabled={!isBusy} onDrop={({ files }) => take(files[0])}>
-      <Section title={text.import} description={text.importWhy}>
-        <Row name={text.file} description={text.fileWhy}>
+      <Section
+        title="Import"
+        description="An import adds what is missing here and replaces nothing. The file is checked first, and you see what would happen."
+      >
+        <Row
+          name="An archive, or your conversations with ChatGPT or Claude"
+          description="Drop the archive, conversations.json or a log here."
+        >
           <button type="button" class="button" disabled={isBusy} onClick={() => picker.current?.click()}>
-            {text.choose}
+            Choose a file
           </button>
           <input
             ref={picker}
@@ -63,11 +68,11 @@ export function Imports(): JSX.Element {
         {upload !== null && (
           <div class="setting moved">
             <div>
-              <bdi>{text.uploading(upload.name)}</bdi>
-              <progress max={1} value={upload.fraction} aria-label={text.uploading(upload.name)} />
+              <bdi>Uploading {upload.name}</bdi>
+              <progress max={1} value={upload.fraction} aria-label={`Uploading ${upload.name}`} />
             </div>
-            <button type="button" class="button" aria-label={text.cancelOf(upload.name)} onClick={() => upload.stop.abort()}>
-              {text.cancel}
+            <button type="button" class="button" aria-label={`Cancel: ${upload.name}`} onClick={() => upload.stop.abort()}>
+              Cancel
             </button>
           </div>
         )}
@@ -88,9 +93,9 @@ export function Imports(): JSX.Element {
 function ImportRow({ imported, onImport, onChanged }: { imported: Import; onImport: () => Promise<void>; onChanged: () => void }) {
   const { fileName, dryRun, report } = imported;
   const canImport = dryRun && report?.counts.some(({ done }) => done > 0);
-  const action = canImport ? { text: text.importNow, label: text.importOf(fileName), run: onImport } : undefined;
+  const action = canImport ? { text: "Import", label: `Import ${fileName}`, run: onImport } : undefined;
   return (
-    <TransferRow transfer={imported} name={dryRun ? text.checkOf(fileName) : fileName} action={action} onChanged={onChanged}>
+    <TransferRow transfer={imported} name={dryRun ? `Check of ${fileName}` : fileName} action={action} onChanged={onChanged}>
       {report !== undefined && !dryRun && <NextSteps {...report} />}
     </TransferRow>
   );
@@ -102,18 +107,18 @@ function NextSteps({ sessionIds, suggestedInvitations: people, missingCredential
     <>
       {sessionId !== undefined && sessionIds.length === 1 && (
         <p>
-          <Link to={{ page: "conversation", sessionId }}>{text.openSession}</Link>
+          <Link to={{ page: "conversation", sessionId }}>Open the session</Link>
         </p>
       )}
       {people.length > 0 && (
         <p>
-          {text.invite} <bdi>{people.map(({ userId, email = userId, role }) => `${email} (${role})`).join(", ")}</bdi>.{" "}
-          <Link to={{ page: "members" }}>{text.toMembers}</Link>
+          Not members here yet: <bdi>{people.map(({ userId, email = userId, role }) => `${email} (${role})`).join(", ")}</bdi>.{" "}
+          <Link to={{ page: "members" }}>Invite them</Link>
         </p>
       )}
       {names.length > 0 && (
         <p>
-          {text.credentials} {names.join(", ")}. <Link to={{ page: "credentials" }}>{text.toCredentials}</Link>
+          Credentials to enter again: {names.join(", ")}. <Link to={{ page: "credentials" }}>Enter them</Link>
         </p>
       )}
     </>

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { Row } from "../settings/row.tsx";
-import { importExportText as text } from "../texts/import-export.ts";
 import { useAction } from "../ui/form.tsx";
 import { logArchive } from "./log-archive.ts";
 
@@ -14,15 +13,18 @@ export function LogFolderRow({ isBusy, onPacked }: { isBusy: boolean; onPacked: 
     currentTarget.value = "";
     run(async () => {
       const archive = await logArchive(files);
-      if (archive === null) throw new Error(text.noLogs);
+      if (archive === null) throw new Error("The folder has no logs of Claude Code or Codex.");
       onPacked(archive);
     });
   };
   return (
     <>
-      <Row name={text.logs} description={text.logsWhy}>
+      <Row
+        name="Your history of Claude Code or Codex"
+        description="Choose .claude or .codex, hidden in your home folder. Only the logs are uploaded, and the sessions are private."
+      >
         <button type="button" class="button" disabled={isBusy || isPacking} onClick={() => picker.current?.click()}>
-          {text.chooseFolder}
+          Choose a folder
         </button>
         <input ref={picker} type="file" hidden {...{ webkitdirectory: true }} onChange={choose} />
       </Row>

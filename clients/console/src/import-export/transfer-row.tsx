@@ -4,10 +4,13 @@ import type { Export, Import, TransferProblem } from "#sdk";
 import { isOpen, positionOf, summaryOf } from "#sdk/view/transfer-text";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { clockTime } from "../page/format.ts";
-import { importExportText as text } from "../texts/import-export.ts";
+import { clockTime, counted } from "../page/format.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Dot } from "../ui/status.tsx";
+
+const STATES = { queued: "Waiting", running: "Running", done: "Done", failed: "Failed", cancelled: "Cancelled" };
+
+const SEVERITIES = { error: "Error", warning: "Warning" };
 
 const DOTS = { queued: "idle", running: "working", done: "done", failed: "failed", cancelled: "idle" } as const;
 
@@ -26,8 +29,8 @@ export function TransferRow({ transfer, name, facts = [], action, onChanged, chi
   const { id: jobId, state, progress, message, error, createdAt, report } = transfer;
   const { run, isBusy, problem } = useAction();
   const cancel = {
-    text: text.cancel,
-    label: text.cancelOf(name),
+    text: "Cancel",
+    label: `Cancel: ${name}`,
     run: async () => void (await rest.jobs.cancel({ jobId }).finally(onChanged)),
   };
   const button = isOpen(transfer) ? (may("automation:write") ? cancel : undefined) : action;
@@ -37,7 +40,7 @@ export function TransferRow({ transfer, name, facts = [], action, onChanged, chi
         <span class="moved-name">
           <Dot state={DOTS[state]} /> <bdi>{name}</bdi>
         </span>
-        {state === "running" && <progress max={1} value={progress} aria-label={text.progressOf(name)} />}
+        {state === "running" && <progress max={1} value={progress} aria-label={`Progress: ${name}`} />}
         {message !== undefined && <p>{message}</p>}
         <div role="status">
           {report !== undefined && summaryOf(transfer).map((sentence) => <p key={sentence}>{sentence}</p>)}
@@ -45,7 +48,7 @@ export function TransferRow({ transfer, name, facts = [], action, onChanged, chi
         </div>
         {children}
         {report !== undefined && report.errors + report.warnings > 0 && <Problems transfer={transfer} {...report} />}
-        <p class="soft">{[text.states[state], clockTime(Date.parse(createdAt)), ...facts].join(" · ")}</p>
+        <p class="soft">{[STATES[state], clockTime(Date.parse(createdAt)), ...facts].join(" · ")}</p>
         <Problem message={problem} />
       </div>
       {button !== undefined && (
@@ -77,12 +80,11 @@ function Problems({ transfer, errors, warnings }: { transfer: Export | Import; e
   };
   return (
     <details class="moved-problems" onToggle={({ currentTarget }) => currentTarget.open && read === null && !isBusy && run(load)}>
-      <summary class={errors > 0 ? "bad" : ""}>{text.problems(errors, warnings)}</summary>
+      <summary class={errors > 0 ? "bad" : ""}>{problemCounts(errors, warnings)}</summary>
       <ul>
         {read?.items.map((found, index) => (
           <li key={index}>
-            <span class={found.severity === "error" ? "bad" : "soft"}>{text.severities[found.severity]}</span>{" "}
-            <code>{positionOf(found)}</code>
+            <span class={found.severity === "error" ? "bad" : "soft"}>{SEVERITIES[found.severity]}</span> <code>{positionOf(found)}</code>
             <p dir="auto">{found.message}</p>
           </li>
         ))}
@@ -90,9 +92,13 @@ function Problems({ transfer, errors, warnings }: { transfer: Export | Import; e
       <Problem message={problem} />
       {read?.nextCursor && (
         <button type="button" class="button small" disabled={isBusy} onClick={() => run(load)}>
-          {text.more}
+          Show more
         </button>
       )}
     </details>
   );
+}
+
+function problemCounts(errors: number, warnings: number): string {
+  return [...(errors === 0 ? [] : [counted(errors, "error")]), ...(warnings === 0 ? [] : [counted(warnings, "warning")])].join(", ");
 }

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Integration } from "#sdk";
 import { agents, loadAgents } from "../gateway/agents.ts";
-import { integrationText as text } from "../texts/integrations.ts";
 import { SelectField } from "../ui/select-field.tsx";
 import { memberLabel, useMembers, useProjects } from "../ui/use-lists.ts";
 
@@ -18,24 +17,27 @@ export function ConversationFields({ integration }: { readonly integration: Inte
     <>
       <SelectField
         key={`agents ${known.length}`}
-        label={text.agent}
+        label="Agent"
         name="agentType"
         value={integration.agentType ?? ""}
-        choices={[["", text.usualAgent], ...known.map(({ agentType, title }) => [agentType, title] as const)]}
+        choices={[["", "The usual one"], ...known.map(({ agentType, title }) => [agentType, title] as const)]}
       />
       <SelectField
         key={`projects ${projects.length}`}
-        label={text.project}
+        label="Project of the sessions"
         name="projectId"
         value={integration.projectId ?? ""}
-        choices={[["", text.noProject], ...projects.map(({ id, name }) => [id, name] as const)]}
+        choices={[["", "None"], ...projects.map(({ id, name }) => [id, name] as const)]}
       />
       <SelectField
         key={`members ${members.length}`}
-        label={text.strangers}
+        label="People who are no members"
         name="strangers"
         value={integration.strangers ?? ""}
-        choices={[["", text.rejected], ...members.map((member) => [member.userId, text.actAs(memberLabel(member))] as const)]}
+        choices={[
+          ["", "Are rejected"],
+          ...members.map((member) => [member.userId, `Act with the permissions of ${memberLabel(member)}`] as const),
+        ]}
       />
     </>
   );

@@ -1,9 +1,10 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { integrationText as text } from "../texts/integrations.ts";
 import { Choice, entriesOf } from "../ui/fields.tsx";
 import { Field } from "../ui/form.tsx";
 import { type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
+
+const WAYS = { token: "An access token", app: "A GitHub App" };
 
 /** Fills in GitHub's form for a new App. */
 const NEW_APP =
@@ -12,42 +13,41 @@ const NEW_APP =
 /** Connects an account of GitHub, or a GitHub App. */
 export function GithubDialog(properties: IntegrationDialogProps): JSX.Element {
   const { integration } = properties;
-  const { github } = text;
   const storedWay = integration.appId === undefined ? "token" : "app";
-  const [way, setWay] = useState<keyof typeof github.ways>(storedWay);
+  const [way, setWay] = useState<keyof typeof WAYS>(storedWay);
   // The secret of the other way cannot be kept.
   const ofWay = { ...integration, connected: integration.connected && way === storedWay };
   return (
     <ServiceDialog {...properties} steps={null}>
-      <Choice label={github.way} value={way} choices={entriesOf(github.ways)} onChange={setWay} />
+      <Choice label="Connect with" value={way} choices={entriesOf(WAYS)} onChange={setWay} />
       {way === "token" && (
         <>
           <p>
-            {github.token}{" "}
+            Create a fine-grained token for the repositories that agents work on.{" "}
             <a href="https://github.com/settings/personal-access-tokens" target="_blank" rel="noreferrer">
-              {github.open}
+              Tokens of GitHub
             </a>
           </p>
-          <SecretField integration={ofWay} name="token" label={text.accessToken} />
+          <SecretField integration={ofWay} name="token" label="Access token" />
         </>
       )}
       {way === "app" && (
         <>
           <ol class="steps">
             <li>
-              {github.create}{" "}
+              Create an App without a webhook. Let it write contents, issues and pull requests, and read checks and commit statuses.{" "}
               <a href={NEW_APP} target="_blank" rel="noreferrer">
-                {github.openApps}
+                New GitHub App
               </a>
             </li>
-            <li>{github.generate}</li>
-            <li>{github.install}</li>
+            <li>Under “Private keys”, generate a key.</li>
+            <li>Under “Install App”, install it on the repositories that agents work on.</li>
           </ol>
-          <Field name="appId" label={github.appId} defaultValue={integration.appId} autoComplete="off" />
-          <SecretField integration={ofWay} name="privateKey" label={github.privateKey} hint={github.keyHint} />
+          <Field name="appId" label="App ID or client ID" defaultValue={integration.appId} autoComplete="off" />
+          <SecretField integration={ofWay} name="privateKey" label="Private key" hint="The content of the .pem file." />
         </>
       )}
-      <SettingField integration={integration} name="url" label={text.url} hint={text.urlHint} />
+      <SettingField integration={integration} name="url" label="URL of the API" hint="Only for an installation of your own." />
     </ServiceDialog>
   );
 }

@@ -1,7 +1,13 @@
 import type { JSX } from "preact";
 import type { Integration } from "#sdk";
-import { integrationText as text } from "../texts/integrations.ts";
 import { Menu } from "../ui/menu.tsx";
+import { serviceName } from "./service-dialog.tsx";
+
+const PURPOSES: Readonly<Record<string, string>> = {
+  github: "Sessions that begin with a repository, issues and pull requests.",
+  linear: "Issues that agents work on.",
+  slack: "Talk to agents in channels and direct messages.",
+};
 
 interface IntegrationRowProps {
   readonly integration: Integration;
@@ -13,26 +19,26 @@ interface IntegrationRowProps {
 /** A service with the state of its connection. */
 export function IntegrationRow({ integration, canManage, onConnect, onDisconnect }: IntegrationRowProps): JSX.Element {
   const { name, connected, account, failure } = integration;
-  const title = text.serviceName(name);
+  const title = serviceName(name);
   return (
     <div class="setting">
       <div>
         <strong>{title}</strong>
-        <p class="soft">{connected ? text.connectedAs(account ?? "") : text.purposes[name]}</p>
+        <p class="soft">{connected ? `Connected as ${account ?? ""}` : PURPOSES[name]}</p>
         {failure !== undefined && <p class="bad">{failure.message}</p>}
       </div>
       {canManage && !connected && (
-        <button type="button" class="button" aria-label={text.connectTo(title)} onClick={onConnect}>
-          {text.connect}
+        <button type="button" class="button" aria-label={`Connect ${title}`} onClick={onConnect}>
+          Connect
         </button>
       )}
       {canManage && connected && (
-        <Menu label={text.actionsFor(title)} icon="more">
+        <Menu label={`Actions for ${title}`} icon="more">
           <button type="button" onClick={onConnect}>
-            {text.change}
+            Change
           </button>
           <button type="button" onClick={onDisconnect}>
-            {text.disconnect}
+            Disconnect
           </button>
         </Menu>
       )}

@@ -6,8 +6,6 @@ import { loadGithub } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { integrationText as text } from "../texts/integrations.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
@@ -16,6 +14,7 @@ import { GithubDialog } from "./github-dialog.tsx";
 import { IntegrationRow } from "./integration-row.tsx";
 import { LinearDialog } from "./linear-dialog.tsx";
 import type { IntegrationDialogProps } from "./service-dialog.tsx";
+import { serviceName } from "./service-dialog.tsx";
 import { SlackDialog } from "./slack-dialog.tsx";
 
 /** Dialogs that connect a service, by the name of the integration. */
@@ -49,7 +48,15 @@ function Integrations(): JSX.Element {
   const canManage = may("integration:manage");
   return (
     <>
-      <ListSection title={general.integrations} description={canManage ? text.why : text.onlyAdmins} list={integrations}>
+      <ListSection
+        title="Integrations"
+        description={
+          canManage
+            ? "Agents work with the repositories of these services, and people talk to agents where they already are."
+            : "Owners and administrators connect services."
+        }
+        list={integrations}
+      >
         {(integration) => (
           <IntegrationRow
             key={integration.name}
@@ -73,14 +80,14 @@ function DisconnectDialog({ integration: { name }, onDone, onClose }: Integratio
   };
   return (
     <ConfirmDialog
-      title={text.disconnectTitle(text.serviceName(name))}
-      action={text.disconnect}
-      cancel={text.cancel}
+      title={`Disconnect ${serviceName(name)}?`}
+      action="Disconnect"
+      cancel="Cancel"
       isDangerous
       onConfirm={disconnect}
       onClose={onClose}
     >
-      <p>{text.disconnectWhy}</p>
+      <p>Its tokens and keys are deleted. Sessions stay, but no longer receive messages from the service.</p>
     </ConfirmDialog>
   );
 }

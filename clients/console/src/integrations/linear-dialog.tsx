@@ -2,45 +2,59 @@ import type { JSX } from "preact";
 import { CopyButton } from "../content/code-block.tsx";
 import { identity } from "../gateway/client.ts";
 import { ROOT } from "../page/root.ts";
-import { integrationText as text } from "../texts/integrations.ts";
 import { ConversationFields, hookUrl } from "./conversation-fields.tsx";
 import { type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
 
 /** Connects a workspace of Linear. */
 export function LinearDialog(properties: IntegrationDialogProps): JSX.Element {
   const { integration } = properties;
-  const { user, open, webhook, copy, assign, apiKey, signingHint, label, workingState, doneState, stateHint } = text.linear;
   const url = hookUrl(ROOT, integration.name, identity.value?.tenantId ?? "");
   const steps = (
     <ol class="steps">
       <li>
-        {user}
+        Create a user for the agent, and with it an API key under “Security & access”.
         <div class="list-actions">
           <a class="button" href="https://linear.app/settings/account/security" target="_blank" rel="noreferrer">
-            {open}
+            API keys of Linear
           </a>
         </div>
       </li>
       <li>
-        {webhook}
+        Under “API”, create a webhook for issues and comments with this URL, and copy its signing secret.
         <div class="list-actions">
-          <CopyButton content={url} label={copy} class="button" />
+          <CopyButton content={url} label="Copy the URL" class="button" />
         </div>
       </li>
-      <li>{assign}</li>
+      <li>Afterwards, assign an issue to the user, or give it the label.</li>
     </ol>
   );
   return (
     <ServiceDialog {...properties} steps={steps}>
-      <SecretField integration={integration} name="token" label={apiKey} />
-      <SecretField integration={integration} name="signingSecret" label={text.signingSecret} hint={signingHint} required={false} />
-      <SettingField integration={integration} name="label" label={label} />
+      <SecretField integration={integration} name="token" label="API key" />
+      <SecretField
+        integration={integration}
+        name="signingSecret"
+        label="Signing secret"
+        hint="Without a webhook, the gateway asks Linear once a minute."
+        required={false}
+      />
+      <SettingField integration={integration} name="label" label="Label" />
       <ConversationFields integration={integration} />
       <details>
-        <summary>{text.more}</summary>
-        <SettingField integration={integration} name="workingState" label={workingState} hint={stateHint} />
-        <SettingField integration={integration} name="doneState" label={doneState} hint={stateHint} />
-        <SettingField integration={integration} name="url" label={text.url} hint={text.urlHint} />
+        <summary>More settings</summary>
+        <SettingField
+          integration={integration}
+          name="workingState"
+          label="State while the agent works"
+          hint="Empty: the issue stays where it is."
+        />
+        <SettingField
+          integration={integration}
+          name="doneState"
+          label="State when the agent has answered"
+          hint="Empty: the issue stays where it is."
+        />
+        <SettingField integration={integration} name="url" label="URL of the API" hint="Only for an installation of your own." />
       </details>
     </ServiceDialog>
   );

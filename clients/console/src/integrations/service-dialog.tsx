@@ -1,10 +1,11 @@
 import type { ComponentChildren, JSX } from "preact";
 import type { Integration, NewIntegration } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { integrationText as text } from "../texts/integrations.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
+
+const SERVICE_NAMES: Readonly<Record<string, string>> = { github: "GitHub", linear: "Linear", slack: "Slack" };
 
 /** Properties of a dialog that connects a service. */
 export interface IntegrationDialogProps {
@@ -31,9 +32,9 @@ export function ServiceDialog({ integration, steps, children, onDone, onClose }:
     onDone();
   };
   return (
-    <Dialog title={text.connectTo(text.serviceName(name))} class="large" isForm onClose={onClose}>
+    <Dialog title={`Connect ${serviceName(name)}`} class="large" isForm onClose={onClose}>
       {steps}
-      <Form action={connected ? text.save : text.connect} onSubmit={submit}>
+      <Form action={connected ? "Save" : "Connect"} onSubmit={submit}>
         {children}
       </Form>
     </Dialog>
@@ -51,7 +52,7 @@ interface SecretFieldProps {
 /** A field for a secret, which can stay empty if the service is connected. */
 export function SecretField({ integration, hint, required = true, ...field }: SecretFieldProps): JSX.Element {
   const { connected } = integration;
-  const hints = [hint, connected ? text.keptHint : undefined].filter((one) => one !== undefined).join(" ");
+  const hints = [hint, connected ? "Leave it empty to keep the stored one." : undefined].filter((one) => one !== undefined).join(" ");
   return (
     <Field
       {...field}
@@ -74,4 +75,9 @@ interface SettingFieldProps {
 /** A field for a setting that can be empty. */
 export function SettingField({ integration, name, ...field }: SettingFieldProps): JSX.Element {
   return <Field name={name} {...field} required={false} defaultValue={integration[name]} autoComplete="off" />;
+}
+
+/** Returns the name of a service as people know it. */
+export function serviceName(name: string): string {
+  return SERVICE_NAMES[name] ?? name;
 }

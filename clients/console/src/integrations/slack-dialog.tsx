@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { CopyButton } from "../content/code-block.tsx";
 import { identity } from "../gateway/client.ts";
 import { ROOT } from "../page/root.ts";
-import { integrationText as text } from "../texts/integrations.ts";
 import { ConversationFields, hookUrl } from "./conversation-fields.tsx";
 import { type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
 import { SLACK_MANIFEST } from "./slack-manifest.ts";
@@ -10,33 +9,38 @@ import { SLACK_MANIFEST } from "./slack-manifest.ts";
 /** Connects a workspace of Slack. */
 export function SlackDialog(properties: IntegrationDialogProps): JSX.Element {
   const { integration } = properties;
-  const { create, open, copy, appToken, install, invite, appTokenField, botToken, signingHint } = text.slack;
   const url = hookUrl(ROOT, integration.name, identity.value?.tenantId ?? "");
   const steps = (
     <ol class="steps">
       <li>
-        {create}
+        Open your Slack apps, choose “Create New App” and “From a manifest”, and paste the manifest.
         <div class="list-actions">
-          <CopyButton content={SLACK_MANIFEST} label={copy} class="button" />
+          <CopyButton content={SLACK_MANIFEST} label="Copy the manifest" class="button" />
           <a class="button" href="https://api.slack.com/apps" target="_blank" rel="noreferrer">
-            {open}
+            Slack apps
           </a>
         </div>
       </li>
-      <li>{appToken}</li>
-      <li>{install}</li>
-      <li>{invite}</li>
+      <li>Under “Basic Information”, create an app-level token with the scope connections:write.</li>
+      <li>Under “Install App”, install the app to your workspace, and copy the bot token.</li>
+      <li>Afterwards, invite the bot to a channel with /invite @diminuendo, and mention it.</li>
     </ol>
   );
   return (
     <ServiceDialog {...properties} steps={steps}>
-      <SecretField integration={integration} name="appToken" label={appTokenField} required={false} />
-      <SecretField integration={integration} name="token" label={botToken} />
+      <SecretField integration={integration} name="appToken" label="App-level token" required={false} />
+      <SecretField integration={integration} name="token" label="Bot token" />
       <ConversationFields integration={integration} />
       <details>
-        <summary>{text.more}</summary>
-        <SecretField integration={integration} name="signingSecret" label={text.signingSecret} hint={signingHint(url)} required={false} />
-        <SettingField integration={integration} name="url" label={text.url} hint={text.urlHint} />
+        <summary>More settings</summary>
+        <SecretField
+          integration={integration}
+          name="signingSecret"
+          label="Signing secret"
+          hint={`Only without Socket Mode. Slack then sends its events to ${url}`}
+          required={false}
+        />
+        <SettingField integration={integration} name="url" label="URL of the API" hint="Only for an installation of your own." />
       </details>
     </ServiceDialog>
   );

@@ -1,10 +1,19 @@
 import type { JSX } from "preact";
 import type { Job, JobState } from "#sdk";
 import { may } from "../gateway/client.ts";
-import { clockTime } from "../page/format.ts";
-import { jobsText as text } from "../texts/jobs.ts";
+import { clockTime, number } from "../page/format.ts";
 import { Menu } from "../ui/menu.tsx";
 import { Dot } from "../ui/status.tsx";
+
+/** Names of the states of a job. */
+export const STATE_NAMES: Record<JobState, string> = {
+  running: "Running",
+  queued: "Waiting",
+  failed: "Failed, will be tried again",
+  dead: "Failed permanently",
+  done: "Done",
+  cancelled: "Cancelled",
+};
 
 interface JobRowProps {
   readonly job: Job;
@@ -20,7 +29,7 @@ const DOTS = { running: "working", failed: "needs-you", dead: "failed" } as cons
 /** A job with its progress or failure, and what can be done about it. */
 export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Element {
   const { type, state, progress, message, error } = job;
-  const name = text.nameOf(type);
+  const name = jobName(type);
   const canRun = state !== "running" && state !== "done";
   const canCancel = state !== "cancelled" && state !== "done";
   return (
@@ -29,9 +38,9 @@ export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Elemen
         <p class="job-name">
           {state in DOTS && <Dot state={DOTS[state as keyof typeof DOTS]} />}
           <span>{name}</span>
-          <span class={state === "dead" ? "bad" : "soft"}>{text.states[state]}</span>
+          <span class={state === "dead" ? "bad" : "soft"}>{STATE_NAMES[state]}</span>
         </p>
-        {state === "running" && <progress max={1} {...(progress === 0 ? {} : { value: progress })} aria-label={text.progressOf(name)} />}
+        {state === "running" && <progress max={1} {...(progress === 0 ? {} : { value: progress })} aria-label={`Progress of ${name}`} />}
         {message !== undefined && state !== "done" && <p dir="auto">{message}</p>}
         {error !== undefined && (
           <p class="bad" dir="auto">
@@ -41,15 +50,15 @@ export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Elemen
         <p class="soft facts">{factsOf(job, owner).join(" · ")}</p>
       </div>
       {may("automation:write") && (canRun || canCancel) && (
-        <Menu label={text.actionsFor(name)} icon="more">
+        <Menu label={`Actions for ${name}`} icon="more">
           {canRun && (
             <button type="button" onClick={onRun}>
-              {state === "queued" || state === "failed" ? text.runNow : text.runAgain}
+              {state === "queued" || state === "failed" ? "Run now" : "Run again"}
             </button>
           )}
           {canCancel && (
             <button type="button" onClick={onCancel}>
-              {text.cancel}
+              Cancel the job
             </button>
           )}
         </Menu>
@@ -61,9 +70,14 @@ export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Elemen
 function factsOf({ state, attempts, createdAt, runAt, endedAt }: Job, owner: string | null): string[] {
   const time = (instant: string) => clockTime(Date.parse(instant));
   return [
-    ...(owner === null ? [] : [text.ofMember(owner)]),
-    endedAt === undefined ? text.added(time(createdAt)) : text.ended(time(endedAt)),
-    ...(runAt === undefined ? [] : [(state === "queued" ? text.starts : text.next)(time(runAt))]),
-    ...(attempts > 1 ? [text.attempts(attempts)] : []),
+    ...(owner === null ? [] : [`for ${owner}`]),
+    endedAt === undefined ? `added ${time(createdAt)}` : `ended ${time(endedAt)}`,
+    ...(runAt === undefined ? [] : [`${state === "queued" ? "starts" : "next attempt"} ${time(runAt)}`]),
+    ...(attempts > 1 ? [`${number(attempts)} attempts`] : []),
   ];
+}
+
+/** Returns the name of a type such as `webhook.deliver`. */
+function jobName(type: string): string {
+  return `${type.charAt(0).toUpperCase()}${type.slice(1)}`.replace(".", ": ").replaceAll("_", " ");
 }

@@ -5,14 +5,13 @@ import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
+import { counted } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { jobsText as text } from "../texts/jobs.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
-import { JobRow } from "./job-row.tsx";
+import { JobRow, STATE_NAMES } from "./job-row.tsx";
 import { useJobs } from "./use-jobs.ts";
 
 /** Work that the gateway does in the background. */
@@ -34,54 +33,54 @@ function Jobs(): JSX.Element {
   const runAll = async () => {
     let count = 0;
     for (const type of deadTypes) count += (await rest.jobs.retryAll({ body: { type } })).body.count;
-    return text.allRun(count);
+    return `${counted(count, "job runs", "jobs run")} again.`;
   };
   return (
     <section class="jobs">
       <header class="list-header">
-        <h2>{general.jobs}</h2>
+        <h2>Jobs</h2>
         <div class="list-actions">
           {deadTypes.size > 0 && may("automation:write") && (
             <button type="button" class="button" disabled={isBusy} onClick={() => change(runAll)}>
-              {text.runAll}
+              Run all again
             </button>
           )}
           <select
             class="input job-filter"
-            aria-label={text.show}
+            aria-label="Show"
             value={state ?? ""}
             onChange={({ currentTarget }) => setState((currentTarget.value || null) as JobState | null)}
           >
-            <option value="">{text.all}</option>
-            {(Object.keys(text.states) as JobState[]).map((name) => (
+            <option value="">All jobs</option>
+            {(Object.keys(STATE_NAMES) as JobState[]).map((name) => (
               <option key={name} value={name}>
-                {text.states[name]}
+                {STATE_NAMES[name]}
               </option>
             ))}
           </select>
         </div>
       </header>
-      <p class="soft">{text.why}</p>
+      <p class="soft">What the gateway does in the background. A job that fails is tried again by itself, for up to a day.</p>
       <Problem message={problem} />
       {failure !== null && <Failure message={failure.message} onRetry={reload} />}
       {failure === null && (
         <div class="card rows">
           {jobs === null && <Skeleton lines={3} />}
-          {jobs?.length === 0 && <p class="soft padded">{state === null ? text.nothingYet : text.nothing}</p>}
+          {jobs?.length === 0 && <p class="soft padded">{state === null ? "There are no jobs." : "There are no such jobs."}</p>}
           {jobs?.map((job) => (
             <JobRow
               key={job.id}
               job={job}
               owner={ownerOf(job)}
-              onRun={() => change(() => rest.jobs.retry({ jobId: job.id }).then(() => text.runs))}
-              onCancel={() => change(() => rest.jobs.cancel({ jobId: job.id }).then(() => text.cancelled))}
+              onRun={() => change(() => rest.jobs.retry({ jobId: job.id }).then(() => "The job runs again."))}
+              onCancel={() => change(() => rest.jobs.cancel({ jobId: job.id }).then(() => "The job is cancelled."))}
             />
           ))}
         </div>
       )}
       {hasMore && (
         <button type="button" class="button job-earlier" onClick={loadMore}>
-          {text.earlier}
+          Show earlier jobs
         </button>
       )}
     </section>

@@ -1,8 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { McpServer, McpServerConfig } from "#sdk";
-import { text as general } from "../texts/en.ts";
-import { mcpText as text } from "../texts/mcp.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -12,6 +10,8 @@ import { useListed } from "../ui/use-lists.ts";
 import { ServerForm } from "./server-form.tsx";
 import { type McpOwner, serverListOf } from "./server-list.ts";
 import { TenantServerChoice } from "./tenant-servers.tsx";
+
+const SOURCES = { catalogue: "from the agents file", agent: "for all sessions of the agent", session: "for this session" };
 
 /** Lists, adds and removes the MCP servers of a session or an agent. */
 export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => void }): JSX.Element {
@@ -27,20 +27,24 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
   };
   if (isAdding) {
     return (
-      <Dialog key="add" title={text.add} isForm onClose={() => setAdding(false)}>
+      <Dialog key="add" title="Add a server" isForm onClose={() => setAdding(false)}>
         <ServerForm onSave={save} />
       </Dialog>
     );
   }
   return (
-    <Dialog key="list" title={general.mcpServers} onClose={onClose}>
+    <Dialog key="list" title="MCP servers" onClose={onClose}>
       <p class="soft">{description}</p>
       {isNewSession && <TenantServerChoice />}
       {problem !== null && <Failure message={problem.message} onRetry={reload} />}
       {servers === null && problem === null && <Skeleton lines={2} />}
       {servers !== null && (
         <div class="card rows">
-          {servers.length === 0 && <p class="soft padded">{isNewSession ? text.noOthers : text.none}</p>}
+          {servers.length === 0 && (
+            <p class="soft padded">
+              {isNewSession ? "A server that you add here is for this task only." : "There are no MCP servers yet."}
+            </p>
+          )}
           {servers.map((server) => (
             <div key={server.name} class="setting">
               <div>
@@ -51,11 +55,11 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
                 <button
                   type="button"
                   class="button"
-                  aria-label={text.removeServer(server.name)}
+                  aria-label={`Remove ${server.name}`}
                   disabled={removal.isBusy}
                   onClick={() => removal.run(() => requested(() => remove(server.name)).then(reload))}
                 >
-                  {text.remove}
+                  Remove
                 </button>
               )}
             </div>
@@ -66,11 +70,11 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
       {changeable !== null && (
         <div class="dialog-actions">
           <button type="button" class={isNewSession ? "button" : "button primary"} onClick={() => setAdding(true)}>
-            {text.add}
+            Add a server
           </button>
           {isNewSession && (
             <button type="button" class="button primary" onClick={onClose}>
-              {text.done}
+              Done
             </button>
           )}
         </div>
@@ -80,5 +84,5 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
 }
 
 function factsOf({ command, origin, secretNames, source }: McpServer): string[] {
-  return [command ?? origin ?? "", ...secretNames, text.sources[source]];
+  return [command ?? origin ?? "", ...secretNames, SOURCES[source]];
 }

@@ -2,7 +2,6 @@ import type { McpServer, McpServerConfig } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { chosenMcpServers } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
-import { mcpText as text } from "../texts/mcp.ts";
 import { all, PAGE } from "../ui/use-lists.ts";
 
 /** A session, an agent, or the next new session with an agent. */
@@ -21,7 +20,7 @@ export interface ServerList {
 export function serverListOf(owner: McpOwner): ServerList {
   if ("sessionId" in owner) {
     return {
-      description: text.ofSession,
+      description: "The agent can use the tools of these servers. A change starts the agent again for the next turn.",
       changeable: may("session:write") ? "session" : null,
       load: () => all(rest.sessionMcpServers.list({ ...owner, limit: PAGE })),
       write: (name, body) => rest.sessionMcpServers.write({ ...owner, name, body }),
@@ -32,7 +31,7 @@ export function serverListOf(owner: McpOwner): ServerList {
   const load = () => all(rest.agentMcpServers.list({ agentType, limit: PAGE }));
   if (isNewSession) return chosenList(load);
   return {
-    description: text.ofAgent,
+    description: "All sessions with this agent can use the tools of these servers. Agents receive a change with their next start.",
     changeable: may("config:manage") ? "agent" : null,
     load,
     write: (name, body) => rest.agentMcpServers.write({ agentType, name, body }),
@@ -43,7 +42,7 @@ export function serverListOf(owner: McpOwner): ServerList {
 /** Returns the servers of the next new session. The gateway checks them when it creates the session. */
 function chosenList(loadOfAgent: ServerList["load"]): ServerList {
   return {
-    description: text.ofNewSession,
+    description: "The agent of the new session can use the tools of these servers.",
     changeable: "session",
     load: async () => {
       const chosen = chosenMcpServers.value;

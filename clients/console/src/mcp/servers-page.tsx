@@ -4,14 +4,14 @@ import type { McpServerConfig, TenantMcpServer } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { mcpText as text } from "../texts/mcp.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { ServerForm } from "./server-form.tsx";
 import { useTenantServers } from "./tenant-servers.tsx";
+
+const DESCRIPTION = "Tools for agents. Choose them for a task with the MCP button below its prompt.";
 
 /** The MCP servers that the tenant's tasks can choose. */
 export function ServersPage(): JSX.Element {
@@ -30,14 +30,14 @@ export function ServersPage(): JSX.Element {
   return (
     <SettingsFrame>
       <ListSection
-        title={general.mcpServers}
-        description={mayManage ? text.ofTenant : `${text.ofTenant} ${text.askAdmin}`}
+        title="MCP servers"
+        description={mayManage ? DESCRIPTION : `${DESCRIPTION} To add one, ask an owner or admin of this tenant.`}
         list={list}
-        empty={text.none}
+        empty="There are no MCP servers yet."
         action={
           mayManage && (
             <button type="button" class="button primary" onClick={() => setEdited("new")}>
-              {text.add}
+              Add a server
             </button>
           )
         }
@@ -50,11 +50,11 @@ export function ServersPage(): JSX.Element {
             </div>
             {mayManage && (
               <>
-                <button type="button" class="button" aria-label={text.editServer(server.name)} onClick={() => setEdited(server)}>
-                  {text.edit}
+                <button type="button" class="button" aria-label={`Edit ${server.name}`} onClick={() => setEdited(server)}>
+                  Edit
                 </button>
-                <button type="button" class="button" aria-label={text.deleteServer(server.name)} onClick={() => setDeleted(server.name)}>
-                  {text.delete}
+                <button type="button" class="button" aria-label={`Delete ${server.name}`} onClick={() => setDeleted(server.name)}>
+                  Delete
                 </button>
               </>
             )}
@@ -62,20 +62,20 @@ export function ServersPage(): JSX.Element {
         )}
       </ListSection>
       {edited !== null && (
-        <Dialog title={stored === undefined ? text.add : text.editServer(stored.name)} isForm onClose={() => setEdited(null)}>
+        <Dialog title={stored === undefined ? "Add a server" : `Edit ${stored.name}`} isForm onClose={() => setEdited(null)}>
           <ServerForm stored={stored} onSave={save} />
         </Dialog>
       )}
       {deleted !== null && (
         <ConfirmDialog
-          title={text.deleteTitle(deleted)}
-          action={text.delete}
-          cancel={text.cancel}
+          title={`Delete “${deleted}”?`}
+          action="Delete"
+          cancel="Cancel"
           isDangerous
           onConfirm={() => requested(() => rest.mcpServers.delete({ name: deleted })).then(list.reload)}
           onClose={() => setDeleted(null)}
         >
-          <p>{text.deleteWhy}</p>
+          <p>Sessions that have chosen this server lose its tools with the next start of their agent.</p>
         </ConfirmDialog>
       )}
     </SettingsFrame>

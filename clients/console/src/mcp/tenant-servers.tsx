@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import type { TenantMcpServer } from "#sdk";
 import { chosenMcpNames } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
-import { mcpText as text } from "../texts/mcp.ts";
 import { Failure } from "../ui/failure.tsx";
 import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
 
@@ -23,7 +22,7 @@ export function TenantServerChoice(): JSX.Element | null {
   };
   return (
     <fieldset>
-      <legend>{text.saved}</legend>
+      <legend>Saved servers</legend>
       {names.map((name) => {
         const server = servers.find((each) => each.name === name);
         return (

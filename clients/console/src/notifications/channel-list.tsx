@@ -5,13 +5,16 @@ import { may } from "../gateway/client.ts";
 import { canPush, endPush, isPushed, startPush } from "../gateway/push.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
+import { counted } from "../page/format.ts";
 import { Row, Section } from "../settings/row.tsx";
-import { notificationsText as text } from "../texts/notifications.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { HiddenPageRow } from "./hidden-page-row.tsx";
 import type { ChangeSettings } from "./notifications-page.tsx";
+
+/** Names of the channels. */
+export const CHANNEL_NAMES: Record<NotificationChannel, string> = { inbox: "Inbox", email: "Email", push: "Push", webhook: "Webhook" };
 
 /** The ways by which the gateway reaches the person, each with a test. */
 export function ChannelList({ settings, onChange }: { settings: NotificationSettings; onChange: ChangeSettings }): JSX.Element {
@@ -24,15 +27,15 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
       type="button"
       class="button small"
       disabled={isLocked}
-      aria-label={text.testOf(text.channels[channel])}
+      aria-label={`Test: ${CHANNEL_NAMES[channel]}`}
       onClick={() =>
         run(async () => {
           await rest.notifications.test({ body: { channel } });
-          announce(text.tested);
+          announce("The test is on its way.");
         })
       }
     >
-      {text.test}
+      Test
     </button>
   );
   // The switch shows at once what the person wants, although the browser asks for its permission first.
@@ -50,27 +53,43 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
       }
     });
   };
-  const devices = value === null || value.pushDevices === 0 ? "" : ` ${text.devices(value.pushDevices)}`;
-  const whyPush = canPush ? (Notification.permission === "denied" ? text.pushBlocked : text.pushWhy) : text.pushNeedsHttps;
+  const devices =
+    value === null || value.pushDevices === 0 ? "" : ` ${counted(value.pushDevices, "browser is", "browsers are")} registered.`;
+  const whyPush = canPush
+    ? Notification.permission === "denied"
+      ? "The browser blocks notifications of this page. Allow them in its settings."
+      : "They arrive while the console is closed, with buttons that answer."
+    : "They need a browser with push messages, and a gateway with HTTPS.";
   return (
-    <Section title={text.ways}>
-      <Row name={text.channels.inbox} description={text.inboxWhy}>
+    <Section title="Ways to reach you">
+      <Row name={CHANNEL_NAMES.inbox} description="The inbox is on every page of the console.">
         {test("inbox")}
       </Row>
       <HiddenPageRow />
-      <Row name={text.push} description={`${whyPush}${devices}`}>
+      <Row name="Push messages in this browser" description={`${whyPush}${devices}`}>
         <span class="row-actions">
           {test("push")}
-          <Toggle label={text.push} isOn={wantsPush ?? value?.isPushed ?? false} isDisabled={isLocked || !canPush} onChange={push} />
+          <Toggle
+            label="Push messages in this browser"
+            isOn={wantsPush ?? value?.isPushed ?? false}
+            isDisabled={isLocked || !canPush}
+            onChange={push}
+          />
         </span>
       </Row>
-      <Row name={text.channels.email} description={value?.email ? text.emailTo(value.email) : text.noEmail}>
+      <Row
+        name={CHANNEL_NAMES.email}
+        description={
+          value?.email
+            ? `Emails go to ${value.email}.`
+            : "The gateway cannot send you email: it has no mail server, or your account has no confirmed address."
+        }
+      >
         {test("email")}
       </Row>
       <div class="setting">
         <label class="webhook-url">
-          {text.webhookUrl}
-          <span class="soft">{text.webhookWhy}</span>
+          Webhook<span class="soft">URL that receives each notification, such as an incoming webhook of a chat.</span>
           <input
             type="url"
             class="input"

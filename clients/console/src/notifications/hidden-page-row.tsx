@@ -3,8 +3,9 @@ import { useState } from "preact/hooks";
 import { canNotify } from "../gateway/notifications.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { Row } from "../settings/row.tsx";
-import { settingsText as text } from "../texts/settings.ts";
 import { Toggle } from "../ui/toggle.tsx";
+
+const LABEL = "Notify me when an agent needs me";
 
 /** Notifications of the page itself, while it is open but hidden. The browser asks for its permission when the person switches them on. */
 export function HiddenPageRow(): JSX.Element {
@@ -14,10 +15,13 @@ export function HiddenPageRow(): JSX.Element {
     prefer({ notifications: isOn });
   };
   const isOn = preferences.value.notifications && permission === "granted";
-  const why = permission === "denied" ? text.notificationsAreBlocked : text.notifyWhy;
+  const why =
+    permission === "denied"
+      ? "This browser blocks notifications of this page. Allow them in its settings."
+      : "While this page is open but hidden.";
   return (
-    <Row name={text.notify} description={canNotify ? why : text.notificationsNeedHttps}>
-      <Toggle label={text.notify} isOn={isOn} isDisabled={permission === "denied"} onChange={(next) => void change(next)} />
+    <Row name={LABEL} description={canNotify ? why : "This browser shows notifications only of pages that are loaded with HTTPS."}>
+      <Toggle label={LABEL} isOn={isOn} isDisabled={permission === "denied"} onChange={(next) => void change(next)} />
     </Row>
   );
 }

@@ -3,8 +3,6 @@ import { useState } from "preact/hooks";
 import { unread } from "../gateway/inbox.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { text as general } from "../texts/en.ts";
-import { notificationsText as text } from "../texts/notifications.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
@@ -25,39 +23,50 @@ export function InboxPage(): JSX.Element {
     });
   return (
     <div class="plain-page">
-      <PageHeader title={isArchive ? text.archived : general.inbox} />
+      <PageHeader title={isArchive ? "Archived" : "Inbox"} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
       <div class="scroller" tabIndex={0}>
         <div class="column settings inbox">
           <div class="list-actions">
             {unread.value > 0 && !isArchive && (
-              <button type="button" class="button" disabled={isBusy} onClick={() => change(() => rest.inbox.readAll(), text.allRead)}>
-                {text.readAll}
+              <button
+                type="button"
+                class="button"
+                disabled={isBusy}
+                onClick={() => change(() => rest.inbox.readAll(), "All notifications are read.")}
+              >
+                Mark all as read
               </button>
             )}
             <button type="button" class="button" onClick={() => setArchive(!isArchive)}>
-              {isArchive ? text.showInbox : text.showArchived}
+              {isArchive ? "Back to the inbox" : "Show archived notifications"}
             </button>
           </div>
           <Problem message={problem} />
           {failure !== null && <Failure message={failure.message} onRetry={reload} />}
           {failure === null && (
             <div class="card rows">
-              <h2 class="unseen">{general.notifications}</h2>
+              <h2 class="unseen">Notifications</h2>
               {items === null && <Skeleton lines={3} />}
-              {items?.length === 0 && <p class="soft padded">{isArchive ? text.emptyArchive : text.empty}</p>}
+              {items?.length === 0 && (
+                <p class="soft padded">
+                  {isArchive
+                    ? "Nothing is archived."
+                    : "Nothing here. You are notified when an agent has waited for your answer for a while, and when something of yours fails."}
+                </p>
+              )}
               {items?.map((item) => (
                 <InboxRow
                   key={item.itemId}
                   item={item}
-                  onArchive={() => change(() => rest.inbox.archive({ itemId: item.itemId }), text.isArchived)}
+                  onArchive={() => change(() => rest.inbox.archive({ itemId: item.itemId }), "The notification is archived.")}
                 />
               ))}
             </div>
           )}
           {hasMore && (
             <button type="button" class="button inbox-earlier" onClick={loadMore}>
-              {text.earlier}
+              Show earlier notifications
             </button>
           )}
         </div>

@@ -9,7 +9,6 @@ import { ago } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { routeAbout } from "../page/subjects.ts";
 import { WaitingCard } from "../requests/waiting-card.tsx";
-import { notificationsText as text } from "../texts/notifications.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 
@@ -37,8 +36,8 @@ export function InboxRow({ item, onArchive }: { item: InboxEntry; onArchive: () 
             )}
           </h3>
           <span class="soft">
-            {isNew && <span class="unseen">{text.unread} </span>}
-            {closedAt !== null && `${text.closed} · `}
+            {isNew && <span class="unseen">Unread </span>}
+            {closedAt !== null && "Done · "}
             <time>{ago(Date.parse(item.createdAt), now.value)}</time>
           </span>
         </header>
@@ -51,7 +50,7 @@ export function InboxRow({ item, onArchive }: { item: InboxEntry; onArchive: () 
         )}
       </div>
       {archivedAt === null && (
-        <button type="button" class="icon-button" aria-label={text.archive(title)} title={text.archive(title)} onClick={onArchive}>
+        <button type="button" class="icon-button" aria-label={`Archive ${title}`} title={`Archive ${title}`} onClick={onArchive}>
           <Icon name="check" />
         </button>
       )}

@@ -6,18 +6,28 @@ import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { Section } from "../settings/row.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { notificationsText as text } from "../texts/notifications.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { ChannelList } from "./channel-list.tsx";
+import { CHANNEL_NAMES, ChannelList } from "./channel-list.tsx";
 import { QuietHoursForm } from "./quiet-hours-form.tsx";
+
+const KIND_NAMES: Record<Kind, string> = {
+  request: "An agent waits for my answer",
+  approval: "An automation waits for my decision",
+  report: "An automation reports a result",
+  automationFailed: "An automation has failed",
+  turnEnded: "A turn has ended while I was away",
+  jobDead: "A job has failed permanently",
+  webhookDisabled: "A webhook was disabled",
+  budgetExceeded: "A budget was exceeded",
+};
 
 type Kind = keyof NotificationChannels;
 
-const KINDS = Object.keys(text.kinds) as Kind[];
-const CHANNELS = Object.keys(text.channels) as NotificationChannel[];
+const KINDS = Object.keys(KIND_NAMES) as Kind[];
+const CHANNELS = Object.keys(CHANNEL_NAMES) as NotificationChannel[];
 
 /** Changes some settings; null removes one. Rejects if the gateway does not accept them. */
 export type ChangeSettings = (
@@ -40,7 +50,7 @@ function Settings(): JSX.Element {
   const change: ChangeSettings = async (changes) => {
     const body = Object.fromEntries(Object.entries({ ...settings, ...changes }).filter(([, entry]) => entry !== null));
     setChanged((await rest.notifications.replace({ body })).body);
-    announce(text.saved);
+    announce("Your settings are saved.");
   };
   const toggle = (kind: Kind, channel: NotificationChannel, isOn: boolean) => {
     const others = (settings.channels?.[kind] ?? []).filter((name) => name !== channel);
@@ -48,7 +58,10 @@ function Settings(): JSX.Element {
   };
   return (
     <>
-      <Section title={text.channelsTitle} description={text.channelsWhy}>
+      <Section
+        title="Notify me"
+        description="The gateway notifies you when an agent has waited for your answer for a while, even if this page is closed."
+      >
         <div class="channel-table">
           <table>
             <thead>
@@ -56,7 +69,7 @@ function Settings(): JSX.Element {
                 <td />
                 {CHANNELS.map((channel) => (
                   <th key={channel} scope="col">
-                    {text.channels[channel]}
+                    {CHANNEL_NAMES[channel]}
                   </th>
                 ))}
               </tr>
@@ -64,13 +77,13 @@ function Settings(): JSX.Element {
             <tbody>
               {KINDS.map((kind) => (
                 <tr key={kind}>
-                  <th scope="row">{text.kinds[kind]}</th>
+                  <th scope="row">{KIND_NAMES[kind]}</th>
                   {CHANNELS.map((channel) => (
                     <td key={channel}>
                       <label>
                         <input
                           type="checkbox"
-                          aria-label={text.byChannel(text.kinds[kind], text.channels[channel])}
+                          aria-label={`${KIND_NAMES[kind]}: ${CHANNEL_NAMES[channel]}`}
                           checked={settings.channels?.[kind]?.includes(channel) ?? false}
                           disabled={isBusy || !may("config:write")}
                           onChange={({ currentTarget }) => toggle(kind, channel, currentTarget.checked)}

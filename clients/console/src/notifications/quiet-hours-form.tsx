@@ -3,7 +3,6 @@ import { useState } from "preact/hooks";
 import type { NotificationSettings } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { Row, Section } from "../settings/row.tsx";
-import { notificationsText as text } from "../texts/notifications.ts";
 import { Field, Form } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { Toggle } from "../ui/toggle.tsx";
@@ -24,14 +23,14 @@ export function QuietHoursForm({ settings, onChange }: { settings: NotificationS
     if (!next && settings.quietHours !== undefined) await onChange({ quietHours: null });
   };
   return (
-    <Section title={text.quietTitle} description={text.quietWhy}>
-      <Row name={text.quiet}>
-        <Toggle label={text.quiet} isOn={isOn} isDisabled={!may("config:write")} onChange={(next) => void toggle(next)} />
+    <Section title="Quiet hours" description="Emails, push messages and webhooks wait until they end.">
+      <Row name="Quiet hours">
+        <Toggle label="Quiet hours" isOn={isOn} isDisabled={!may("config:write")} onChange={(next) => void toggle(next)} />
       </Row>
       {isOn && (
         <div class="setting quiet-hours">
           <Form
-            action={text.save}
+            action="Save"
             onSubmit={(values) =>
               onChange({
                 quietHours: {
@@ -43,17 +42,17 @@ export function QuietHoursForm({ settings, onChange }: { settings: NotificationS
               })
             }
           >
-            <Field label={text.from} name="from" type="time" defaultValue={from} />
-            <Field label={text.to} name="to" type="time" defaultValue={to} />
+            <Field label="From" name="from" type="time" defaultValue={from} />
+            <Field label="To" name="to" type="time" defaultValue={to} />
             <SelectField
-              label={text.timeZone}
+              label="Time zone"
               name="timeZone"
               value={zone}
               choices={Intl.supportedValuesOf("timeZone").map((name) => [name, name])}
             />
             <label class="choice">
               <input type="checkbox" name="exceptRequests" defaultChecked={exceptRequests === true} />
-              {text.exceptRequests}
+              Notify me anyway when somebody waits for me
             </label>
           </Form>
         </div>

@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { operationsText } from "../texts/operations.ts";
 import type { MetricSeries, Period } from "./metrics.ts";
 
 const WIDTH = 240;
@@ -28,12 +27,7 @@ export function Chart({ name, course: { current, points }, period: { from, to },
     <figure class="card chart">
       <figcaption>{name}</figcaption>
       <strong>{current === null ? "–" : format(current)}</strong>
-      <svg
-        viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
-        preserveAspectRatio="none"
-        role="img"
-        aria-label={operationsText.courseOf(name, format(most))}
-      >
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" role="img" aria-label={`${name}, ${format(most)} at most`}>
         {places.length > 1 && (
           <>
             <polygon points={`${first.split(",")[0]},${HEIGHT} ${places.join(" ")} ${last.split(",")[0]},${HEIGHT}`} />

@@ -5,8 +5,6 @@ import { groups } from "../gateway/sessions.ts";
 import { duration, number } from "../page/format.ts";
 import { ROOT } from "../page/root.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text } from "../texts/en.ts";
-import { operationsText } from "../texts/operations.ts";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Chart } from "./chart.tsx";
@@ -29,30 +27,20 @@ export function OperationsPage(): JSX.Element {
         <p>{state()}</p>
         <section>
           <h2>
-            {operationsText.load} <span class="soft">{operationsText.lastMinutes(Math.round((period.to - period.from) / 60_000))}</span>
+            Load <span class="soft">{lastMinutes(Math.round((period.to - period.from) / 60_000))}</span>
           </h2>
           {metricsProblem.value !== null && <p class="bad">{metricsProblem}</p>}
           {(metricsProblem.value === null || value.length > 0) && (
             <div class="charts">
-              <Chart
-                name={operationsText.connections}
-                course={courseOf(value, ({ connections }) => connections)}
-                period={period}
-                format={whole}
-              />
-              <Chart
-                name={operationsText.runningTurns}
-                course={courseOf(value, ({ runningTurns }) => runningTurns)}
-                period={period}
-                format={whole}
-              />
-              <Chart name={operationsText.eventsPerSecond} course={eventRate(value)} period={period} format={whole} />
-              <Chart name={operationsText.timeToAnswer} course={answerTime(value)} period={period} format={duration} />
+              <Chart name="Connections" course={courseOf(value, ({ connections }) => connections)} period={period} format={whole} />
+              <Chart name="Running turns" course={courseOf(value, ({ runningTurns }) => runningTurns)} period={period} format={whole} />
+              <Chart name="Events a second" course={eventRate(value)} period={period} format={whole} />
+              <Chart name="Time to answer, 95 %" course={answerTime(value)} period={period} format={duration} />
             </div>
           )}
         </section>
         <section>
-          <h2>{operationsText.dependencies}</h2>
+          <h2>Dependencies</h2>
           <div class="card rows">
             {readinessProblem.value !== null && <p class="bad padded">{readinessProblem}</p>}
             {readiness.value === null && readinessProblem.value === null && <Skeleton lines={2} />}
@@ -63,7 +51,7 @@ export function OperationsPage(): JSX.Element {
         </section>
         {failed.length > 0 && (
           <section>
-            <h2>{operationsText.sessionsInError}</h2>
+            <h2>Sessions in error</h2>
             <div class="card rows">
               {failed.map(({ session, failure }) => (
                 <div key={session.id} class="setting">
@@ -78,7 +66,7 @@ export function OperationsPage(): JSX.Element {
           </section>
         )}
         <p class="soft">
-          {operationsText.metricsForOthers} <a href={METRICS_PAGE}>{operationsText.documentation}</a>
+          Prometheus reads the same numbers at /metrics, and OpenTelemetry collectors receive them. <a href={METRICS_PAGE}>Documentation</a>
         </p>
       </div>
     </SettingsFrame>
@@ -86,12 +74,12 @@ export function OperationsPage(): JSX.Element {
 }
 
 function state(): JSX.Element {
-  if (readinessProblem.value !== null) return <span class="soft">{operationsText.isUnknown}</span>;
-  if (readiness.value === null) return <span class="soft">{operationsText.checking}</span>;
+  if (readinessProblem.value !== null) return <span class="soft">The state of the gateway is unknown</span>;
+  if (readiness.value === null) return <span class="soft">Checking …</span>;
   return readiness.value.status === "ok" ? (
-    <span class="good">{operationsText.isReady}</span>
+    <span class="good">The gateway is ready</span>
   ) : (
-    <span class="bad">{operationsText.isNotReady}</span>
+    <span class="bad">The gateway is not ready</span>
   );
 }
 
@@ -99,11 +87,15 @@ function Check({ check: { name, status, latencyMs, required, reason } }: { check
   return (
     <div class="setting">
       <div>
-        <span>{operationsText.dependency(name)}</span>
+        <span>{name.charAt(0).toUpperCase() + name.slice(1)}</span>
         {reason !== undefined && <p class="soft">{reason}</p>}
-        {status === "failed" && <p class="soft">{required ? operationsText.isRequired : operationsText.isOptional}</p>}
+        {status === "failed" && <p class="soft">{required ? "The gateway cannot work without it." : "The gateway works without it."}</p>}
       </div>
-      <span class={status === "ok" ? "good" : "bad"}>{status === "ok" ? operationsText.worksIn(duration(latencyMs)) : text.failed}</span>
+      <span class={status === "ok" ? "good" : "bad"}>{status === "ok" ? `Works, ${duration(latencyMs)}` : "Failed"}</span>
     </div>
   );
+}
+
+function lastMinutes(minutes: number): string {
+  return minutes === 1 ? "in the last minute" : `in the last ${minutes} minutes`;
 }

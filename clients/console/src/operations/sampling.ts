@@ -1,7 +1,6 @@
 import { signal } from "@preact/signals";
 import { type Readiness, UnexpectedAnswerError } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { operationsText } from "../texts/operations.ts";
 import { MAX_MS, readMetrics, type Sample } from "./metrics.ts";
 
 /** Interval between samples in ms. */
@@ -40,7 +39,7 @@ async function sample(): Promise<void> {
         metricsProblem.value = null;
       },
       (error: Error) => {
-        metricsProblem.value = explained(error, operationsText.metricsAreBlocked);
+        metricsProblem.value = explained(error, "/metrics", "the load");
       },
     ),
     rest.operations.ready().then(
@@ -49,7 +48,7 @@ async function sample(): Promise<void> {
         readinessProblem.value = null;
       },
       (error: Error) => {
-        readinessProblem.value = explained(error, operationsText.readinessIsBlocked);
+        readinessProblem.value = explained(error, "/ready", "the dependencies");
       },
     ),
   ]);
@@ -60,11 +59,12 @@ async function readSample(): Promise<Sample> {
   const { body, status } = await rest.operations.metrics();
   const latest = readMetrics(await body.text(), Date.now());
   // Some proxies answer with their own page, for instance to sign in.
-  if (latest === null) throw new UnexpectedAnswerError(status, operationsText.noMetrics);
+  if (latest === null) throw new UnexpectedAnswerError(status, "The response has no metrics of the gateway.");
   return latest;
 }
 
-/** Returns the message of an error, or a better one if something else than the gateway has answered. */
-function explained(error: Error, blocked: (status: number) => string): string {
-  return error instanceof UnexpectedAnswerError ? blocked(error.status) : error.message;
+/** Returns the message of an error, or a better one if something else than the gateway has answered at a path. */
+function explained(error: Error, path: string, content: string): string {
+  if (!(error instanceof UnexpectedAnswerError)) return error.message;
+  return `A reverse proxy answers at ${path} instead of the gateway (HTTP ${error.status}). Allow that path in it to see ${content} here.`;
 }

@@ -56,3 +56,13 @@ export function bytes(size: number): string {
 export function dateOf(time: string): string {
   return years.format(Date.parse(time));
 }
+
+/** Formats a number with the name of what it counts. */
+export function counted(value: number, one: string, many = `${one}s`): string {
+  return `${number(value)} ${value === 1 ? one : many}`;
+}
+
+/** Formats a share between 0 and 1. */
+export function percent(share: number): string {
+  return `${number(Math.round(share * 100))} %`;
+}

@@ -5,13 +5,13 @@ import { useEffect, useState } from "preact/hooks";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { draftOf } from "../page/drafts.ts";
+import { counted } from "../page/format.ts";
 import { dockHeight, isWide } from "../page/layout.ts";
 import { open } from "../page/router.ts";
 import { stored } from "../page/stored.ts";
 import type { PaneRoute } from "../page/tab-props.ts";
 import { pendingComments } from "../review/line-comments.ts";
-import { paneText as text } from "../texts/pane.ts";
-import { ErrorBoundary } from "../ui/error-boundary.tsx";
+import { CANNOT_BE_SHOWN, ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Splitter } from "./splitter.tsx";
@@ -49,11 +49,11 @@ export function Pane({ session, view, pane: { isOpen, isCovering, visited }, cha
     <aside
       class={`pane ${docked.length === 0 ? "" : "with-dock"}`}
       style={{ "--dock": `${dockHeight.current.value}%` }}
-      aria-label={text.pane}
+      aria-label="Workspace"
       hidden={!isOpen}
     >
       <div class="pane-bar">
-        <nav class="tabs" aria-label={text.paneTabs}>
+        <nav class="tabs" aria-label="Tabs of the workspace">
           {above.map((tab) => (
             <Link key={tab.page} to={routeOf(tab)} aria-current={tab.page === current ? "page" : undefined}>
               <Drawing node={tab.icon} size={14} />
@@ -74,19 +74,19 @@ export function Pane({ session, view, pane: { isOpen, isCovering, visited }, cha
             hidden={!docked.includes(tab) && tab.page !== current}
           >
             {dockable.includes(tab) && <DockButton name={tab.name} isDocked={docked.includes(tab)} onClick={() => move(tab)} />}
-            <ErrorBoundary instead={<p class="bad not-drawn">{text.notDrawn}</p>}>
+            <ErrorBoundary instead={<p class="bad not-drawn">{CANNOT_BE_SHOWN}</p>}>
               <tab.Content session={session} view={view} route={routeOf(tab)} isPaneOpen={isOpen} />
             </ErrorBoundary>
           </div>
         ))}
-      {docked.length > 0 && <Splitter label={text.dockHeight} orientation="horizontal" share={dockHeight} />}
+      {docked.length > 0 && <Splitter label="Height of the tabs below" orientation="horizontal" share={dockHeight} />}
       {isCovering && <WaitingComments sessionId={sessionId} />}
     </aside>
   );
 }
 
 function DockButton({ name, isDocked, onClick }: { name: string; isDocked: boolean; onClick: () => void }): JSX.Element {
-  const label = isDocked ? text.undock(name) : text.dockBelow(name);
+  const label = isDocked ? `Show ${name} in full height` : `Show ${name} below`;
   return (
     <button type="button" class="icon-button dock-button" aria-label={label} title={label} onClick={onClick}>
       <Drawing node={isDocked ? Maximize : PanelBottom} size={15} />
@@ -112,9 +112,9 @@ function WaitingComments({ sessionId }: { sessionId: string }): JSX.Element | nu
   if (length === 0) return null;
   return (
     <p class="waiting-comments">
-      {text.commentsWait(length)}
+      {counted(length, "comment goes", "comments go")} with the next message
       <Link to={{ page: "conversation", sessionId }} class="button primary">
-        {text.toMessage}
+        Write it
       </Link>
     </p>
   );

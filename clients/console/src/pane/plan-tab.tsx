@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { SessionView } from "#sdk/view";
-import { paneText as text } from "../texts/pane.ts";
+import { counted, number, percent } from "../page/format.ts";
 import { Plan } from "./plan.tsx";
 
 /** Plan, size of the context and usage of a session. */
@@ -10,24 +10,26 @@ export function PlanTab({ view }: { view: SessionView }): JSX.Element {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
     <div class="pane-scroller panel" tabIndex={0}>
-      {view.plan === null ? <p class="soft">{text.emptyPlan}</p> : <Plan entries={view.plan.entries} />}
+      {view.plan === null ? <p class="soft">The agent has made no plan.</p> : <Plan entries={view.plan.entries} />}
       {context !== undefined && (
         <section>
           <header>
-            <h2>{text.contextSize}</h2>
-            <span>{text.percent(context.used / context.size)}</span>
+            <h2>Context</h2>
+            <span>{percent(context.used / context.size)}</span>
           </header>
           <progress class="context-size" value={context.used} max={context.size} aria-hidden="true" />
-          <p class="soft">{text.tokensOf(context.used, context.size)}</p>
+          <p class="soft">
+            {number(context.used)} of {counted(context.size, "token")}
+          </p>
         </section>
       )}
       {inputTokens + outputTokens > 0 && (
         <section>
           <header>
-            <h2>{text.usage}</h2>
+            <h2>Usage</h2>
           </header>
           <p class="soft">
-            {text.tokensInOut(inputTokens, outputTokens)}
+            {counted(inputTokens, "token")} in, {number(outputTokens)} out
             {cost !== null && (
               <>
                 <br />

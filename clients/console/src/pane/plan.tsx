@@ -1,15 +1,18 @@
 import type { JSX } from "preact";
 import type { PlanEntry } from "#sdk";
-import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
+
+const PROGRESS_NAMES = { pending: "to do", in_progress: "running", completed: "done" };
 
 /** The steps of a plan with their progress. */
 export function Plan({ entries }: { entries: readonly PlanEntry[] }): JSX.Element {
   return (
     <section>
       <header>
-        <h2>{text.plan}</h2>
-        <span>{text.steps(doneOf(entries), entries.length)}</span>
+        <h2>Plan</h2>
+        <span>
+          {doneOf(entries)} of {entries.length}
+        </span>
       </header>
       <ol class="plan">
         {entries.map(({ content, status }) => (
@@ -19,7 +22,7 @@ export function Plan({ entries }: { entries: readonly PlanEntry[] }): JSX.Elemen
             </span>
             <span>
               {content}
-              <span class="unseen"> ({text.progress[status]})</span>
+              <span class="unseen"> ({PROGRESS_NAMES[status]})</span>
             </span>
           </li>
         ))}
@@ -38,7 +41,9 @@ export function PlanStrip({ entries, onOpen }: { entries: readonly PlanEntry[]; 
       <Icon name="plan" />
       <span class="cut">{running.content}</span>
       <span class="push" />
-      <span>{text.steps(done, entries.length)}</span>
+      <span>
+        {done} of {entries.length}
+      </span>
       <progress value={done} max={entries.length} aria-hidden="true" />
     </button>
   );

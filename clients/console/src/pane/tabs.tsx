@@ -8,7 +8,6 @@ import type { FunctionComponent } from "preact";
 import type { Session } from "#sdk";
 import { mayChange } from "../gateway/may-change.ts";
 import type { PaneRoute, TabProps } from "../page/tab-props.ts";
-import { paneText as text } from "../texts/pane.ts";
 import { later } from "../ui/later.tsx";
 import { PlanTab } from "./plan-tab.tsx";
 
@@ -28,11 +27,11 @@ export interface PaneTab {
 
 /** The tabs of the pane, in their order. */
 export const TABS: readonly PaneTab[] = [
-  { page: "changes", name: text.changesTab, icon: FileDiff, Content: later(async () => (await import("../files/changes.tsx")).Changes) },
-  { page: "file", name: text.filesTab, icon: FolderTree, Content: later(async () => (await import("../files/files-tab.tsx")).FilesTab) },
+  { page: "changes", name: "Changes", icon: FileDiff, Content: later(async () => (await import("../files/changes.tsx")).Changes) },
+  { page: "file", name: "Files", icon: FolderTree, Content: later(async () => (await import("../files/files-tab.tsx")).FilesTab) },
   {
     page: "terminal",
-    name: text.terminalTab,
+    name: "Terminal",
     icon: SquareTerminal,
     Content: later(async () => (await import("../terminal/terminal-tab.tsx")).TerminalTab),
     canDock: true,
@@ -40,12 +39,12 @@ export const TABS: readonly PaneTab[] = [
   },
   {
     page: "preview",
-    name: text.previewTab,
+    name: "Preview",
     icon: AppWindow,
     Content: later(async () => (await import("../preview/preview-tab.tsx")).PreviewTab),
     Mark: later(async () => (await import("../preview/listening-mark.tsx")).ListeningMark, true),
     canDock: true,
     isOffered: mayChange,
   },
-  { page: "plan", name: text.plan, icon: ListChecks, Content: PlanTab },
+  { page: "plan", name: "Plan", icon: ListChecks, Content: PlanTab },
 ];

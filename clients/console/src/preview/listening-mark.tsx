@@ -1,9 +1,8 @@
 import type { JSX } from "preact";
 import { useProcesses } from "../terminal/use-processes.ts";
-import { paneText as text } from "../texts/pane.ts";
 
 /** A dot while something listens on a port of a session. */
 export function ListeningMark({ sessionId }: { sessionId: string }): JSX.Element | null {
   const { ports } = useProcesses(sessionId);
-  return ports.length === 0 ? null : <span class="dot done" role="img" aria-label={text.isListening} />;
+  return ports.length === 0 ? null : <span class="dot done" role="img" aria-label="running" />;
 }

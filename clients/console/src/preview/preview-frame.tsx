@@ -5,7 +5,6 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { NewSessionPreview } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
-import { previewText as text } from "../texts/preview.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -40,7 +39,7 @@ export function PreviewFrame({ title, revision, ...preview }: PreviewProps & { t
 export function NewTabButton(preview: PreviewProps): JSX.Element {
   const openTab = async () => void window.open(await linkTo(preview), "_blank", "noreferrer");
   return (
-    <button type="button" class="icon-button" aria-label={text.newTab} title={text.newTab} onClick={() => attempt(openTab())}>
+    <button type="button" class="icon-button" aria-label="Open in a new tab" title="Open in a new tab" onClick={() => attempt(openTab())}>
       <Drawing node={ExternalLink} size={15} />
     </button>
   );

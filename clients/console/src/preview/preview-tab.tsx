@@ -6,7 +6,6 @@ import { addressOf, open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { ProcessNotices } from "../terminal/process-notices.tsx";
 import { useProcesses } from "../terminal/use-processes.ts";
-import { previewText as text } from "../texts/preview.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -30,9 +29,15 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
     <StartOffer sessionId={sessionId} processes={processes} revision={`${view.activeTurn?.id} ${session.source?.state} ${reloads}`} />
   );
   return (
-    <section class="preview" aria-label={text.previewTab}>
+    <section class="preview" aria-label="Preview">
       <div class="preview-bar">
-        <button type="button" class="icon-button" aria-label={text.reload} title={text.reload} onClick={() => setReloads(reloads + 1)}>
+        <button
+          type="button"
+          class="icon-button"
+          aria-label="Reload the preview"
+          title="Reload the preview"
+          onClick={() => setReloads(reloads + 1)}
+        >
           <Drawing node={RotateCw} size={14} />
         </button>
         <Address place={place} ports={ports} onGo={go} />
@@ -43,12 +48,12 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
       {processes !== null && ports.length === 0 && <ProcessNotices processes={processes} />}
       {processes !== null && ports.length === 0 && (
         <div class={place === null ? "preview-empty" : "preview-notice"}>
-          {place === null && <h2>{text.nothingListens}</h2>}
+          {place === null && <h2>No application is running</h2>}
           {offer}
         </div>
       )}
       {place !== null && (
-        <PreviewFrame key="frame" sessionId={sessionId} target={place} title={text.frameOf(place.port)} revision={reloads} />
+        <PreviewFrame key="frame" sessionId={sessionId} target={place} title={`Application on port ${place.port}`} revision={reloads} />
       )}
     </section>
   );
@@ -74,7 +79,7 @@ function Address({ place, ports, onGo }: AddressProps): JSX.Element {
     event.preventDefault();
     const next = placeOfInput(value, place?.port);
     if (next === null) {
-      event.currentTarget.querySelector("input")?.setCustomValidity(text.badAddress);
+      event.currentTarget.querySelector("input")?.setCustomValidity("Enter a path, a port, or an address such as localhost:3000/path.");
       event.currentTarget.reportValidity();
       return;
     }
@@ -85,21 +90,21 @@ function Address({ place, ports, onGo }: AddressProps): JSX.Element {
     <form class="preview-address" noValidate onSubmit={submit}>
       {place !== null && (
         <select
-          aria-label={text.port}
+          aria-label="Port"
           value={place.port}
           onChange={({ currentTarget }) => onGo({ port: Number(currentTarget.value), page: "/" })}
         >
           {[...new Set([...ports, place.port])].map((port) => (
             <option key={port} value={port}>
-              {text.portNumber(port)}
+              Port {port}
             </option>
           ))}
         </select>
       )}
       <input
         key="address"
-        aria-label={text.address}
-        placeholder={text.addressExample}
+        aria-label="Path or address"
+        placeholder="localhost:3000/path"
         value={value}
         inputMode="url"
         autocapitalize="off"

@@ -4,7 +4,6 @@ import type { SessionProcess } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { readWorkspaceFile } from "../gateway/workspace-files.ts";
 import { askAgent } from "../review/ask-agent.ts";
-import { previewText as text } from "../texts/preview.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -37,23 +36,31 @@ export function StartOffer({ sessionId, processes, revision }: StartOfferProps):
     <div class="start-offer">
       <p class="soft" role="status">
         {isRunning && <span class="dot working" />}
-        {last === undefined ? text.howToStart : isRunning ? text.waiting(last.command) : text.exited(last.command, last.exitCode)}
+        {last === undefined
+          ? "Start a server, and its page appears here."
+          : isRunning
+            ? `Waiting for ${last.command ?? ""} to open a port…`
+            : exitNote(last.command, last.exitCode)}
       </p>
       <div>
         {command !== null && !isRunning && (
           <button type="button" class="button primary" disabled={isBusy} onClick={() => run(() => start(command))}>
             <Drawing node={Play} size={14} />
-            {text.run(command)}
+            Start with {command}
           </button>
         )}
         {!isRunning && (
-          <button type="button" class="button" onClick={() => askAgent(sessionId, text.startPrompt)}>
-            {text.askAgent}
+          <button
+            type="button"
+            class="button"
+            onClick={() => askAgent(sessionId, "Start the development server in the background, and tell me its address.")}
+          >
+            Ask the agent
           </button>
         )}
         {last !== undefined && (
           <Link to={{ page: "terminal", sessionId }} class="button">
-            {text.showOutput}
+            Show its output
           </Link>
         )}
       </div>
@@ -65,4 +72,8 @@ export function StartOffer({ sessionId, processes, revision }: StartOfferProps):
 async function findCommand(sessionId: string): Promise<string | null> {
   const names = (await rest.sessionFiles.list({ sessionId, limit: ENTRIES })).body.items.map(({ path }) => path);
   return names.includes("package.json") ? startCommand(await (await readWorkspaceFile(sessionId, "package.json")).text(), names) : null;
+}
+
+function exitNote(command = "", code: number | null = null): string {
+  return code === null ? `${command} was killed.` : `${command} exited with code ${code}.`;
 }

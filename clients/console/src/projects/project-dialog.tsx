@@ -6,7 +6,6 @@ import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { agents } from "../gateway/agents.ts";
 import { repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
-import { projectsText as text } from "../texts/projects.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -50,11 +49,11 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
   };
   const offered = (agents.value ?? []).map((agent) => [agent.agentType, agent.title] as const);
   return (
-    <Dialog title={project?.name ?? text.createProject} isForm onClose={onClose}>
-      <Form action={project === undefined ? text.createProject : text.save} onSubmit={submit}>
-        <Field label={text.name} name="name" maxLength={SCALARS.ProjectName.maxLength} defaultValue={project?.name} autoComplete="off" />
+    <Dialog title={project?.name ?? "Create a project"} isForm onClose={onClose}>
+      <Form action={project === undefined ? "Create a project" : "Save"} onSubmit={submit}>
+        <Field label="Name" name="name" maxLength={SCALARS.ProjectName.maxLength} defaultValue={project?.name} autoComplete="off" />
         <Field
-          label={text.about}
+          label="Description (optional)"
           name="description"
           maxLength={2000}
           required={false}
@@ -62,20 +61,20 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
           autoComplete="off"
         />
         <SelectField
-          label={text.agent}
+          label="Agent of new sessions"
           name="agent"
           value={agentType}
-          choices={[["", text.anyAgent], ...offered]}
+          choices={[["", "Any"], ...offered]}
           onChange={setAgentType}
         />
         {agentType !== "" && <SettingFields key={agentType} agentType={agentType} values={kept} />}
         {(registered.length > 0 || project?.source !== undefined) && (
-          <Choice label={text.registered} value={repositoryId} choices={[["", text.none], ...registered]} onChange={setRepositoryId} />
+          <Choice label="Registered repository" value={repositoryId} choices={[["", "None"], ...registered]} onChange={setRepositoryId} />
         )}
         {repositoryId === "" && (
           <Field
-            label={text.repository}
-            hint={text.repositoryHint}
+            label="Repository of new sessions (optional)"
+            hint="At GitHub, like acme/website or acme/website@main."
             name="repository"
             pattern="[^\s\/]+\/[^\s\/@]+(@\S+)?"
             required={false}

@@ -9,8 +9,6 @@ import { prefer } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import { choose, chooseRepository } from "../repositories/source-choice.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { projectsText as text } from "../texts/projects.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
@@ -37,16 +35,16 @@ export function ProjectsPage(): JSX.Element {
   return (
     <SettingsFrame>
       <ListSection
-        title={general.projects}
-        description={text.projectsWhy}
+        title="Projects"
+        description="Projects group sessions, and say what new ones begin with."
         list={projects}
-        empty={text.noProjects}
-        searchLabel={text.findProject}
+        empty="No projects yet."
+        searchLabel="Find a project"
         matches={({ name, description }, search) => containsWords(`${name} ${description}`, search)}
         action={
           may("project:write") && (
             <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
-              {text.createProject}
+              Create a project
             </button>
           )
         }
@@ -64,14 +62,14 @@ export function ProjectsPage(): JSX.Element {
       {task?.name === "edit" && <ProjectDialog project={task.project} onDone={done} onClose={close} />}
       {task?.name === "delete" && (
         <ConfirmDialog
-          title={text.deleteTitle(task.project.name)}
-          action={text.delete}
-          cancel={text.cancel}
+          title={`Delete ${task.project.name}?`}
+          action="Delete"
+          cancel="Cancel"
           isDangerous
           onConfirm={() => remove(task.project.id)}
           onClose={close}
         >
-          <p>{text.sessionsStay}</p>
+          <p>Its sessions stay. Its settings are deleted.</p>
         </ConfirmDialog>
       )}
     </SettingsFrame>
@@ -113,22 +111,22 @@ function ProjectRow({ project, sourceName, onEdit, onDelete }: ProjectRowProps):
             {description}
           </p>
         )}
-        <p class="soft">{defaults.length === 0 ? text.noDefaults : defaults.join(" · ")}</p>
+        <p class="soft">{defaults.length === 0 ? "New sessions begin without a repository, with any agent." : defaults.join(" · ")}</p>
       </div>
       <p class="actions">
         {may("session:create") && (
-          <button type="button" class="button small" aria-label={text.newTaskIn(name)} onClick={() => beginIn(project)}>
-            {text.newTask}
+          <button type="button" class="button small" aria-label={`New task in ${name}`} onClick={() => beginIn(project)}>
+            New task
           </button>
         )}
         {may("project:write") && (
-          <button type="button" class="button small" aria-label={text.editProject(name)} onClick={onEdit}>
-            {text.edit}
+          <button type="button" class="button small" aria-label={`Edit ${name}`} onClick={onEdit}>
+            Edit
           </button>
         )}
         {may("project:manage") && (
-          <button type="button" class="button small danger" aria-label={text.deleteProject(name)} onClick={onDelete}>
-            {text.delete}
+          <button type="button" class="button small danger" aria-label={`Delete ${name}`} onClick={onDelete}>
+            Delete
           </button>
         )}
       </p>

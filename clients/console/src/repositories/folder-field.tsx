@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { Folder } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { repositoriesText as text } from "../texts/repositories.ts";
 import { TextField } from "../ui/fields.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { all, PAGE } from "../ui/use-lists.ts";
@@ -30,30 +29,36 @@ export function FolderField({ name }: { name: string }): JSX.Element {
   return (
     <>
       <TextField
-        label={text.folder}
-        hint={text.folderHint}
+        label="Folder"
+        hint="The absolute path of a git repository."
         value={path}
         onChange={setPath}
         input={{ name, autoComplete: "off", autoCapitalize: "none", spellcheck: false }}
       />
-      <fieldset ref={frame} class="card folders" tabIndex={-1} aria-label={opened ?? text.folders}>
+      <fieldset ref={frame} class="card folders" tabIndex={-1} aria-label={opened ?? "Folders"}>
         {opened !== undefined && (
           <header>
             <span class="cut mono push">{opened}</span>
             <button type="button" class="button small" onClick={() => move(trail.slice(0, -1))}>
-              {text.parentFolder}
+              Parent folder
             </button>
           </header>
         )}
         {problem !== null && <p class="bad padded">{problem.message}</p>}
         {value === null && problem === null && <Skeleton lines={2} />}
-        {folders?.length === 0 && <p class="soft padded">{opened === undefined ? text.noRoots : text.noFolders}</p>}
+        {folders?.length === 0 && (
+          <p class="soft padded">
+            {opened === undefined
+              ? "The operator permits no folders. REPOSITORY_ROOTS lists those that can be added."
+              : "It has no folders."}
+          </p>
+        )}
         <ul class="choices">
           {folders?.map((folder) => (
             <li key={folder.path}>
               <button type="button" aria-pressed={folder.isRepository ? folder.path === path : undefined} onClick={() => choose(folder)}>
                 <span class="cut">{opened === undefined ? folder.path : folder.path.split("/").at(-1)}</span>
-                {folder.isRepository && <span class="soft">{text.isRepository}</span>}
+                {folder.isRepository && <span class="soft">git repository</span>}
               </button>
             </li>
           ))}

@@ -3,8 +3,6 @@ import { useState } from "preact/hooks";
 import type { GithubIssue, GithubRepository } from "#sdk";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
-import { text as general } from "../texts/en.ts";
-import { projectsText as text } from "../texts/projects.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -33,12 +31,12 @@ export function GithubDialog({ onIssue, onClose }: GithubDialogProps): JSX.Eleme
     setPicked(repository);
   };
   return (
-    <Dialog title={text.chooseRepository} class="large" onClose={onClose}>
+    <Dialog title="Choose a repository" class="large" onClose={onClose}>
       <input
         type="search"
         class="input"
-        aria-label={text.findRepository}
-        placeholder={text.findRepository}
+        aria-label="Find a repository"
+        placeholder="Find a repository"
         value={search}
         onInput={({ currentTarget }) => setSearch(currentTarget.value)}
       />
@@ -53,7 +51,7 @@ export function GithubDialog({ onIssue, onClose }: GithubDialogProps): JSX.Eleme
               onClose();
             }}
           >
-            {text.withoutRepository}
+            Without a repository
           </button>
         </div>
       )}
@@ -68,9 +66,9 @@ function Repositories({ search, onChoose }: { search: string; onChoose: (reposit
   }, [search]);
   if (problem !== null) return <p class="bad">{problem.message}</p>;
   if (value === null) return <Skeleton lines={4} />;
-  if (value.length === 0) return <p class="soft">{general.nothingFound}</p>;
+  if (value.length === 0) return <p class="soft">Nothing found</p>;
   return (
-    <ul class="choices" aria-label={text.repositories}>
+    <ul class="choices" aria-label="Repositories">
       {recentFirst(value, recentRepositories()).map((repository) => (
         <li key={repository.url}>
           <button type="button" onClick={() => onChoose(repository)}>
@@ -98,14 +96,14 @@ function Details({ repository, onIssue, onBack, onClose }: DetailsProps): JSX.El
   const problem = branches.problem ?? issues.problem;
   const choose = (issue?: GithubIssue) => {
     chosenRepository.value = { owner, name, ...(branch === defaultBranch ? {} : { ref: branch }) };
-    if (issue !== undefined) onIssue(text.issuePrompt(issue.title, issue.body, issue.url));
+    if (issue !== undefined) onIssue([issue.title, issue.body.trim(), issue.url].filter((part) => part !== "").join("\n\n"));
     onClose();
   };
   const others = (branches.value ?? []).filter((found) => found.name !== defaultBranch);
   return (
     <Dialog title={`${owner}/${name}`} class="large" onClose={onClose}>
       <label class="field">
-        {text.branch}
+        Branch
         <select class="input" value={branch} onChange={({ currentTarget }) => setBranch(currentTarget.value)}>
           {[{ name: defaultBranch }, ...others].map((found) => (
             <option key={found.name} value={found.name}>
@@ -117,15 +115,15 @@ function Details({ repository, onIssue, onBack, onClose }: DetailsProps): JSX.El
       {problem !== null && <p class="bad">{problem.message}</p>}
       <div class="dialog-actions">
         <button type="button" class="button" onClick={onBack}>
-          {text.chooseAnother}
+          Choose another
         </button>
         <button type="button" class="button primary" onClick={() => choose()}>
-          {text.useRepository}
+          Use this repository
         </button>
       </div>
       {(issues.value ?? []).length > 0 && (
         <>
-          <h3>{text.orIssue}</h3>
+          <h3>Or begin with an issue</h3>
           <ul class="choices">
             {issues.value?.map((issue) => (
               <li key={issue.number}>

@@ -5,7 +5,6 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { repositoriesText as text } from "../texts/repositories.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -14,6 +13,25 @@ import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { useCredentials } from "../ui/use-lists.ts";
 import { FolderField } from "./folder-field.tsx";
+
+const FIELD_NAMES = {
+  folder: "The folder",
+  url: "The URL",
+  name: "The name",
+  setupCommand: "The set-up command",
+  testCommand: "The test command",
+  testPaths: "The list of test files",
+  testTimeLimitMs: "The time limit in milliseconds",
+  copyFiles: "The list of ignored files",
+};
+
+const KIND_NAMES: Readonly<Record<string, string>> = {
+  folder: "Folder on the gateway's machine",
+  github: "GitHub",
+  gitlab: "GitLab",
+  gitea: "Gitea or Forgejo",
+  git: "Another git server",
+};
 
 interface RegistrationDialogProps {
   /** The repository to change; undefined to register one. */
@@ -56,43 +74,47 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
         const place = location === repository.location ? {} : { location: location.trim() };
         return rest.repositories.update({ repositoryId: repository.id, body: { name, ...place, ...access, ...provisions } });
       },
-      { ...text.fields, location: isFolder ? text.fields.folder : text.fields.url },
+      { ...FIELD_NAMES, location: isFolder ? FIELD_NAMES.folder : FIELD_NAMES.url },
     );
     onDone(body);
   };
   return (
-    <Dialog
-      title={repository === undefined ? text.addRepository : text.editRepository(repository.name)}
-      class="large"
-      isForm
-      onClose={onClose}
-    >
-      <Form action={repository === undefined ? text.add : text.save} onSubmit={submit}>
+    <Dialog title={repository === undefined ? "Add a repository" : `Edit ${repository.name}`} class="large" isForm onClose={onClose}>
+      <Form action={repository === undefined ? "Add" : "Save"} onSubmit={submit}>
         {repository !== undefined ? (
           <Field
-            label={isFolder ? text.folder : text.url}
-            hint={text.moveHint}
+            label={isFolder ? "Folder" : "URL"}
+            hint="Change it if the repository has moved. Existing sessions use the new location too."
             name="location"
             defaultValue={repository.location}
             {...VERBATIM}
           />
         ) : (
           <>
-            <Choice label={text.kind} value={kind} choices={Object.entries(text.kinds)} onChange={setKind} />
-            {isFolder ? <FolderField name="location" /> : <Field label={text.url} hint={text.urlHint} name="location" {...VERBATIM} />}
+            <Choice label="Location" value={kind} choices={Object.entries(KIND_NAMES)} onChange={setKind} />
+            {isFolder ? (
+              <FolderField name="location" />
+            ) : (
+              <Field label="URL" hint="The HTTPS address for cloning, without a user name and password." name="location" {...VERBATIM} />
+            )}
           </>
         )}
         {!isFolder && may("credential:manage") && <CredentialField value={credential} onChange={setCredential} />}
         <label class="field">
-          {text.setupCommand}
+          Set-up command (optional)
           <textarea class="input mono" name="setup" rows={2} defaultValue={repository?.setupCommand} {...VERBATIM} />
-          <span class="soft">{text.setupHint}</span>
+          <span class="soft">Runs in each new clone before its first turn, for example npm ci.</span>
         </label>
-        <LinesField label={text.testCommand} hint={text.testHint} name="testCommand" lines={repository?.testCommand?.split("\n")} />
+        <LinesField
+          label="Test command (optional)"
+          hint="Tests the attempts of a comparison against each other, for example npm test."
+          name="testCommand"
+          lines={repository?.testCommand?.split("\n")}
+        />
         <details class="more-options" open={repository !== undefined}>
-          <summary>{text.moreOptions}</summary>
+          <summary>More options</summary>
           <Field
-            label={repository === undefined ? text.optionalName : text.name}
+            label={repository === undefined ? "Name (optional)" : "Name"}
             name="name"
             maxLength={SCALARS.RepositoryTitle.maxLength}
             required={repository !== undefined}
@@ -101,14 +123,19 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
           />
           {isFolder && (
             <label class="field">
-              {text.copyFiles}
+              Ignored files to copy (optional)
               <textarea class="input mono" name="patterns" rows={2} defaultValue={repository?.copyFiles?.join("\n")} {...VERBATIM} />
-              <span class="soft">{text.copyFilesHint}</span>
+              <span class="soft">One pattern per line, as in .gitignore, for example .env. Agents can read these files.</span>
             </label>
           )}
-          <LinesField label={text.testPaths} hint={text.testPathsHint} name="testPaths" lines={repository?.testPaths} />
+          <LinesField
+            label="Test files (optional)"
+            hint="One pattern per line, as in .gitignore. Without any, common layouts are recognized."
+            name="testPaths"
+            lines={repository?.testPaths}
+          />
           <Field
-            label={text.testTimeLimit}
+            label="Time limit of a test run in seconds (optional)"
             name="testSeconds"
             type="number"
             min={1}
@@ -127,9 +154,10 @@ function CredentialField({ value, onChange }: { value: string; onChange: (name: 
   const choices = (useCredentials().value ?? []).map(({ name }) => [name, name] as const);
   return (
     <div class="field">
-      <Choice label={text.credential} value={value} choices={[["", text.noCredential], ...choices]} onChange={onChange} />
+      <Choice label="Credential" value={value} choices={[["", "None"], ...choices]} onChange={onChange} />
       <span class="soft">
-        {text.credentialHint} <Link to={{ page: "credentials" }}>{text.manageCredentials}</Link>
+        A private repository needs a credential with a token, or with USER:PASSWORD.{" "}
+        <Link to={{ page: "credentials" }}>Manage credentials</Link>
       </span>
     </div>
   );

@@ -5,7 +5,6 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { repositoriesText as text } from "../texts/repositories.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
@@ -35,16 +34,16 @@ export function RepositoriesPage(): JSX.Element {
   return (
     <SettingsFrame>
       <ListSection
-        title={text.repositories}
-        description={text.repositoriesWhy}
+        title="Repositories"
+        description="Each session gets its own clone and branch. Nothing that an agent does changes your folder."
         list={repositories}
-        empty={text.noRepositories}
-        searchLabel={text.findRepository}
+        empty="No repositories yet."
+        searchLabel="Find a repository"
         matches={({ name, location }, search) => containsWords(`${name} ${location}`, search)}
         action={
           may("integration:manage") && (
             <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
-              {text.addRepository}
+              Add a repository
             </button>
           )
         }
@@ -54,14 +53,14 @@ export function RepositoriesPage(): JSX.Element {
       {task?.name === "edit" && <RegistrationDialog repository={task.repository} onDone={done} onClose={close} />}
       {task?.name === "remove" && (
         <ConfirmDialog
-          title={text.removeTitle(task.repository.name)}
-          action={text.remove}
-          cancel={text.cancel}
+          title={`Remove ${task.repository.name}?`}
+          action="Remove"
+          cancel="Cancel"
           isDangerous
           onConfirm={() => remove(task.repository.id)}
           onClose={close}
         >
-          <p>{text.removeEffects}</p>
+          <p>Its folder or server is not changed. Its sessions keep their files, but can no longer fetch, push or deliver.</p>
         </ConfirmDialog>
       )}
     </SettingsFrame>
@@ -81,39 +80,34 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
         <p class="soft">{[location, defaultBranch].filter(Boolean).join(" · ")}</p>
         {setupCommand !== undefined && (
           <p class="soft cut">
-            {text.setup} <code>{setupCommand}</code>
+            Set-up <code>{setupCommand}</code>
           </p>
         )}
         {testCommand !== undefined && (
           <p class="soft cut">
-            {text.tests} <code>{testCommand}</code>
+            Tests <code>{testCommand}</code>
           </p>
         )}
         <MirrorState repository={repository} />
       </div>
       <p class="list-actions">
         {may("session:create") && (
-          <button type="button" class="button small" aria-label={text.newTaskIn(name)} onClick={begin}>
-            {text.newTask}
+          <button type="button" class="button small" aria-label={`New task in ${name}`} onClick={begin}>
+            New task
           </button>
         )}
         {may("integration:manage") && (
           <>
-            <button
-              type="button"
-              class="button small"
-              aria-label={text.editRepository(name)}
-              onClick={() => onTask({ name: "edit", repository })}
-            >
-              {text.edit}
+            <button type="button" class="button small" aria-label={`Edit ${name}`} onClick={() => onTask({ name: "edit", repository })}>
+              Edit
             </button>
             <button
               type="button"
               class="button small danger"
-              aria-label={text.removeRepository(name)}
+              aria-label={`Remove ${name}`}
               onClick={() => onTask({ name: "remove", repository })}
             >
-              {text.remove}
+              Remove
             </button>
           </>
         )}

@@ -9,7 +9,7 @@ import { may } from "../gateway/client.ts";
 import { chosenRepository, hasGithub, repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { messageOf } from "../page/drafts.ts";
-import { repositoriesText as text } from "../texts/repositories.ts";
+import { counted } from "../page/format.ts";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { later } from "../ui/later.tsx";
@@ -50,7 +50,7 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   const atGithub = chosenRepository.value;
   // Without a mirror, creating the session waits for the repository's server.
   const isWaiting = repository !== undefined && repository.state !== "ready" && messageOf(draft).sending.value !== null;
-  const none = atGithub === null ? text.noRepository : (text.kinds["github"] ?? "");
+  const none = atGithub === null ? "No repository" : "GitHub";
   const mayAdd = may("integration:manage");
   const close = () => setDialog(null);
   const added = ({ id }: Repository) => {
@@ -61,7 +61,7 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
     <>
       {repositories.length > 0 && (
         <ChipSelect
-          label={text.repository}
+          label="Repository"
           title={repository?.location}
           value={repository?.id ?? ""}
           choices={[
@@ -80,20 +80,20 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
       )}
       {repository !== undefined && <Details key={repository.id} repository={repository} />}
       {repository === undefined && hasGithub.value && (
-        <button type="button" class="agent-choice cut" title={text.repository} onClick={() => setDialog("github")}>
-          {atGithub !== null ? repositoryName(atGithub) : repositories.length > 0 ? text.fromGithub : text.noRepository}
+        <button type="button" class="agent-choice cut" title="Repository" onClick={() => setDialog("github")}>
+          {atGithub !== null ? repositoryName(atGithub) : repositories.length > 0 ? "Browse GitHub" : "No repository"}
         </button>
       )}
       {offered.value !== null && repository === undefined && atGithub === null && mayAdd && (
         <button type="button" class="quiet" onClick={() => setDialog("registration")}>
           <Icon name="plus" size={14} />
-          {text.addRepository}
+          Add a repository
         </button>
       )}
-      {offered.value?.length === 0 && !hasGithub.value && !mayAdd && <span class="soft">{text.noRepository}</span>}
+      {offered.value?.length === 0 && !hasGithub.value && !mayAdd && <span class="soft">No repository</span>}
       {isWaiting && (
         <p class="soft" role="status">
-          {text.startingTask}
+          Starting the task…
         </p>
       )}
       {sourceProblem.value !== null && choice.value.repositoryId !== null && (
@@ -114,7 +114,9 @@ export function WorkplaceNote({ isSandboxed }: { isSandboxed: boolean }): JSX.El
   return (
     <p class="soft workplace">
       <Drawing node={isSandboxed ? ShieldCheck : GitBranch} size={15} />
-      {text.workplace(isSandboxed, repository.kind === "folder")}
+      {isSandboxed
+        ? `The agent works in a sandbox, on its own copy and branch.${repository.kind === "folder" ? " Your folder stays as it is." : ""}`
+        : "The agent works on its own copy and branch."}
     </p>
   );
 }
@@ -130,17 +132,17 @@ function Details({ repository }: { repository: Repository }): JSX.Element {
     ...(ref === undefined ? [] : [ref]),
     ...(branches ?? []).map(({ name }) => name).filter((name) => name !== defaultBranch),
   ]);
-  const named = visibleText(text.someFiles(uncommittedPaths.slice(0, MAX_NAMED), uncommittedFiles.value));
+  const named = visibleText(someFilesNote(uncommittedPaths.slice(0, MAX_NAMED), uncommittedFiles.value));
   return (
     <>
       <ChipSelect
-        label={text.branch}
+        label="Branch"
         value={ref ?? ""}
-        choices={[["", defaultBranch ?? text.defaultBranch], ...[...names].sort().map((name) => [name, name] as const)]}
+        choices={[["", defaultBranch ?? "Default branch"], ...[...names].sort().map((name) => [name, name] as const)]}
         onChange={(name) => choose({ ref: name || undefined })}
       >
         <Drawing node={GitBranch} size={15} />
-        <span class="cut">{ref ?? defaultBranch ?? text.defaultBranch}</span>
+        <span class="cut">{ref ?? defaultBranch ?? "Default branch"}</span>
       </ChipSelect>
       {uncommittedFiles.value > 0 && (
         <label class="check" title={uncommittedPaths.join("\n")}>
@@ -149,16 +151,21 @@ function Details({ repository }: { repository: Repository }): JSX.Element {
             checked={includeUncommitted}
             onChange={({ currentTarget }) => choose({ includeUncommitted: currentTarget.checked })}
           />
-          {text.includeUncommitted(uncommittedFiles.value)}
+          Include my {counted(uncommittedFiles.value, "uncommitted file")}
         </label>
       )}
       {setupCommand !== undefined && (
         <span class="soft cut setup" title={setupCommand}>
-          <Icon name="tool" size={14} /> {text.setup} <code>{setupCommand}</code>
+          <Icon name="tool" size={14} /> Set-up <code>{setupCommand}</code>
         </span>
       )}
       {includeUncommitted && uncommittedFiles.value > 0 && <p class="soft">{named}</p>}
       <MirrorState repository={repository} />
     </>
   );
+}
+
+/** Names the first of all uncommitted files that the agent gets. */
+function someFilesNote(paths: readonly string[], all: number): string {
+  return `The agent gets ${paths.join(", ")}${all > paths.length ? ` and ${all - paths.length} more` : ""}. You choose later whether to commit them.`;
 }

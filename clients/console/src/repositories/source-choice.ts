@@ -3,7 +3,6 @@ import type { NewSession, Repository } from "#sdk";
 import { connected } from "../gateway/patience.ts";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
-import { repositoriesText as text } from "../texts/repositories.ts";
 import { all, PAGE } from "../ui/use-lists.ts";
 
 const KEY = "console.source";
@@ -93,7 +92,8 @@ async function load(): Promise<void> {
   const folder = listed.find(({ id, kind }) => id === choice.value.repositoryId && kind === "folder");
   const counted = folder && (await rest.repositories.read({ repositoryId: folder.id })).body;
   offered.value = listed.map((repository) => (repository.id === counted?.id ? counted : repository));
-  sourceProblem.value = named !== null && !listed.some(({ id }) => id === named) ? text.notRegistered : null;
+  sourceProblem.value =
+    named !== null && !listed.some(({ id }) => id === named) ? "This repository is not registered. Choose another one." : null;
 }
 
 /** Chooses the repository that the address names, and removes it there, so that a reload keeps a later choice. */

@@ -3,7 +3,6 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, GatewayError, type PendingRequest } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { untilAnswered } from "../gateway/patience.ts";
-import { text } from "../texts/en.ts";
 import { placeOf, RestingPlace } from "./resting-place.ts";
 
 /** Interval at which the place of a card is checked, in ms. */
@@ -48,7 +47,7 @@ export function useAnswering({ sessionId, requestId }: Pick<PendingRequest, "ses
       // The first attempt may have arrived although its connection was lost. The request then leaves the page.
       if (isClosed && attempts > 1) return;
       setSending(false);
-      setProblem(isClosed ? text.answeredAlready : error.message);
+      setProblem(isClosed ? "Somebody else has answered already." : error.message);
     });
   };
   return { card, answer, isSending, problem };

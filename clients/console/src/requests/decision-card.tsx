@@ -5,7 +5,6 @@ import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
 import type { Route } from "../page/routes.ts";
 import { routeAbout } from "../page/subjects.ts";
-import { text } from "../texts/en.ts";
 import { Link } from "../ui/link.tsx";
 
 /** An automation that waits for the person's decision, which is made on the page of the run. */
@@ -24,7 +23,7 @@ export function DecisionCard({ item: { title, text: question, subject, createdAt
       </p>
       <div class="options">
         <Link to={to} class="button primary">
-          {text.decide}
+          Decide
         </Link>
       </div>
     </article>

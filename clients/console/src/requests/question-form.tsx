@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { QuestionRequested } from "#sdk";
-import { text } from "../texts/en.ts";
 import type { Answering } from "./answering.ts";
 import { type FormField, formFields, readForm } from "./form-fields.ts";
 import { SchemaField } from "./schema-field.tsx";
@@ -9,7 +8,7 @@ import { SchemaField } from "./schema-field.tsx";
 /** Field of a question that describes no form. */
 const FREE_TEXT: FormField = {
   name: "answer",
-  label: text.answer,
+  label: "Answer",
   description: null,
   isRequired: true,
   control: { kind: "text", input: "text" },
@@ -32,7 +31,7 @@ export function QuestionForm({ request, answering }: { request: QuestionRequeste
       answering.answer({ answers: readForm(fields, values) });
       setProblem(null);
     } catch {
-      setProblem(text.noJson);
+      setProblem("One of the fields is not valid JSON.");
     }
   };
   return (
@@ -48,10 +47,10 @@ export function QuestionForm({ request, answering }: { request: QuestionRequeste
       {problem !== null && <p class="bad">{problem}</p>}
       <div class="options">
         <button type="submit" class="button primary" disabled={answering.isSending}>
-          {text.answer}
+          Answer
         </button>
         <button type="button" class="button" disabled={answering.isSending} onClick={() => answering.answer({ dismissed: true })}>
-          {text.skip}
+          Skip
         </button>
       </div>
     </form>

@@ -6,7 +6,6 @@ import { may } from "../gateway/client.ts";
 import { announce } from "../page/announce.ts";
 import { isStepping } from "../page/router.ts";
 import { useShortcuts } from "../page/shortcuts.ts";
-import { text } from "../texts/en.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { later } from "../ui/later.tsx";
@@ -36,7 +35,7 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
     Object.fromEntries(Array.from({ length: 9 }, (_, index) => [String(index + 1), (event: KeyboardEvent) => choose(event, index)])),
   );
   useEffect(() => {
-    announce(isPermission ? text.asksToDo(subjectOf(request).text) : text.asks(request.question));
+    announce(isPermission ? `The agent asks for permission: ${subjectOf(request).text}` : `The agent asks: ${request.question}`);
     // Nobody is taken away from a text that they write.
     const { activeElement } = document;
     const isInField = activeElement instanceof HTMLTextAreaElement;
@@ -56,12 +55,12 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
       <header>
         <Icon name={isPermission ? "permission" : "question"} size={18} />
         <h2 id={id} dir="auto">
-          {isPermission ? text.mayTheAgent : visibleText(request.question)}
+          {isPermission ? "May the agent do this?" : visibleText(request.question)}
         </h2>
       </header>
       <ErrorBoundary instead={<pre class="subject">{visibleText(JSON.stringify(request, null, 2))}</pre>}>
         {isPermission && <SubjectView request={request} />}
-        {may("session:write") ? answers(request, answering) : <p class="soft">{text.onlyMembersAnswer}</p>}
+        {may("session:write") ? answers(request, answering) : <p class="soft">Members can answer this.</p>}
       </ErrorBoundary>
       {answering.problem !== null && (
         <p class="bad" role="alert">

@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
-import { text } from "../texts/en.ts";
 import type { FormField } from "./form-fields.ts";
 
 interface SchemaFieldProps {
@@ -48,7 +47,7 @@ export function SchemaField({ field, value, onChange }: SchemaFieldProps): JSX.E
       case "choice":
         return (
           <select {...common} class="input" value={value} onChange={onInput}>
-            {!(isRequired && value !== "") && <option value="">{text.choose}</option>}
+            {!(isRequired && value !== "") && <option value="">Choose …</option>}
             {control.choices.map(({ title }, index) => (
               <option key={title} value={String(index)}>
                 {title}

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { PermissionRequested, ToolContent } from "#sdk";
 import { LaterFileDiff } from "../content/later-diff.tsx";
 import { visibleText } from "../content/visible-text.tsx";
-import { text } from "../texts/en.ts";
+import { counted } from "../page/format.ts";
 import { excerptOf } from "./excerpt.ts";
 import { commandOf, subjectOf } from "./subject.ts";
 
@@ -49,7 +49,7 @@ function LongText({ content }: { content: string }): JSX.Element {
       <pre class="subject">{visibleText(shown)}</pre>
       {rest > 0 && (
         <button type="button" class="button more-follows" onClick={() => setOpen(true)}>
-          {text.moreFollows(rest)}
+          More follows: show {counted(rest, "further character")}
         </button>
       )}
     </>

@@ -3,8 +3,7 @@ import type { PendingRequest, Session, SessionActivity } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { now } from "../page/clock.ts";
-import { ago } from "../page/format.ts";
-import { text } from "../texts/en.ts";
+import { ago, counted } from "../page/format.ts";
 import { Link } from "../ui/link.tsx";
 import { useAnswering } from "./answering.ts";
 import { Options } from "./options.tsx";
@@ -40,11 +39,11 @@ function Card({ session, request, more }: { session: Session; request: PendingRe
       ) : (
         <div class="options">
           <Link to={to} class="button primary">
-            {request.type === "question_requested" && may("session:write") ? text.answer : text.look}
+            {request.type === "question_requested" && may("session:write") ? "Answer" : "Look at it"}
           </Link>
         </div>
       )}
-      {more > 0 && <p class="soft">{text.moreRequests(more)}</p>}
+      {more > 0 && <p class="soft">{counted(more, "more request waits", "more requests wait")}</p>}
       {answering.problem !== null && (
         <p class="bad" role="alert">
           {answering.problem}

@@ -4,8 +4,20 @@ import { may } from "../gateway/client.ts";
 import { nameOf } from "../gateway/names.ts";
 import { clockTime, dateOf } from "../page/format.ts";
 import type { Route } from "../page/routes.ts";
-import { searchText as text } from "../texts/search-page.ts";
 import type { IconName } from "../ui/icon.tsx";
+
+/** Names of the kinds of results. */
+export const TYPE_NAMES = {
+  session: "Session",
+  message: "Message",
+  file: "File",
+  skill: "Skill",
+  automation: "Automation",
+  setting: "Setting",
+  entry: "Journal",
+};
+
+const ORIGINS = { message: "From", tool_call: "Tool call of", file_change: "Changed by" };
 
 export const ICONS: Readonly<Record<SearchType, IconName>> = {
   session: "terminal",
@@ -42,14 +54,15 @@ export function routeOf({ type, subject, title, turnId, activity }: SearchHit): 
 /** Name, origin and matching text of a result. */
 export function Hit({ hit }: { hit: SearchHit }): JSX.Element {
   const { type, title, snippet, role, activity, userId = "", time, matchedBy } = hit;
-  const kind = role === undefined ? text.types[type] : text.origins[activity ?? "message"](role === "agent" ? text.agent : nameOf(userId));
+  const kind =
+    role === undefined ? TYPE_NAMES[type] : `${ORIGINS[activity ?? "message"]} ${role === "agent" ? "the agent" : nameOf(userId)}`;
   const when = Date.now() - Date.parse(time) < OLD_MS ? clockTime(Date.parse(time)) : dateOf(time);
   return (
     <span class="hit">
       <span class="hit-title cut" dir="auto">
         <Marked pieces={title} />
       </span>{" "}
-      <span class="hit-facts cut">{[kind, when, ...(matchedBy === "meaning" ? [text.similar] : [])].join(" · ")}</span>{" "}
+      <span class="hit-facts cut">{[kind, when, ...(matchedBy === "meaning" ? ["similar meaning"] : [])].join(" · ")}</span>{" "}
       {snippet.length > 0 && (
         <span class="hit-snippet" dir="auto">
           <Marked pieces={snippet} />

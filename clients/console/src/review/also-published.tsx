@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { ChangedFilePage, CommitSummary } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
-import { reviewText as text } from "../texts/review.ts";
+import { counted } from "../page/format.ts";
 import { shortHash } from "./session-origin.ts";
 
 interface AlsoPublishedProps {
@@ -16,21 +16,22 @@ export function AlsoPublished({ changes: { committedPersonal, unpushed }, onShow
     <>
       {committedPersonal !== undefined && (
         <p class="warning published">
-          {text.committedPersonal} <code>{visibleText(committedPersonal.join(", "))}</code>
+          The agent has committed your own uncommitted files, so a push publishes them:{" "}
+          <code>{visibleText(committedPersonal.join(", "))}</code>
         </p>
       )}
       {unpushed !== undefined && (
         <div class="warning published">
-          {text.unpushed(unpushed.count)}
+          A push also publishes {counted(unpushed.count, "commit")} of your folder that you have not pushed:
           <CommitList commits={unpushed.commits} class="paths" />
           {unpushed.paths.length > 0 && (
             <p>
-              {text.unpushedPaths} <code>{visibleText(unpushed.paths.join(", "))}</code>
+              Changed there: <code>{visibleText(unpushed.paths.join(", "))}</code>
             </p>
           )}
           {onShow !== undefined && (
             <button type="button" class="button small" onClick={onShow}>
-              {text.showUnpushed}
+              Show with these changes
             </button>
           )}
         </div>

@@ -2,7 +2,7 @@ import { useMemo, useRef, useState } from "preact/hooks";
 import type { ChangedFile } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { imageTypeOf } from "../gateway/workspace-files.ts";
-import { diffText as text } from "../texts/diff.ts";
+import { number } from "../page/format.ts";
 import { Failure } from "../ui/failure.tsx";
 import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
@@ -54,12 +54,12 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange, com
     [binary, isHeldBack, diff === null, diff?.oldContent, diff?.newContent],
   );
   const reason = diff?.tooLarge
-    ? text.isTooLarge
+    ? "This file is too large to be shown."
     : binary || diff?.binary
-      ? text.isBinary
+      ? "This file is not text."
       : diff?.newContent
-        ? text.sameContent
-        : text.emptyFile;
+        ? "Its content is unchanged."
+        : "Empty";
   const isFile = comparisonId === undefined && change !== "deleted" && (mode === "file" || mode === "executable");
   const imageType = binary && isFile ? imageTypeOf(path) : null;
   return (
@@ -75,13 +75,13 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange, com
       remarks={remarksOn(file)}
       lines={lines}
       version={binary || isHeldBack || diff?.binary || diff?.tooLarge ? to : `${change} ${mode}`}
-      warning={file.hook ? text.hookWarning : undefined}
+      warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
     >
       {isHeldBack ? (
         <p class="soft padded long-diff">
-          {text.longDiff}
+          This diff is long. Showing it may slow the page down.
           <button type="button" class="button small" onClick={() => setAskedFor(true)}>
-            {text.showLongDiff(additions + deletions)}
+            Show {number(additions + deletions)} changed lines
           </button>
         </p>
       ) : imageType !== null && range !== null ? (

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { readWorkspaceImage } from "../gateway/workspace-files.ts";
-import { diffText as text } from "../texts/diff.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 
 interface ChangedImageProps {
@@ -17,11 +16,11 @@ interface ChangedImageProps {
 export function ChangedImage({ sessionId, path, type, tree }: ChangedImageProps): JSX.Element {
   const { value: source } = useLoaded(() => readWorkspaceImage(sessionId, path, type), [tree]);
   const [broken, setBroken] = useState<string | null>(null);
-  if (source === null || source === broken) return <p class="soft padded">{text.isBinary}</p>;
+  if (source === null || source === broken) return <p class="soft padded">This file is not text.</p>;
   return (
     <figure class="changed-image">
       <img src={source} alt={path} onError={() => setBroken(source)} />
-      <figcaption class="soft">{text.currentImage}</figcaption>
+      <figcaption class="soft">As it is in the workspace now</figcaption>
     </figure>
   );
 }

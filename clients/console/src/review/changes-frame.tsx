@@ -2,7 +2,6 @@ import { computed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { isPhone } from "../page/layout.ts";
 import { prefer, preferences } from "../page/preferences.ts";
-import { diffText as text } from "../texts/diff.ts";
 import { Switch } from "../ui/switch.tsx";
 
 /** Whether diffs show both versions side by side. */
@@ -16,11 +15,11 @@ export function ChangesFrame({ scope, children }: { scope: ComponentChildren; ch
         {scope}
         {!isPhone.value && (
           <Switch
-            label={text.diffLayout}
+            label="Layout of diffs"
             value={isSplit.value ? "split" : "unified"}
             choices={[
-              { value: "unified", name: text.unified },
-              { value: "split", name: text.split },
+              { value: "unified", name: "Unified" },
+              { value: "split", name: "Split" },
             ]}
             onChange={(layout) => prefer({ splitDiff: layout === "split" })}
           />

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { visibleText } from "../content/visible-text.tsx";
-import { diffText as text } from "../texts/diff.ts";
 import type { LineComment } from "./comment-prompt.ts";
 import { editedComment, removeComment, shownComments, writeComment } from "./line-comments.ts";
 
@@ -53,8 +52,8 @@ export function CommentCard({ sessionId, comment, isDetached = false }: CommentC
           rows={2}
           dir="auto"
           value={comment.text}
-          aria-label={text.commentOn(place)}
-          placeholder={text.commentPlaceholder}
+          aria-label={`Comment on ${place}`}
+          placeholder="What should change here?"
           onInput={({ currentTarget }) => writeComment(sessionId, id, currentTarget.value)}
           onKeyDown={press}
         />
@@ -62,13 +61,13 @@ export function CommentCard({ sessionId, comment, isDetached = false }: CommentC
         <p dir="auto">{comment.text}</p>
       )}
       <div class="comment-actions">
-        <span class="soft push">{text.goesWithNext}</span>
-        <button type="button" class="quiet" aria-label={text.deleteComment(place)} onClick={remove}>
-          {text.delete}
+        <span class="soft push">Goes with the next message</span>
+        <button type="button" class="quiet" aria-label={`Delete the comment on ${place}`} onClick={remove}>
+          Delete
         </button>
         {isEdited ? (
           <button type="button" class="button small primary" onClick={finish}>
-            {text.done}
+            Done
           </button>
         ) : (
           <button
@@ -78,7 +77,7 @@ export function CommentCard({ sessionId, comment, isDetached = false }: CommentC
               editedComment.value = id;
             }}
           >
-            {text.edit}
+            Edit
           </button>
         )}
       </div>
@@ -91,7 +90,7 @@ export function DetachedComments({ sessionId, comments }: { sessionId: string; c
   if (comments.length === 0) return null;
   return (
     <div class="detached-comments">
-      <p class="soft">{text.otherComments}</p>
+      <p class="soft">Comments on lines that are not shown</p>
       {comments.map((comment) => (
         <CommentCard key={comment.id} sessionId={sessionId} comment={comment} isDetached />
       ))}

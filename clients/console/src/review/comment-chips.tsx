@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { open, route } from "../page/router.ts";
-import { paneText as text } from "../texts/pane.ts";
 import { Icon } from "../ui/icon.tsx";
 import { editedComment, pendingComments, removeComment } from "./line-comments.ts";
 
@@ -13,16 +12,16 @@ export function CommentChips({ sessionId }: { sessionId: string }): JSX.Element 
     editedComment.value = id;
   };
   return (
-    <ul class="comment-chips" aria-label={text.pendingComments}>
+    <ul class="comment-chips" aria-label="Comments that go with the next message">
       {comments.map(({ id, path, line, text: content }) => (
         <li key={id}>
-          <button type="button" title={content} aria-label={text.editComment(`${path}:${line}`)} onClick={() => edit(id)}>
+          <button type="button" title={content} aria-label={`Edit the comment on ${path}:${line}`} onClick={() => edit(id)}>
             <Icon name="message" size={13} />
             <code class="cut">
               {path.slice(path.lastIndexOf("/") + 1)}:{line}
             </code>
           </button>
-          <button type="button" aria-label={text.deleteComment(`${path}:${line}`)} onClick={() => removeComment(sessionId, id)}>
+          <button type="button" aria-label={`Delete the comment on ${path}:${line}`} onClick={() => removeComment(sessionId, id)}>
             <Icon name="close" size={13} />
           </button>
         </li>

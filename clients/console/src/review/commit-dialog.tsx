@@ -5,7 +5,7 @@ import { CodeBlock } from "../content/code-block.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { draftOf } from "../page/drafts.ts";
-import { reviewText as text } from "../texts/review.ts";
+import { counted } from "../page/format.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Form, Problem } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -47,7 +47,7 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
     const paths = files
       .filter(({ path }) => !excluded.has(path))
       .flatMap(({ path, oldPath }) => (oldPath === undefined ? [path] : [oldPath, path]));
-    if (unticked !== null && paths.length === 0) throw new Error(text.chooseFiles);
+    if (unticked !== null && paths.length === 0) throw new Error("Choose at least one file.");
     try {
       const { body } = await rest.sessionCommits.create({
         sessionId,
@@ -65,13 +65,13 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
       event.currentTarget.form?.querySelector<HTMLElement>("[type=submit]")?.click();
   };
   return (
-    <Dialog title={text.ways.commit} class="large review-dialog" isForm onClose={onClose}>
+    <Dialog title="Commit" class="large review-dialog" isForm onClose={onClose}>
       {session.inPlace && changes !== null && (
-        <p class="warning">{visibleText(text.commitInPlace(session.cwd, changes.branch ?? undefined))}</p>
+        <p class="warning">{visibleText(`This commits to ${changes.branch ?? "HEAD"} in your own folder ${session.cwd ?? ""}.`)}</p>
       )}
-      <Form action={text.ways.commit} onSubmit={commit}>
+      <Form action="Commit" onSubmit={commit}>
         <label class="field">
-          {text.commitMessage}
+          Message
           <textarea
             class="input"
             name="message"
@@ -88,12 +88,15 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
         {changes === null && problem === null && <Skeleton lines={2} />}
         {personal.length > 0 && (
           <p class={edited.length > 0 ? "warning" : "soft"}>
-            {text.personalLeftOut} {edited.length > 0 && text.editedLeftOut(edited.length)}
+            Your own files and local settings are left out unless you choose them.{" "}
+            {edited.length > 0 && `This also leaves out the session's edits of ${counted(edited.length, "file")} of yours.`}
           </p>
         )}
         {changes !== null && (
           <fieldset class="field" disabled={!isComplete}>
-            <legend>{text.filesToCommit(total - excluded.size, total)}</legend>
+            <legend>
+              {total - excluded.size} of {counted(total, "file")}
+            </legend>
             <div class="paths">
               {files.map(({ uncommitted: _, ...file }) => (
                 <label key={file.path} class="check">
@@ -102,7 +105,7 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
                   <span class="soft">{visibleText(remarksOn(file).join(" · "))}</span>
                 </label>
               ))}
-              {!isComplete && <p class="soft">{text.andMore(total - files.length)}</p>}
+              {!isComplete && <p class="soft">and {total - files.length} more</p>}
             </div>
           </fieldset>
         )}
@@ -115,8 +118,8 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
 export function HookDialog({ onClose, ...range }: { sessionId: string; from: string; to: string; onClose: () => void }): JSX.Element {
   const { value: patch, problem } = useLoaded(async () => (await rest.sessionChanges.patch(range)).body.text(), []);
   return (
-    <Dialog title={text.hookChangedCommit} class="large review-dialog" onClose={onClose}>
-      <p>{text.hookChangedWhy}</p>
+    <Dialog title="A hook changed the commit" class="large review-dialog" onClose={onClose}>
+      <p>The commit was created, but differs from what you reviewed:</p>
       <Problem message={problem?.message ?? null} />
       {patch !== null && <CodeBlock code={patch} language="diff" isComplete />}
     </Dialog>

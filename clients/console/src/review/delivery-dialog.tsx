@@ -4,15 +4,31 @@ import { type ChangedFilePage, type CommitDelivered, GatewayError, type Session 
 import { CopyButton } from "../content/code-block.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
-import { reviewText as text } from "../texts/review.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { AlsoPublished } from "./also-published.tsx";
 import { askAgent } from "./ask-agent.ts";
-import { switchCommand } from "./offered-ways.ts";
+import { switchCommand, WAY_NAMES } from "./offered-ways.ts";
 import { useReplacement } from "./replacement.ts";
 import { originOf } from "./session-origin.ts";
 import { withDetails } from "./with-details.ts";
+
+const EFFECTS = {
+  branch: (branch: string) =>
+    `Your folder will get the branch ${branch}. Your files and the branch that you have checked out stay as they are.`,
+  merge: () =>
+    "The commits will be merged into the branch that is checked out in your folder. If work there would be lost, nothing changes.",
+  apply: () =>
+    "Everything that changed since the session began will be written to the files in your folder, without a commit. If work there would be lost, nothing changes.",
+  push: (branch: string) => `The commits will be pushed to the branch ${branch}.`,
+};
+
+const OUTCOMES = {
+  branch: (branch = "") => `Your folder has the branch ${branch}. To work on it there:`,
+  merge: (branch = "") => `The commits were merged into ${branch} in your folder.`,
+  apply: () => "The changes were applied to the files in your folder.",
+  push: (branch = "") => `The commits were pushed to ${branch}.`,
+};
 
 type How = CommitDelivered["how"];
 
@@ -61,15 +77,18 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
     // The folder may have another branch checked out than when the session began.
     const { body } = await rest.repositories.read({ repositoryId: session.source?.repositoryId ?? "" });
     onClose();
-    askAgent(sessionId, text.mergePrompt(body.defaultBranch ?? origin?.ref ?? "HEAD"));
+    askAgent(
+      sessionId,
+      `Fetch origin, merge origin/${body.defaultBranch ?? origin?.ref ?? "HEAD"} into this branch, resolve the conflicts, and commit the result.`,
+    );
   };
   return (
-    <Dialog title={text.ways[how]} class="review-dialog" onClose={onClose}>
+    <Dialog title={WAY_NAMES[how]} class="review-dialog" onClose={onClose}>
       <div role="status">
         {outcome === null ? (
-          visibleText(text.effects[how](origin?.branch ?? reviewed.branch ?? ""))
+          visibleText(EFFECTS[how](origin?.branch ?? reviewed.branch ?? ""))
         ) : outcome.unchanged && how !== "branch" ? (
-          text.alreadyDelivered
+          "Nothing has changed, because your folder already has this work."
         ) : (
           <DeliveryOutcome session={session} how={how} branch={outcome.branch} />
         )}
@@ -80,11 +99,11 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
       <Problem message={problem} />
       <div class="dialog-actions">
         <button type="button" class="button" onClick={onClose}>
-          {outcome === null ? text.cancel : text.done}
+          {outcome === null ? "Cancel" : "Done"}
         </button>
         {needsMerge && (
           <button type="button" class="button primary" onClick={() => run(askToMerge)}>
-            {text.askToMerge}
+            Ask the agent to merge
           </button>
         )}
         {outcome === null && !needsMerge && (
@@ -94,7 +113,7 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
             disabled={isBusy}
             onClick={() => run(deliver)}
           >
-            {replacement.isNeeded ? text.replace : text.ways[how]}
+            {replacement.isNeeded ? "Replace the branch" : WAY_NAMES[how]}
           </button>
         )}
       </div>
@@ -106,14 +125,16 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
 export function DeliveryOutcome({ session, how, branch = "" }: { session: Session; how: How; branch: string | undefined }): JSX.Element {
   return (
     <div class="delivery-outcome">
-      <p>{visibleText(text.outcomes[how](branch))}</p>
+      <p>{visibleText(OUTCOMES[how](branch))}</p>
       {how === "branch" && (
         <p class="shell-command">
           <code>{switchCommand(branch)}</code>
           <CopyButton content={switchCommand(branch)} />
         </p>
       )}
-      {how === "branch" && session.source?.includeUncommitted && <p>{text.stashFirst}</p>}
+      {how === "branch" && session.source?.includeUncommitted && (
+        <p>The session began with your uncommitted files. If git refuses to overwrite them, set them aside first: git stash -u</p>
+      )}
     </div>
   );
 }
@@ -123,9 +144,9 @@ export function LeftOut({ reviewed, onCommit }: { reviewed: ChangedFilePage; onC
   if (!reviewed.hasUncommitted || reviewed.onlyPersonalUncommitted) return null;
   return (
     <p class="warning">
-      {text.leftOut}{" "}
+      Uncommitted changes are left out.{" "}
       <button type="button" class="button small" onClick={onCommit}>
-        {text.commitFirst}
+        Commit them first
       </button>
     </p>
   );
@@ -134,7 +155,7 @@ export function LeftOut({ reviewed, onCommit }: { reviewed: ChangedFilePage; onC
 export function ReplaceWarning(): JSX.Element {
   return (
     <p class="warning" role="alert">
-      {text.replaceWarning}
+      The branch has commits that this session does not contain. Replacing it removes them from the branch.
     </p>
   );
 }

@@ -3,7 +3,7 @@ import ArrowUpFromLine from "lucide/dist/esm/icons/arrow-up-from-line.mjs";
 import ChevronsUpDown from "lucide/dist/esm/icons/chevrons-up-down.mjs";
 import type { ComponentChildren, JSX } from "preact";
 import { visibleText } from "../content/visible-text.tsx";
-import { diffText as text } from "../texts/diff.ts";
+import { counted } from "../page/format.ts";
 import { Drawing } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { CommentCard } from "./comment-card.tsx";
@@ -59,7 +59,7 @@ export const Row = memo(({ sessionId, line, right, partner, isSplit, colours, is
             type="button"
             class="gutter"
             tabIndex={isTabStop && shown === (right ?? line) ? 0 : -1}
-            aria-label={text.commentOnLine(shown[own], kind === "removed")}
+            aria-label={`${kind === "removed" ? "Removed line" : "Line"} ${shown[own]}: comment`}
             onClick={() => onComment(shown)}
           >
             {numbers}
@@ -70,7 +70,7 @@ export const Row = memo(({ sessionId, line, right, partner, isSplit, colours, is
         <span class="sign">{SIGNS[kind]}</span>
         <span class="content">
           {content(shown.text, colours?.[own][shown[own] - 1], kind === "same" ? undefined : marks?.[kind])}
-          {shown.lacksLineFeed && <span class="no-line-feed">{text.noLineFeed}</span>}
+          {shown.lacksLineFeed && <span class="no-line-feed">No line feed at the end of the file</span>}
         </span>
       </div>
     );
@@ -113,14 +113,14 @@ function content(line: string, coloured: readonly Token[] | undefined, marks: re
 /** Folded lines, with buttons that reveal all of them or those at one end. */
 export function GapRow({ hidden, onReveal }: { hidden: readonly DiffLine[]; onReveal: (lines: readonly DiffLine[]) => void }): JSX.Element {
   const ends = [
-    { name: text.showBelow(STEP), icon: ArrowDownFromLine, lines: hidden.slice(0, STEP) },
-    { name: text.showAbove(STEP), icon: ArrowUpFromLine, lines: hidden.slice(-STEP) },
+    { name: `Show the first ${STEP} of these lines`, icon: ArrowDownFromLine, lines: hidden.slice(0, STEP) },
+    { name: `Show the last ${STEP} of these lines`, icon: ArrowUpFromLine, lines: hidden.slice(-STEP) },
   ];
   return (
     <div class="diff-gap">
       <button type="button" class="push" onClick={() => onReveal(hidden)}>
         <Drawing node={ChevronsUpDown} size={14} />
-        {text.hiddenLines(hidden.length)}
+        {counted(hidden.length, "unchanged line")}
       </button>
       {hidden.length > 2 * STEP &&
         ends.map(({ name, icon, lines }) => (

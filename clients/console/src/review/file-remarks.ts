@@ -1,12 +1,20 @@
 import type { ChangedFile } from "#sdk";
-import { reviewText as text } from "../texts/review.ts";
+import { CHANGE_NAMES } from "../files/changed-files.ts";
+
+const MODE_NAMES = { file: "file", executable: "executable", link: "link", submodule: "submodule" };
+
+const PERSONAL_REMARKS = {
+  included: "your own change",
+  edited: "your own change, edited in the session",
+  settings: "local settings of the agent",
+};
 
 /** Returns what the lines of a file's diff do not show. Pure. */
 export function remarksOn({ change, oldPath, mode, oldMode, uncommitted, personal }: ChangedFile): string[] {
   return [
-    oldPath !== undefined ? text.renamedFrom(oldPath) : change === "created" || change === "deleted" ? text.changes[change] : "",
-    oldMode !== undefined ? `${text.modes[oldMode]} → ${text.modes[mode]}` : mode === "file" ? "" : text.modes[mode],
-    personal === undefined ? "" : text.personal[personal],
-    uncommitted ? text.uncommitted : "",
+    oldPath !== undefined ? `renamed from ${oldPath}` : change === "created" || change === "deleted" ? CHANGE_NAMES[change] : "",
+    oldMode !== undefined ? `${MODE_NAMES[oldMode]} → ${MODE_NAMES[mode]}` : mode === "file" ? "" : MODE_NAMES[mode],
+    personal === undefined ? "" : PERSONAL_REMARKS[personal],
+    uncommitted ? "uncommitted" : "",
   ].filter((remark) => remark !== "");
 }

@@ -4,10 +4,10 @@ import { useMemo, useState } from "preact/hooks";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
+import { counted } from "../page/format.ts";
 import { isPhone } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
 import { stored } from "../page/stored.ts";
-import { diffText as text } from "../texts/diff.ts";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { isSplit } from "./changes-frame.tsx";
@@ -69,7 +69,7 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
   const hasLines = lines !== null && lines.length > 0;
   // Beside a new or a deleted file, half of the width would be empty.
   const hasBothSides = lines?.at(-1)?.old !== 0 && lines?.at(-1)?.new !== 0;
-  const remarks = [...shown.remarks, ...(isOpen || comments.length === 0 ? [] : [text.commentCount(comments.length)])];
+  const remarks = [...shown.remarks, ...(isOpen || comments.length === 0 ? [] : [counted(comments.length, "comment")])];
   return (
     <section ref={element} class="changed-file">
       <header>
@@ -84,12 +84,7 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
         </h3>
         {shown.actions}
         {isFile && mayChange && hasLines && (
-          <Link
-            to={{ page: "file", sessionId, path, query: "?edit" }}
-            class="icon-button"
-            aria-label={text.editFile(path)}
-            title={text.edit}
-          >
+          <Link to={{ page: "file", sessionId, path, query: "?edit" }} class="icon-button" aria-label={`Edit ${path}`} title="Edit">
             <Icon name="edit" size={14} />
           </Link>
         )}
@@ -97,22 +92,16 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
           <button
             type="button"
             class="icon-button"
-            aria-label={text.downloadFile(path)}
-            title={text.downloadFile(path)}
+            aria-label={`Download ${path}`}
+            title={`Download ${path}`}
             onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}
           >
             <Drawing node={Download} size={14} />
           </button>
         )}
         <label class="check">
-          <input
-            type="checkbox"
-            aria-label={text.viewedFile(path)}
-            checked={isViewed}
-            disabled={fingerprint === null}
-            onChange={toggleViewed}
-          />
-          {text.viewed}
+          <input type="checkbox" aria-label={`Viewed ${path}`} checked={isViewed} disabled={fingerprint === null} onChange={toggleViewed} />
+          Viewed
         </label>
       </header>
       {shown.warning !== undefined && <p class="warning">{shown.warning}</p>}

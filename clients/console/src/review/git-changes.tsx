@@ -6,9 +6,9 @@ import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { mayChange } from "../gateway/may-change.ts";
 import { rewinding } from "../gateway/rewinding.ts";
+import { counted } from "../page/format.ts";
 import { open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
-import { reviewText as text } from "../texts/review.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -22,6 +22,8 @@ import { PullRequestCard } from "./pull-request.tsx";
 import { originOf } from "./session-origin.ts";
 import { type Scope, useChanges } from "./use-changes.ts";
 import { WayBack } from "./way-back.tsx";
+
+const SKIP_REASONS = { size: "too large", repository: "nested repository", submodule: "uncommitted changes in a submodule" };
 
 /** Number of characters of a prompt that name its turn. */
 const PROMPT_LENGTH = 60;
@@ -53,15 +55,15 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const base = session.pullRequest?.state === "open" ? session.pullRequest.base : originOf(session)?.ref;
   const isIdle = view.activeTurn === null && view.queue.length === 0;
   const choice = (
-    <select class="agent-choice" aria-label={text.whichChanges} value={scope} onChange={({ currentTarget }) => choose(currentTarget.value)}>
-      <option value="branch">{text.scopeBranch(base)}</option>
-      {(value?.branch.unpushed !== undefined || wanted === "push") && <option value="push">{text.scopePush}</option>}
-      <option value="uncommitted">{text.scopeUncommitted}</option>
-      <optgroup label={text.turns}>
+    <select class="agent-choice" aria-label="Which changes" value={scope} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+      <option value="branch">{base === undefined ? "All changes" : `All changes against ${base}`}</option>
+      {(value?.branch.unpushed !== undefined || wanted === "push") && <option value="push">All that a push publishes</option>}
+      <option value="uncommitted">Uncommitted changes</option>
+      <optgroup label="Turns">
         {view.turns.toReversed().map(({ id, start }) => (
-          <option key={id} value={`turn ${id}`} label={start?.text.slice(0, PROMPT_LENGTH) || text.turnOfAgent} />
+          <option key={id} value={`turn ${id}`} label={start?.text.slice(0, PROMPT_LENGTH) || "The agent continued by itself"} />
         ))}
-        {turn === undefined && scope !== wanted && <option value={scope} label={text.earlierTurn} />}
+        {turn === undefined && scope !== wanted && <option value={scope} label="An earlier turn" />}
       </optgroup>
     </select>
   );
@@ -69,7 +71,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
     <ChangesFrame scope={choice}>
       <div class="changes-notes">
         <header class="review-header">
-          {shown !== null && <h2>{text.changedCount(shown.totals.files)}</h2>}
+          {shown !== null && <h2>{counted(shown.totals.files, "changed file")}</h2>}
           {shown !== null && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
           <span class="push" />
           {turn !== undefined && mayChange(session) && (
@@ -81,10 +83,10 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
                 rewinding.value = turn;
               }}
             >
-              {text.rewindTurn}
+              Rewind this turn
             </button>
           )}
-          <button type="button" class="icon-button" aria-label={text.refresh} title={text.refresh} onClick={reload}>
+          <button type="button" class="icon-button" aria-label="Refresh" title="Refresh" onClick={reload}>
             <Drawing node={RotateCw} size={14} />
           </button>
           {value !== null && (
@@ -103,10 +105,12 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         {failure}
         {shown === null && problem === null && <Skeleton lines={6} />}
         {scope === wanted && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
-        {session.inPlace && shown !== null && shown.totals.files > 0 && <p class="soft">{text.inPlaceChanges}</p>}
+        {session.inPlace && shown !== null && shown.totals.files > 0 && (
+          <p class="soft">These are the files in your own folder, so your edits are among the changes.</p>
+        )}
         {shown !== null && <AlsoPublished changes={shown} onShow={scope === "branch" ? () => choose("push") : undefined} />}
         {shown !== null && <Remarks changes={shown} />}
-        {shown?.totals.files === 0 && <p class="empty">{scope === "uncommitted" ? text.nothingUncommitted : text.noChanges}</p>}
+        {shown?.totals.files === 0 && <p class="empty">{scope === "uncommitted" ? "Everything is committed." : "No file was changed."}</p>}
       </div>
       {(shown ?? problem) !== null && <OtherComments sessionId={sessionId} listed={shown?.items ?? []} />}
       {shown?.items.map((file) => (
@@ -122,7 +126,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       {shown !== null && shown.nextCursor !== null && (
         <div class="more-changes">
           <button type="button" class="button" onClick={() => setCount(count + PAGE)}>
-            {text.showMore(shown.totals.files - shown.items.length)}
+            Show {counted(shown.totals.files - shown.items.length, "more file")}
           </button>
         </div>
       )}
@@ -137,11 +141,11 @@ function Remarks({ changes: { commits, warning, skipped } }: { changes: ChangedF
       {warning !== undefined && <p class="warning">{visibleText(warning)}</p>}
       {skipped !== undefined && (
         <div class="warning">
-          {text.skipped}
+          These paths are not part of the changes:
           <ul class="paths">
             {skipped.map(({ path, reason }) => (
               <li key={path}>
-                <code>{visibleText(path)}</code> ({text.skipReasons[reason]})
+                <code>{visibleText(path)}</code> ({SKIP_REASONS[reason]})
               </li>
             ))}
           </ul>
@@ -151,7 +155,7 @@ function Remarks({ changes: { commits, warning, skipped } }: { changes: ChangedF
         <details class="quiet-item">
           <summary>
             <GitIcon name="commit" />
-            <h3>{text.commitCount(commits.length)}</h3>
+            <h3>{counted(commits.length, "commit")}</h3>
             <Icon name="open" size={14} />
           </summary>
           <CommitList commits={commits} class="looks" />

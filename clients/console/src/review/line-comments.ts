@@ -2,7 +2,6 @@ import { signal } from "@preact/signals";
 import { identity } from "../gateway/client.ts";
 import { showProblem } from "../page/problems.ts";
 import { type Stored, stored } from "../page/stored.ts";
-import { paneText as text } from "../texts/pane.ts";
 import { type LineAnchor, type LineComment, promptWith } from "./comment-prompt.ts";
 
 /* The comments on lines that wait for the next prompt of a session. Each key press is stored, so there is no unsaved state. */
@@ -23,7 +22,8 @@ function isComment(value: unknown): value is LineComment {
 
 function change(sessionId: string, next: (comments: readonly LineComment[]) => readonly LineComment[]): void {
   const store = storeOf(sessionId);
-  if (!store.set(next(store.current.peek()))) showProblem(text.commentsNotStored);
+  if (!store.set(next(store.current.peek())))
+    showProblem("This browser has no room to store your comments. Send them before you leave the page.");
 }
 
 /** Returns the comments of a session that have a text. */

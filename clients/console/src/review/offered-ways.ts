@@ -1,5 +1,16 @@
 import type { ChangedFilePage, SessionPullRequest } from "#sdk";
 
+/** Names of the ways, for buttons and titles. */
+export const WAY_NAMES = {
+  commit: "Commit",
+  branch: "Bring branch to my folder",
+  merge: "Merge into my folder",
+  apply: "Apply to my working files",
+  push: "Push",
+  pullRequest: "Create pull request",
+  patch: "Download patch",
+};
+
 /** An action on the changes of a session. */
 export type Way = "commit" | "branch" | "merge" | "apply" | "push" | "pullRequest" | "patch";
 

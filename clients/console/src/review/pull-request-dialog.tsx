@@ -3,7 +3,6 @@ import { useState } from "preact/hooks";
 import type { ChangedFilePage, Session, SessionPullRequest } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { addressOf } from "../page/router.ts";
-import { reviewText as text } from "../texts/review.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { AlsoPublished } from "./also-published.tsx";
@@ -46,7 +45,7 @@ export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose
   };
   if (result !== null) {
     return (
-      <Dialog key="result" title={existing === undefined ? text.pullRequestCreated : text.pullRequestUpdated} onClose={onClose}>
+      <Dialog key="result" title={existing === undefined ? "The pull request is created" : "The pull request is updated"} onClose={onClose}>
         <p>
           <HostLink url={result.url}>
             {result.title} #{result.number}
@@ -55,31 +54,25 @@ export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose
       </Dialog>
     );
   }
-  const action = existing === undefined ? text.ways.pullRequest : text.updatePullRequest;
+  const action = existing === undefined ? "Create pull request" : "Update pull request";
   return (
     <Dialog title={action} class="large review-dialog" isForm onClose={onClose}>
       <LeftOut reviewed={reviewed} onCommit={onCommit} />
       <AlsoPublished changes={branch} />
-      <Form action={replacement.isNeeded ? text.replace : action} onSubmit={propose}>
-        <Field
-          label={text.title}
-          name="title"
-          maxLength={256}
-          defaultValue={existing?.title ?? suggestedTitle(session)}
-          autoComplete="off"
-        />
+      <Form action={replacement.isNeeded ? "Replace the branch" : action} onSubmit={propose}>
+        <Field label="Title" name="title" maxLength={256} defaultValue={existing?.title ?? suggestedTitle(session)} autoComplete="off" />
         <label class="field">
-          {existing === undefined ? text.description : text.newDescription}
+          {existing === undefined ? "Description" : "New description (optional)"}
           <textarea
             class="input"
             name="body"
             rows={6}
             maxLength={65_536}
-            defaultValue={existing === undefined ? text.pullRequestBody(link) : ""}
+            defaultValue={existing === undefined ? `Made in the session ${link}` : ""}
           />
         </label>
         <Field
-          label={text.into}
+          label="Into the branch"
           name="base"
           maxLength={250}
           defaultValue={existing?.base ?? originOf(session)?.ref}
@@ -87,7 +80,7 @@ export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose
           autoCapitalize="none"
         />
         <label class="check">
-          <input type="checkbox" name="draft" defaultChecked={existing?.draft} /> {text.asDraft}
+          <input type="checkbox" name="draft" defaultChecked={existing?.draft} /> Draft, not ready for review
         </label>
         {replacement.isNeeded && <ReplaceWarning />}
       </Form>

@@ -1,9 +1,13 @@
 import type { ComponentChildren, JSX } from "preact";
 import type { PullRequestCheck, Session, SessionPullRequest } from "#sdk";
 import { mayChange } from "../gateway/may-change.ts";
-import { reviewText as text } from "../texts/review.ts";
+import { counted } from "../page/format.ts";
 import { askAgent } from "./ask-agent.ts";
 import { GitIcon } from "./git-icons.tsx";
+
+const CHECK_STATES = { pending: "Running", passed: "Passed", failed: "Failed", skipped: "Skipped" };
+
+const PULL_REQUEST_STATES = { open: "Open", draft: "Draft", closed: "Closed", merged: "Merged" };
 
 const TONES = { pending: "caution", passed: "good", failed: "bad", skipped: "soft" } as const;
 
@@ -24,7 +28,7 @@ export function PullRequestLink({ pullRequest }: { pullRequest: SessionPullReque
     <span class={`pull-request-link ${tone}`}>
       <HostLink url={pullRequest.url}>
         <GitIcon name="pullRequest" size={14} />
-        <span class="unseen">{text.pullRequest} </span>#{pullRequest.number} · {status}
+        <span class="unseen">Pull request </span>#{pullRequest.number} · {status}
       </HostLink>
     </span>
   );
@@ -35,15 +39,15 @@ export function PullRequestCard({ session, pullRequest }: { session: Session; pu
   const { title, checks, state } = pullRequest;
   const failed = checksIn(pullRequest, "failed");
   return (
-    <section class="card pull-request" aria-label={text.pullRequest}>
+    <section class="card pull-request" aria-label="Pull request">
       <header>
         <PullRequestLink pullRequest={pullRequest} />
         <span class="cut push" dir="auto">
           {title}
         </span>
         {state === "open" && failed.length > 0 && mayChange(session) && (
-          <button type="button" class="button small" onClick={() => askAgent(session.id, text.fixPrompt(pullRequest, failed))}>
-            {text.askToFix}
+          <button type="button" class="button small" onClick={() => askAgent(session.id, fixPrompt(pullRequest, failed))}>
+            Ask the agent to fix it
           </button>
         )}
       </header>
@@ -52,7 +56,7 @@ export function PullRequestCard({ session, pullRequest }: { session: Session; pu
           {[...failed, ...checks.filter((check) => check.state !== "failed")].map((check, index) => (
             <li key={index}>
               <HostLink url={check.url}>{check.name}</HostLink>
-              <span class={TONES[check.state]}>{text.checkStates[check.state]}</span>
+              <span class={TONES[check.state]}>{CHECK_STATES[check.state]}</span>
             </li>
           ))}
         </ul>
@@ -68,10 +72,17 @@ export function checksIn({ checks }: SessionPullRequest, state: PullRequestCheck
 
 function statusOf(pullRequest: SessionPullRequest): [tone: string, status: string] {
   const { state, draft } = pullRequest;
-  if (state !== "open") return ["soft", text.pullRequestStates[state]];
-  const words = { failed: text.checksFailed, pending: text.checksPending, passed: text.checksPassed };
+  if (state !== "open") return ["soft", PULL_REQUEST_STATES[state]];
   const worst = (["failed", "pending", "passed"] as const).find((each) => checksIn(pullRequest, each).length > 0);
-  if (worst === undefined) return ["soft", text.pullRequestStates[draft ? "draft" : "open"]];
-  const result = words[worst](checksIn(pullRequest, worst).length);
-  return [TONES[worst], draft ? `${text.pullRequestStates.draft} · ${result}` : result];
+  if (worst === undefined) return ["soft", PULL_REQUEST_STATES[draft ? "draft" : "open"]];
+  const result = `${counted(checksIn(pullRequest, worst).length, "check")} ${worst === "pending" ? "running" : worst}`;
+  return [TONES[worst], draft ? `${PULL_REQUEST_STATES.draft} · ${result}` : result];
+}
+
+/** Returns the prompt that asks the agent to fix failed checks. */
+function fixPrompt({ number }: SessionPullRequest, failed: readonly PullRequestCheck[]): string {
+  return [
+    `These checks of pull request #${number} failed. Find the cause and fix it.`,
+    ...failed.map(({ name, url }) => `- ${name}${url === undefined ? "" : `: ${url}`}`),
+  ].join("\n");
 }

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
-import { reviewText as text } from "../texts/review.ts";
 import { GitIcon } from "./git-icons.tsx";
 import { PullRequestLink } from "./pull-request.tsx";
 import { originOf, shortHash } from "./session-origin.ts";
@@ -12,12 +11,17 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
   if (origin === undefined)
     return session.inPlace ? (
       <span class="soft cut place" title={session.cwd}>
-        {text.inPlace(session.cwd)}
+        Works directly in {session.cwd}
       </span>
     ) : null;
   const { name, state, progress = 0 } = origin;
-  if (state === "cloning") return <span class="soft cut">{text.cloning(name, progress)}</span>;
-  if (state === "failed") return <span class="bad cut">{text.cloneFailed(name)}</span>;
+  if (state === "cloning")
+    return (
+      <span class="soft cut">
+        Cloning {name}: {progress} %
+      </span>
+    );
+  if (state === "failed") return <span class="bad cut">{name} could not be cloned.</span>;
   const checkpoint = view?.checkpoint;
   const branch = checkpoint === undefined ? (origin.branch ?? origin.ref) : (checkpoint.branch ?? shortHash(checkpoint.head ?? ""));
   return (
@@ -25,7 +29,7 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
       <span class="soft cut place" title={branch}>
         {name} <span class="unseen">· </span>
         <GitIcon name="branch" size={13} /> {branch}
-        {origin.ref !== undefined && origin.ref !== branch && ` ${text.intoBranch(origin.ref)}`}
+        {origin.ref !== undefined && origin.ref !== branch && ` into ${origin.ref}`}
       </span>
       {session.pullRequest !== undefined && <PullRequestLink pullRequest={session.pullRequest} />}
     </>

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import type { Session } from "#sdk";
 import type { TurnView } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
-import { reviewText as text } from "../texts/review.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Dot } from "../ui/status.tsx";
 import { checksIn, PullRequestCard } from "./pull-request.tsx";
@@ -17,7 +16,7 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
     return (
       <p class="note">
         <Dot state="working" />
-        {text.cloning(name, progress)}
+        Cloning {name}: {progress} %
       </p>
     );
   }
@@ -26,11 +25,11 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
     <p class={state === "failed" ? "note bad" : "note"}>
       <Icon name="alert" />
       <span>
-        {visibleText(message ?? text.cloneFailed(name))}
+        {visibleText(message ?? `${name} could not be cloned.`)}
         {state === "failed" && (
           <>
             <br />
-            {text.nextTurnClones}
+            The next turn tries again.
           </>
         )}
       </span>

@@ -3,7 +3,7 @@ import type { AffectedFiles, RewindPreview, Session } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
-import { reviewText as text } from "../texts/review.ts";
+import { counted } from "../page/format.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -30,17 +30,20 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
   const later = view.turns.length - 1 - view.turns.findIndex(({ id }) => id === turn.id);
   const changesFiles = preview !== null && preview.deleted.count + preview.restored.count + preview.commits.length > 0;
   return (
-    <Dialog title={text.rewindTitle(later)} class="review-dialog" onClose={onClose}>
+    <Dialog title={`Rewind this turn${later === 0 ? "" : ` and ${counted(later, "later one")}`}?`} class="review-dialog" onClose={onClose}>
       <p>
-        {text.rewindEffect} {text.rewindEndsProcesses}
+        The conversation and the files return to the time before it. The prompt returns to the text field. Terminals close, and the commands
+        in them end.
       </p>
       {preview === null && unknown === null && <Skeleton lines={2} />}
-      {session.inPlace && changesFiles && <p class="warning">{text.rewindInPlace(session.cwd)}</p>}
+      {session.inPlace && changesFiles && (
+        <p class="warning">This changes the files in your own folder {session.cwd}, including your edits since then.</p>
+      )}
       {preview !== null && <Effects preview={preview} isInPlace={session.inPlace === true} />}
       <Problem message={problem ?? unknown?.message ?? null} />
       <div class="dialog-actions">
         <button type="button" class="button" onClick={onClose}>
-          {text.cancel}
+          Cancel
         </button>
         <button
           type="button"
@@ -48,7 +51,7 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
           disabled={isBusy || preview === null}
           onClick={() => run(() => rewindTurn(sessionId, turn).then(onClose))}
         >
-          {text.rewind}
+          Rewind
         </button>
       </div>
     </Dialog>
@@ -60,24 +63,24 @@ function Effects({ preview, isInPlace }: { preview: RewindPreview; isInPlace: bo
   const { deleted, restored, left, commits, deliveredCommits, branch } = preview;
   return (
     <>
-      <Files title={text.willDelete(deleted.count)} files={deleted} isOpen />
+      <Files title={`${counted(deleted.count, "file")} will be deleted`} files={deleted} isOpen />
       {commits.length > 0 && (
         <details open>
-          <summary>{text.willDrop(commits.length)}</summary>
+          <summary>{counted(commits.length, "commit")} will be dropped</summary>
           <ul class="paths">
             {commits.map(({ commit, subject }) => (
               <li key={commit}>
                 <code>{shortHash(commit)}</code> {visibleText(subject)}{" "}
-                {deliveredCommits.includes(commit) && <span class="soft">{text.wasDelivered}</span>}
+                {deliveredCommits.includes(commit) && <span class="soft">delivered</span>}
               </li>
             ))}
           </ul>
         </details>
       )}
-      <Files title={text.willRestore(restored.count)} files={restored} isOpen={isInPlace} />
-      <Files title={text.willLeave(left.count)} files={left} isOpen />
-      {branch !== undefined && <p>{visibleText(text.willSwitch(branch))}</p>}
-      {deliveredCommits.length > 0 && <p class="warning">{text.deliveredStay}</p>}
+      <Files title={`${counted(restored.count, "file")} will be restored`} files={restored} isOpen={isInPlace} />
+      <Files title={`${counted(left.count, "file")} cannot be restored`} files={left} isOpen />
+      {branch !== undefined && <p>{visibleText(`The branch ${branch} will be checked out.`)}</p>}
+      {deliveredCommits.length > 0 && <p class="warning">Commits that were pushed or brought to your folder stay there.</p>}
     </>
   );
 }
@@ -93,7 +96,7 @@ function Files({ title, files: { count, paths }, isOpen }: { title: string; file
             <code>{visibleText(path)}</code>
           </li>
         ))}
-        {count > paths.length && <li class="soft">{text.andMore(count - paths.length)}</li>}
+        {count > paths.length && <li class="soft">and {count - paths.length} more</li>}
       </ul>
     </details>
   );

@@ -10,12 +10,11 @@ import { attempt } from "../page/problems.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { open } from "../page/router.ts";
 import { saveFile } from "../page/save-file.ts";
-import { reviewText as text } from "../texts/review.ts";
 import { Menu } from "../ui/menu.tsx";
 import { CommitDialog, HookDialog } from "./commit-dialog.tsx";
 import { DeliveryDialog, DeliveryOutcome } from "./delivery-dialog.tsx";
 import { GitIcon } from "./git-icons.tsx";
-import { offeredWays, type Way } from "./offered-ways.ts";
+import { offeredWays, WAY_NAMES, type Way } from "./offered-ways.ts";
 import { PullRequestDialog } from "./pull-request-dialog.tsx";
 import { originOf, shortHash } from "./session-origin.ts";
 
@@ -57,7 +56,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
     pullRequest,
   };
   const { next, others } = offeredWays({ ...situation, isDelivered: delivery !== undefined });
-  const nameOf = (way: Way) => (way === "pullRequest" && pullRequest?.state === "open" ? text.updatePullRequest : text.ways[way]);
+  const nameOf = (way: Way) => (way === "pullRequest" && pullRequest?.state === "open" ? "Update pull request" : WAY_NAMES[way]);
   const begin = (way: Way) => {
     setOutdated(false);
     if (way === "patch") attempt(savePatch(session, shown));
@@ -65,7 +64,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
   };
   const close = () => setTask(null);
   const committed = ({ commit, tree, expectedTree }: CommitReceipt) => {
-    announce(`${text.committed(text.you)} ${shortHash(commit)}`);
+    announce(`You committed ${shortHash(commit)}`);
     setTask(expectedTree === undefined ? null : { way: "hook", from: expectedTree, to: tree });
     onChange();
   };
@@ -82,7 +81,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
     <>
       <span class="ways">
         {others.length > 0 && (
-          <Menu label={text.otherWays} icon="open" isLabelled>
+          <Menu label="Deliver" icon="open" isLabelled>
             {others.map((way) => (
               <button key={way} type="button" onClick={() => begin(way)}>
                 {nameOf(way)}
@@ -95,7 +94,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
             type="button"
             class="button primary"
             disabled={mustWait || (next === "commit" && isBehind)}
-            title={mustWait ? text.commitAfterTurn : undefined}
+            title={mustWait ? "You can commit when the turn has ended." : undefined}
             onClick={() => begin(next)}
           >
             <GitIcon name={next === "commit" || next === "pullRequest" ? next : "branch"} />
@@ -119,7 +118,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
       {slot === null ? actions : createPortal(actions, slot)}
       {isOutdated && (
         <p class="warning" role="alert">
-          {text.changedSinceReview}
+          Nothing was committed, because the files have changed since your review. These are the current changes.
         </p>
       )}
       {delivery !== undefined && next === undefined && pullRequest === undefined && task === null && (

@@ -6,7 +6,6 @@ import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { nameOf } from "../gateway/names.ts";
 import { duration } from "../page/format.ts";
-import { reviewText as text } from "../texts/review.ts";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
@@ -14,6 +13,8 @@ import { eventsBetween, type ShownEvent } from "./events-between.ts";
 import { GitIcon } from "./git-icons.tsx";
 import { HostLink } from "./pull-request.tsx";
 import { shortHash } from "./session-origin.ts";
+
+const PULL_REQUEST_NEWS = { open: "was opened", closed: "was closed", merged: "was merged" };
 
 interface WorkspaceLinesProps {
   readonly events: readonly WorkspaceEvent[];
@@ -36,7 +37,7 @@ function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.El
       return (
         <p class="note">
           <Icon name="alert" />
-          <span>{visibleText(text.checkpointFailed(event.message))}</span>
+          <span>{visibleText(`No checkpoint was stored, so a rewind to here does not restore commits. ${event.message}`)}</span>
         </p>
       );
     case "commit.created":
@@ -44,7 +45,7 @@ function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.El
         <p class="note">
           <GitIcon name="commit" />
           <span>
-            {text.committed(nameOf(event.userId))} <code>{shortHash(event.commit)}</code> {visibleText(event.subject)}
+            {sentence(`${nameOf(event.userId)} committed`)} <code>{shortHash(event.commit)}</code> {visibleText(event.subject)}
           </span>
         </p>
       );
@@ -52,7 +53,7 @@ function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.El
       return (
         <p class="note">
           <GitIcon name="branch" />
-          <span>{visibleText(text.delivered(nameOf(event.userId), event.how, event.branch))}</span>
+          <span>{visibleText(deliveryText(nameOf(event.userId), event.how, event.branch))}</span>
         </p>
       );
     case "pull_request.updated": {
@@ -61,10 +62,7 @@ function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.El
         <p class="note">
           <GitIcon name="pullRequest" />
           <span>
-            <HostLink url={url}>
-              {text.pullRequest} #{number}
-            </HostLink>{" "}
-            {text.pullRequestNews[state]}
+            <HostLink url={url}>Pull request #{number}</HostLink> {PULL_REQUEST_NEWS[state]}
           </span>
         </p>
       );
@@ -80,19 +78,35 @@ function Process({ start, events }: { start: ProcessStarted; events: readonly Wo
     <details class="card process" open={end === undefined || hasFailed}>
       <summary>
         {end === undefined ? <Dot state="working" /> : <Icon name="tool" />}
-        <span>{start.purpose === "setup" ? text.setup : text.command}</span>
+        <span>{start.purpose === "setup" ? "Set-up" : "Command"}</span>
         <code class="cut push" title={start.command}>
           {visibleText(start.command)}
         </code>
-        <span class={hasFailed ? "bad" : "soft"}>
-          {end === undefined ? text.running : hasFailed ? text.failed : duration(end.ts - start.ts)}
-        </span>
+        <span class={hasFailed ? "bad" : "soft"}>{end === undefined ? "Running" : hasFailed ? "Failed" : duration(end.ts - start.ts)}</span>
         <Icon name="open" />
       </summary>
       <Terminal terminal={terminal} start={undefined} />
-      {terminal.text === "" && !hasFailed && <p class="soft padded">{text.noOutput}</p>}
-      {start.purpose === "setup" && hasFailed && end.exitCode !== null && <p class="soft padded">{text.setupFailed}</p>}
+      {terminal.text === "" && !hasFailed && <p class="soft padded">No output.</p>}
+      {start.purpose === "setup" && hasFailed && end.exitCode !== null && (
+        <p class="soft padded">The turn started anyway, and the agent received the end of this output.</p>
+      )}
       {end?.message !== undefined && <p class="bad padded">{visibleText(end.message)}</p>}
     </details>
+  );
+}
+
+/** Capitalizes "you" at the start of a sentence. */
+function sentence(words: string): string {
+  return words.replace(/^you /, "You ");
+}
+
+function deliveryText(name: string, how: "branch" | "merge" | "apply" | "push", branch = ""): string {
+  return sentence(
+    {
+      branch: `${name} brought the branch ${branch} to the folder`,
+      merge: `${name} merged the work into ${branch}`,
+      apply: `${name} applied the changes to the folder`,
+      push: `${name} pushed ${branch}`,
+    }[how],
   );
 }

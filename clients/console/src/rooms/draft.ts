@@ -1,5 +1,4 @@
 import type { NewRoom, Room, RoomAgent, RoomEventDefinition, RoomPatch } from "#sdk";
-import { roomsText as text } from "../texts/rooms.ts";
 
 /** An event as it is typed. */
 export interface EventDraft {
@@ -112,9 +111,9 @@ function schemaOf(json: string, name: string): Record<string, unknown> {
   try {
     if (json.trim().startsWith("{")) return JSON.parse(json) as Record<string, unknown>;
   } catch (cause) {
-    throw new Error(`${text.invalidSchema(name)} ${(cause as Error).message}`, { cause });
+    throw new Error(`The schema of ${name} must be a JSON object. ${(cause as Error).message}`, { cause });
   }
-  throw new Error(text.invalidSchema(name));
+  throw new Error(`The schema of ${name} must be a JSON object.`);
 }
 
 function namesOf(list: string): string[] {

@@ -1,5 +1,3 @@
-import { roomsText as text } from "../texts/rooms.ts";
-
 /** Returns the data that somebody has typed: JSON as it is, and other text as `{ text }`. Pure. @throws Error for broken JSON */
 export function dataOf(typed: string): unknown {
   const trimmed = typed.trim();
@@ -7,7 +5,7 @@ export function dataOf(typed: string): unknown {
   try {
     return JSON.parse(trimmed);
   } catch (cause) {
-    if (/^[{[]/.test(trimmed)) throw new Error(text.invalidData, { cause });
+    if (/^[{[]/.test(trimmed)) throw new Error("The data begins like JSON, but is not valid.", { cause });
     return { text: trimmed };
   }
 }

@@ -1,10 +1,12 @@
 import type { ComponentChildren, JSX } from "preact";
 import { may } from "../gateway/client.ts";
-import { roomsText as text } from "../texts/rooms.ts";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { useAgents } from "../ui/use-lists.ts";
 import { type AgentDraft, type EventDraft, NEW_EVENT } from "./draft.ts";
+
+/** Hint of the fields that take a list of names. */
+export const NAMES_HINT = "Names with commas between them; * for all.";
 
 const MAX_EVENTS = 50;
 const MAX_AGENTS = 5;
@@ -21,10 +23,10 @@ export function EventsField({
   const added = events.length < MAX_EVENTS ? NEW_EVENT : null;
   return (
     <Parts
-      title={text.events}
-      why={text.eventsWhy}
-      nameOf={text.event}
-      add={text.addEvent}
+      title="Events"
+      why="The room accepts only these events. The name * stands for all other names."
+      noun="Event"
+      add="Add an event"
       added={added}
       parts={events}
       onChange={onChange}
@@ -32,26 +34,26 @@ export function EventsField({
       {({ name, history, description, schema }, change) => (
         <>
           <FieldRow>
-            <TextField label={text.eventName} value={name} onChange={(next) => change({ name: next })} input={NAME} />
+            <TextField label="Event name" value={name} onChange={(next) => change({ name: next })} input={NAME} />
             <TextField
-              label={text.history}
+              label="Number to store"
               value={history}
               onChange={(next) => change({ history: next })}
-              input={{ type: "number", min: 0, max: 100_000, required: false, placeholder: text.notStored }}
+              input={{ type: "number", min: 0, max: 100_000, required: false, placeholder: "None" }}
             />
           </FieldRow>
           <TextField
-            label={text.description}
+            label="Description"
             value={description}
             onChange={(next) => change({ description: next })}
             input={{ maxLength: 2000, required: false, dir: "auto" }}
           />
           <label class="field">
-            {text.schema}
+            JSON Schema of the data
             <textarea
               class="input room-schema"
               value={schema}
-              placeholder={text.schemaExample}
+              placeholder={'{ "type": "object", "required": ["text"] }'}
               spellcheck={false}
               onInput={({ currentTarget }) => change({ schema: currentTarget.value })}
             />
@@ -80,10 +82,14 @@ export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: A
   const added = mayAdd ? { agentType, events: event, answerEvent: event, instructions: "" } : null;
   return (
     <Parts
-      title={text.agents}
-      why={isPrivate ? text.noAgents : text.agentsWhy}
-      nameOf={text.agent}
-      add={text.addAgent}
+      title="Agents"
+      why={
+        isPrivate
+          ? "A private room cannot have agents, because all members can read their sessions."
+          : "Agents answer events. They work with the permissions and the credits of the person who has changed them last."
+      }
+      noun="Agent"
+      add="Add an agent"
       added={added}
       parts={agents}
       onChange={onChange}
@@ -91,22 +97,12 @@ export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: A
       {(agent, change) => (
         <>
           <FieldRow>
-            <Choice label={text.agentType} value={agent.agentType} choices={choices} onChange={(next) => change({ agentType: next })} />
-            <TextField
-              label={text.agentEvents}
-              value={agent.events}
-              onChange={(events) => change({ events })}
-              input={{ title: text.namesHint }}
-            />
-            <TextField
-              label={text.answerEvent}
-              value={agent.answerEvent}
-              onChange={(answerEvent) => change({ answerEvent })}
-              input={NAME}
-            />
+            <Choice label="Agent" value={agent.agentType} choices={choices} onChange={(next) => change({ agentType: next })} />
+            <TextField label="Listens to" value={agent.events} onChange={(events) => change({ events })} input={{ title: NAMES_HINT }} />
+            <TextField label="Answers with" value={agent.answerEvent} onChange={(answerEvent) => change({ answerEvent })} input={NAME} />
           </FieldRow>
           <label class="field">
-            {text.instructions}
+            Instructions
             <textarea
               class="input"
               dir="auto"
@@ -124,7 +120,8 @@ export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: A
 interface PartsProps<Part> {
   readonly title: string;
   readonly why: string;
-  readonly nameOf: (position: number) => string;
+  /** Name of a part, before its position. */
+  readonly noun: string;
   /** Text of the button that adds a part. */
   readonly add: string;
   /** The part that it adds; null if there can be no more. */
@@ -136,18 +133,18 @@ interface PartsProps<Part> {
 }
 
 /** A list of cards that can be added and removed. */
-function Parts<Part>({ title, why, nameOf, add, added, parts, onChange, children }: PartsProps<Part>): JSX.Element {
+function Parts<Part>({ title, why, noun, add, added, parts, onChange, children }: PartsProps<Part>): JSX.Element {
   return (
     <section>
       <h2>{title}</h2>
       <p class="soft">{why}</p>
       {parts.map((part, index) => {
-        const name = nameOf(index + 1);
+        const name = `${noun} ${index + 1}`;
         return (
           <fieldset key={name} class="card" aria-label={name}>
             <div class="part-header">
               <strong>{name}</strong>
-              <button type="button" class="icon-button" aria-label={text.remove(name)} onClick={() => onChange(parts.toSpliced(index, 1))}>
+              <button type="button" class="icon-button" aria-label={`Remove ${name}`} onClick={() => onChange(parts.toSpliced(index, 1))}>
                 <Icon name="close" />
               </button>
             </div>

@@ -6,7 +6,6 @@ import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { roomsText as text } from "../texts/rooms.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -15,7 +14,9 @@ import { Skeleton } from "../ui/status.tsx";
 import { memberLabel, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { changesOf, type Draft, draftOf, idOf, NEW_ROOM, settingsOf } from "./draft.ts";
-import { AgentsField, EventsField } from "./part-fields.tsx";
+import { AgentsField, EventsField, NAMES_HINT } from "./part-fields.tsx";
+
+const VISIBILITIES = { public: "All members", private: "Only those who are invited" };
 
 /** Creates a room, or changes one. @param roomId null for a new one */
 export function RoomEditorPage({ roomId }: { roomId: string | null }): JSX.Element {
@@ -23,7 +24,7 @@ export function RoomEditorPage({ roomId }: { roomId: string | null }): JSX.Eleme
   const { value, problem } = useLoaded(async () => (roomId === null ? null : (await rest.rooms.read({ roomId })).body), [attempts]);
   if (roomId === null || value !== null) return <Editor room={value} />;
   return (
-    <PageFrame title={text.edit} back={{ page: "room", roomId }}>
+    <PageFrame title="Edit" back={{ page: "room", roomId }}>
       {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={() => setAttempts(attempts + 1)} />}
     </PageFrame>
   );
@@ -49,7 +50,7 @@ function Editor({ room }: { room: Room | null }): JSX.Element {
     });
   };
   return (
-    <PageFrame title={room === null ? text.create : text.editTitle(room.name)} back={back}>
+    <PageFrame title={room === null ? "New room" : `Edit ${room.name}`} back={back}>
       <form class="editor" onSubmit={submit}>
         <NameFields draft={draft} onChange={change} isNew={stored === null} />
         <AccessFields draft={draft} onChange={change} />
@@ -64,10 +65,10 @@ function Editor({ room }: { room: Room | null }): JSX.Element {
         <Problem message={problem} />
         <footer>
           <button type="submit" class="button primary" disabled={isBusy}>
-            {room === null ? text.add : text.save}
+            {room === null ? "Create the room" : "Save"}
           </button>
           <button type="button" class="button" onClick={() => open(back)}>
-            {text.cancel}
+            Cancel
           </button>
         </footer>
       </form>
@@ -93,22 +94,22 @@ function NameFields({ draft, onChange, isNew }: FieldsProps & { isNew: boolean }
   return (
     <section>
       <TextField
-        label={text.name}
+        label="Name"
         value={draft.name}
         onChange={(name) => onChange(suggests ? { name, id: idOf(name) } : { name })}
         input={{ maxLength: 200, dir: "auto" }}
       />
       {isNew && (
         <TextField
-          label={text.id}
-          hint={text.idHint}
+          label="ID"
+          hint="Applications join the room by it. Lower-case letters, digits, dots, hyphens and underscores."
           value={draft.id}
           onChange={(id) => onChange({ id })}
           input={{ maxLength: 64, pattern: "[a-z0-9._\\-]+", autocapitalize: "none", spellcheck: false }}
         />
       )}
       <TextField
-        label={text.description}
+        label="Description"
         value={draft.description}
         onChange={(description) => onChange({ description })}
         input={{ maxLength: 2000, required: false, dir: "auto" }}
@@ -120,19 +121,19 @@ function NameFields({ draft, onChange, isNew }: FieldsProps & { isNew: boolean }
 function AccessFields({ draft, onChange }: FieldsProps): JSX.Element {
   return (
     <section>
-      <h2>{text.access}</h2>
+      <h2>Access</h2>
       <FieldRow>
         <Choice
-          label={text.visibility}
+          label="Visibility"
           value={draft.visibility}
-          choices={entriesOf(text.visibilities)}
+          choices={entriesOf(VISIBILITIES)}
           onChange={(visibility) => onChange({ visibility })}
         />
         <TextField
-          label={text.maxSize}
+          label="Capacity"
           value={draft.maxSize}
           onChange={(maxSize) => onChange({ maxSize })}
-          input={{ type: "number", min: 1, max: 1_000_000, required: false, placeholder: text.unlimited }}
+          input={{ type: "number", min: 1, max: 1_000_000, required: false, placeholder: "Unlimited" }}
         />
       </FieldRow>
       {draft.visibility === "private" && <Invitations draft={draft} onChange={onChange} />}
@@ -151,9 +152,9 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JS
     onChange({ members: invited.includes(userId) ? invited.filter((each) => each !== userId) : [...invited, userId] });
   return (
     <fieldset class="room-invitations">
-      <legend>{text.invited}</legend>
+      <legend>Invited</legend>
       {problem !== null && <Failure message={problem.message} onRetry={reload} />}
-      {value !== null && names.size === 0 && <p class="soft">{text.nobodyElse}</p>}
+      {value !== null && names.size === 0 && <p class="soft">There are no other members to invite.</p>}
       {[...names]
         .sort(([, left], [, right]) => left.localeCompare(right))
         .map(([userId, name]) => (
@@ -168,17 +169,17 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JS
 function JoiningFields({ draft, onChange }: FieldsProps): JSX.Element {
   return (
     <details>
-      <summary>{text.onJoining}</summary>
+      <summary>On joining</summary>
       <FieldRow>
         <TextField
-          label={text.subscriptions}
-          hint={text.namesHint}
+          label="Events that clients receive"
+          hint={NAMES_HINT}
           value={draft.subscriptions}
           onChange={(subscriptions) => onChange({ subscriptions })}
           input={{ required: false }}
         />
         <TextField
-          label={text.joinHistory}
+          label="Stored events that clients receive"
           value={draft.joinHistory}
           onChange={(joinHistory) => onChange({ joinHistory })}
           input={{ type: "number", min: 0, max: 1000, required: false }}

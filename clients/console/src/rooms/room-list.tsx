@@ -2,9 +2,8 @@ import type { JSX } from "preact";
 import type { RoomSummary } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { counted, number } from "../page/format.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { roomsText as text } from "../texts/rooms.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -14,12 +13,12 @@ import { all, PAGE, useListed } from "../ui/use-lists.ts";
 export function RoomListPage(): JSX.Element {
   const create = may("room:create") && (
     <Link to={{ page: "newRoom" }} class="button primary">
-      {text.create}
+      New room
     </Link>
   );
   return (
-    <PageFrame title={general.rooms} back={{ page: "home" }} actions={create}>
-      {may("room:read") ? <RoomList /> : <p class="soft">{text.onlyMembers}</p>}
+    <PageFrame title="Rooms" back={{ page: "home" }} actions={create}>
+      {may("room:read") ? <RoomList /> : <p class="soft">Your role does not allow you to see rooms.</p>}
     </PageFrame>
   );
 }
@@ -28,11 +27,11 @@ function RoomList(): JSX.Element {
   const rooms = useListed(() => all(rest.rooms.list({ limit: PAGE })));
   return (
     <ListSection
-      title={text.all}
-      description={text.why}
+      title="All rooms"
+      description="Rooms carry the realtime events of your own applications: chats, dashboards, games. Agents can take part."
       list={rooms}
-      empty={text.none}
-      searchLabel={text.find}
+      empty="There are no rooms yet."
+      searchLabel="Find a room"
       matches={({ id, name, description = "" }, search) => containsWords(`${id} ${name} ${description}`, search)}
     >
       {(room) => <RoomRow key={room.id} room={room} />}
@@ -42,7 +41,7 @@ function RoomList(): JSX.Element {
 
 function RoomRow({ room }: { room: RoomSummary }): JSX.Element {
   const { id: roomId, name, description, size, maxSize, visibility, predefined } = room;
-  const facts = [roomId, visibility === "private" && text.private, predefined && text.predefined, description];
+  const facts = [roomId, visibility === "private" && "Private", predefined && "Predefined", description];
   return (
     <div class="setting room-row">
       <div>
@@ -51,7 +50,12 @@ function RoomRow({ room }: { room: RoomSummary }): JSX.Element {
         </Link>
         <p class="soft cut">{facts.filter(Boolean).join(" · ")}</p>
       </div>
-      <span class="soft">{text.people(size, maxSize)}</span>
+      <span class="soft">{peopleCount(size, maxSize)}</span>
     </div>
   );
+}
+
+/** Formats the number of people in a room. */
+export function peopleCount(size: number, maxSize?: number): string {
+  return maxSize === undefined ? counted(size, "person", "people") : `${number(size)} of ${number(maxSize)} people`;
 }

@@ -6,10 +6,9 @@ import { Scroller } from "../conversation/scroller.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { nameOf } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
-import { clockTime } from "../page/format.ts";
+import { clockTime, number } from "../page/format.ts";
 import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { roomsText as text } from "../texts/rooms.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
@@ -19,6 +18,7 @@ import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { textOf } from "./event-data.ts";
+import { peopleCount } from "./room-list.tsx";
 import { SendForm } from "./send-form.tsx";
 import { SHOWN_EVENTS, useAgentStates, useRoom } from "./use-room.ts";
 
@@ -56,7 +56,7 @@ export function RoomPage({ roomId }: { roomId: string }): JSX.Element {
           ({ agentType, error }) =>
             error !== undefined && (
               <p key={agentType} class="banner bad" role="alert">
-                {text.failed(agentType, error.message)}
+                {agentType} could not answer. {error.message}
               </p>
             ),
         )}
@@ -72,14 +72,14 @@ function isAgent({ userId }: RoomParticipant): boolean {
 }
 
 function subtitleOf({ id, size, joined: { room } }: JoinedRoom): string {
-  return [id, text.people(size, room.maxSize), room.visibility === "private" && text.private, room.description].filter(Boolean).join(" · ");
+  return [id, peopleCount(size, room.maxSize), room.visibility === "private" && "Private", room.description].filter(Boolean).join(" · ");
 }
 
 function Participants({ room, agents }: { room: JoinedRoom; agents: readonly RoomAgentState[] }): JSX.Element {
   const named = room.participants.toSorted((left, right) => Number(isAgent(right)) - Number(isAgent(left))).slice(0, NAMED);
   const unnamed = room.size - named.filter((each) => !isAgent(each)).length;
   return (
-    <ul class="room-people" aria-label={text.participants}>
+    <ul class="room-people" aria-label="Participants">
       {named.map(({ userId }) => {
         const { agentType = "", working, sessionId, error } = agents.find((agent) => `${AGENT}${agent.agentType}` === userId) ?? {};
         return (
@@ -88,24 +88,24 @@ function Participants({ room, agents }: { room: JoinedRoom; agents: readonly Roo
             {sessionId === undefined || !may("session:read") ? (
               <span class="cut">{nameOf(userId)}</span>
             ) : (
-              <Link to={{ page: "conversation", sessionId }} title={text.sessionOf(agentType)}>
+              <Link to={{ page: "conversation", sessionId }} title={`Session of ${agentType}`}>
                 {userId}
               </Link>
             )}
-            {working && <span class="soft">{text.working}</span>}
+            {working && <span class="soft">answering</span>}
           </li>
         );
       })}
-      {unnamed > 0 && <li class="soft">{text.more(unnamed)}</li>}
+      {unnamed > 0 && <li class="soft">and {number(unnamed)} more</li>}
     </ul>
   );
 }
 
 function Events({ events }: { events: readonly RoomEvent[] }): JSX.Element {
   return (
-    <Scroller label={text.log} shown={null}>
-      {events.length === 0 && <p class="soft">{text.noEvents}</p>}
-      {events.length >= SHOWN_EVENTS && <p class="soft">{text.newest(SHOWN_EVENTS)}</p>}
+    <Scroller label="Events of the room" shown={null}>
+      {events.length === 0 && <p class="soft">No events yet. They appear here as they happen.</p>}
+      {events.length >= SHOWN_EVENTS && <p class="soft">The newest {number(SHOWN_EVENTS)} events are shown.</p>}
       {events.map((event) => (
         <EventRow key={event.seq} event={event} />
       ))}
@@ -142,23 +142,23 @@ function Actions({ room }: { room: Pick<RoomSummary, "id" | "name" | "predefined
   return (
     <>
       <Link to={{ page: "roomEdit", roomId }} class="button">
-        {text.edit}
+        Edit
       </Link>
-      <Menu label={text.moreActions} icon="more">
+      <Menu label="More actions" icon="more">
         <button type="button" class="bad" onClick={() => setDeleting(true)}>
-          {text.delete}
+          Delete
         </button>
       </Menu>
       {isDeleting && (
         <ConfirmDialog
-          title={text.deleteTitle(name)}
-          action={text.delete}
-          cancel={text.cancel}
+          title={`Delete ${name}?`}
+          action="Delete"
+          cancel="Cancel"
           isDangerous
           onConfirm={remove}
           onClose={() => setDeleting(false)}
         >
-          <p>{text.deleteWhy}</p>
+          <p>Its events are deleted, and everybody who is in it has to leave. This cannot be undone.</p>
         </ConfirmDialog>
       )}
     </>

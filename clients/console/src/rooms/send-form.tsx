@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { JoinedRoom } from "#sdk";
-import { roomsText as text } from "../texts/rooms.ts";
 import { TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
@@ -24,22 +23,22 @@ export function SendForm({ room }: { room: JoinedRoom }): JSX.Element {
     });
   };
   return (
-    <form class="room-send" aria-label={text.sendTitle} onSubmit={submit}>
+    <form class="room-send" aria-label="Send an event" onSubmit={submit}>
       <Problem message={problem} />
-      <TextField label={text.eventName} value={name} onChange={setName} input={{ list, maxLength: 64, autocapitalize: "none" }} />
+      <TextField label="Event name" value={name} onChange={setName} input={{ list, maxLength: 64, autocapitalize: "none" }} />
       <datalist id={list}>
         {names.map((each) => (
           <option key={each} value={each} />
         ))}
       </datalist>
       <TextField
-        label={text.data}
+        label="Data"
         value={typed}
         onChange={setTyped}
-        input={{ required: false, placeholder: text.dataExample, autocomplete: "off", dir: "auto" }}
+        input={{ required: false, placeholder: 'Text, or JSON such as {"x": 1}', autocomplete: "off", dir: "auto" }}
       />
       <button type="submit" class="button primary">
-        {text.send}
+        Send
       </button>
     </form>
   );

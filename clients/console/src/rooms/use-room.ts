@@ -2,7 +2,6 @@ import { useEffect, useState } from "preact/hooks";
 import { JoinedRoom, type RoomAgentState, type RoomEvent } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { roomsText as text } from "../texts/rooms.ts";
 
 /** Number of newest events that are shown. */
 export const SHOWN_EVENTS = 200;
@@ -61,7 +60,7 @@ async function follow(roomId: string, show: (changes: Partial<LiveRoom>) => void
     if (!isPlanned) setTimeout(draw, DRAW_MS);
     isPlanned = true;
   }
-  throw new Error(text.gone);
+  throw new Error("The room was deleted, or you may not see it any longer.");
 }
 
 /** Returns the states of a room's agents. Reads them again while the page is visible. */

@@ -9,11 +9,9 @@ import { number } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { route } from "../page/router.ts";
 import { FACETS, type Facet, MAX_QUERY_LENGTH, queryOf, readFilters, requestOf, type SearchFilters } from "../results/filters.ts";
-import { Hit, ICONS, keyOf, routeOf } from "../results/hit.tsx";
+import { Hit, ICONS, keyOf, routeOf, TYPE_NAMES } from "../results/hit.tsx";
 import { type Search, useSearch } from "../results/use-search.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { searchText as text } from "../texts/search-page.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -21,13 +19,15 @@ import { Skeleton } from "../ui/status.tsx";
 import { all, PAGE as PROJECTS } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 
+const FACET_NAMES = { type: "Kind", agentType: "Agent", projectId: "Project", userId: "Person", month: "Month" };
+
 const PAGE = 20;
 const months = new Intl.DateTimeFormat("en", { month: "short", year: "numeric", timeZone: "UTC" });
 
 /** All results of a search, with filters. */
 export function SearchPage(): JSX.Element {
   return (
-    <PageFrame title={text.title} back={{ page: "home" }}>
+    <PageFrame title="Search" back={{ page: "home" }}>
       {identity.value !== null && <Searching />}
     </PageFrame>
   );
@@ -55,16 +55,23 @@ function Searching(): JSX.Element {
         type="search"
         dir="auto"
         maxLength={MAX_QUERY_LENGTH}
-        aria-label={text.field}
-        placeholder={text.field}
+        aria-label="Words to find"
+        placeholder="Words to find"
         value={filters.q}
         onInput={({ currentTarget }) => change({ q: currentTarget.value })}
       />
       {(isFiltered || (search.page?.total ?? 0) > 0) && <Facets filters={filters} search={search} onChange={change} />}
-      {filters.q.trim() === "" ? <p class="soft">{text.hint}</p> : <Results search={search} />}
+      {filters.q.trim() === "" ? (
+        <p class="soft">
+          Finds sessions, messages, commands and their output, changed paths, files, skills, automations, settings and entries of the
+          journal. Put "exact words" in quotes.
+        </p>
+      ) : (
+        <Results search={search} />
+      )}
       {isFiltered && search.page?.total === 0 && (
         <button type="button" class="button" onClick={() => change({ ...readFilters(""), q: filters.q })}>
-          {text.clear}
+          Remove the filters
         </button>
       )}
     </section>
@@ -81,7 +88,7 @@ function Facets({ filters, search, onChange }: FacetsProps): JSX.Element {
   const id = useId();
   const projects = useLoaded(async () => (may("project:read") ? all(rest.projects.list({ limit: PROJECTS })) : []), []);
   const names: Record<Facet, (value: string) => string> = {
-    type: (value) => text.types[value as SearchType] ?? value,
+    type: (value) => TYPE_NAMES[value as SearchType] ?? value,
     agentType: agentTitle,
     projectId: (value) => projects.value?.find((project) => project.id === value)?.name ?? value,
     userId: displayName,
@@ -97,14 +104,14 @@ function Facets({ filters, search, onChange }: FacetsProps): JSX.Element {
         if (choices.length === 0) return null;
         return (
           <div key={facet} class="field">
-            <label for={`${id}-${facet}`}>{text.facets[facet]}</label>
+            <label for={`${id}-${facet}`}>{FACET_NAMES[facet]}</label>
             <select
               id={`${id}-${facet}`}
               class="input"
               value={chosen}
               onChange={({ currentTarget }) => onChange({ [facet]: currentTarget.value })}
             >
-              <option value="">{text.any}</option>
+              <option value="">All</option>
               {choices.map(({ value, count }) => (
                 <option key={value} value={value}>{`${names[facet](value)} (${number(count)})`}</option>
               ))}
@@ -119,14 +126,15 @@ function Facets({ filters, search, onChange }: FacetsProps): JSX.Element {
 function Results({ search: { page, problem, isOutdated, retry, loadMore } }: { search: Search }): JSX.Element {
   if (problem !== null) return <Failure message={problem} onRetry={retry} />;
   if (page === null) return <Skeleton lines={6} />;
-  const summary = page.total === 0 ? general.nothingFound : text.results(page.total, page.truncated);
+  const summary =
+    page.total === 0 ? "Nothing found" : `${number(page.total)}${page.truncated ? "+" : ""} ${page.total === 1 ? "result" : "results"}`;
   return (
     <>
       <p class="soft" role="status">
-        {page.complete ? summary : text.building}
+        {page.complete ? summary : "The index is being built. More results may follow."}
       </p>
       {page.items.length > 0 && (
-        <ul class="card hits" aria-label={general.found} aria-busy={isOutdated}>
+        <ul class="card hits" aria-label="Found" aria-busy={isOutdated}>
           {page.items.map((hit) => (
             <li key={keyOf(hit)}>
               <Link to={routeOf(hit)}>
@@ -139,7 +147,7 @@ function Results({ search: { page, problem, isOutdated, retry, loadMore } }: { s
       )}
       {page.nextCursor !== null && (
         <button type="button" class="button" onClick={() => attempt(loadMore())}>
-          {text.more}
+          Show more
         </button>
       )}
     </>

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { settingsText as text } from "../texts/settings.ts";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
@@ -39,7 +38,7 @@ export function Configuration(): JSX.Element {
   const mayChange = may("config:manage");
   return (
     <>
-      {entries.length === 0 && <p class="soft padded">{text.noSettings}</p>}
+      {entries.length === 0 && <p class="soft padded">There are no settings yet.</p>}
       {entries.map(([key, value]) => (
         <Setting
           key={`${key} ${JSON.stringify(value)}`}
@@ -51,16 +50,16 @@ export function Configuration(): JSX.Element {
       ))}
       {last !== null && (
         <p class="setting undo" role="status">
-          <span class="cut">{last.key in settings ? text.settingSaved(last.key) : text.settingDeleted(last.key)}</span>
+          <span class="cut">{last.key in settings ? `${last.key} is saved.` : `${last.key} is deleted.`}</span>
           <button type="button" class="button" onClick={() => void change(last.key, last.before, NEW)}>
-            {text.undo}
+            Undo
           </button>
         </p>
       )}
       {mayChange ? (
         <NewSetting rejection={rejection} onAdd={(key, value) => change(key, value, NEW)} />
       ) : (
-        <p class="soft padded">{text.onlyAdminsConfigure}</p>
+        <p class="soft padded">Owners and administrators change these settings.</p>
       )}
     </>
   );
@@ -101,7 +100,7 @@ function Setting({ name, value, rejection, onChange }: SettingProps): JSX.Elemen
           else if (currentTarget.value !== written) onChange(readValue(currentTarget.value));
         }}
       />
-      <button type="button" class="icon-button" aria-label={text.deleteSetting(name)} title={text.delete} onClick={() => onChange(null)}>
+      <button type="button" class="icon-button" aria-label={`Delete ${name}`} title="Delete" onClick={() => onChange(null)}>
         <Icon name="close" />
       </button>
       <RowProblem rejection={rejection} row={name} />
@@ -127,8 +126,8 @@ function NewSetting({ rejection, onAdd }: NewSettingProps): JSX.Element {
     <form class="setting" onSubmit={(event) => void add(event)}>
       <input
         class="input mono"
-        aria-label={text.key}
-        placeholder={text.key}
+        aria-label="Key"
+        placeholder="Key"
         value={key}
         required
         aria-invalid={rejection?.row === NEW}
@@ -136,14 +135,14 @@ function NewSetting({ rejection, onAdd }: NewSettingProps): JSX.Element {
       />
       <input
         class="input mono"
-        aria-label={text.value}
-        placeholder={text.value}
+        aria-label="Value"
+        placeholder="Value"
         value={value}
         required
         onInput={({ currentTarget }) => setValue(currentTarget.value)}
       />
       <button type="submit" class="button">
-        {text.add}
+        Add
       </button>
       <RowProblem rejection={rejection} row={NEW} />
     </form>

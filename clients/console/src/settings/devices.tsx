@@ -5,7 +5,6 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
-import { settingsText as text } from "../texts/settings.ts";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -19,7 +18,7 @@ export function Devices(): JSX.Element | null {
   const devices = (value ?? []).filter(({ id }) => !removed.has(id));
   if (devices.length === 0) return null;
   const remove = async ({ id: deviceId, name }: Device) => {
-    if (!confirm(text.reallyRemoveDevice(name))) return;
+    if (!confirm(`Remove ${name} with its settings? This cannot be undone.`)) return;
     try {
       await rest.me.deleteDevice({ deviceId });
       setRemoved(new Set([...removed, deviceId]));
@@ -28,7 +27,7 @@ export function Devices(): JSX.Element | null {
     }
   };
   return (
-    <Section title={text.devices}>
+    <Section title="Devices">
       {devices.map((device) => (
         <div key={device.id} class="setting">
           <div class="cut">
@@ -39,8 +38,8 @@ export function Devices(): JSX.Element | null {
             <button
               type="button"
               class="icon-button"
-              aria-label={text.removeMember(device.name)}
-              title={text.remove}
+              aria-label={`Remove ${device.name}`}
+              title="Remove"
               onClick={() => void remove(device)}
             >
               <Icon name="close" />

@@ -1,8 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
+import { roleName } from "../access/role-name.ts";
 import { identity } from "../gateway/client.ts";
 import { stepUp } from "../gateway/step-up.ts";
-import { roleName } from "../texts/en.ts";
-import { settingsText as text } from "../texts/settings.ts";
 import { Later } from "../ui/later.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
 import { SettingsMenu } from "./settings-menu.tsx";
@@ -14,10 +13,10 @@ export function SettingsFrame({ children }: { children: ComponentChildren }): JS
   const person = identity.value;
   return (
     <div class="plain-page">
-      <PageHeader title={text.settings}>
+      <PageHeader title="Settings">
         {person !== null && (
           <p class="soft cut">
-            {text.signedInAs(person.email || person.userId, person.tenantId, roleName(person.customRole ?? person.role))}
+            {person.email || person.userId} · {person.tenantId} · {roleName(person.customRole ?? person.role)}
           </p>
         )}
       </PageHeader>

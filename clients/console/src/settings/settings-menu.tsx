@@ -3,7 +3,6 @@ import { useState } from "preact/hooks";
 import { useMaySee } from "../gateway/use-may-see.ts";
 import { menuPages, route } from "../page/router.ts";
 import { SETTINGS_GROUPS } from "../page-declaration.ts";
-import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 
@@ -15,7 +14,7 @@ export function SettingsMenu(): JSX.Element {
   const current = all.find(({ to }) => to.page === route.value.page);
   const pages = all.filter((page) => maySee(page) || page === current);
   return (
-    <nav class={`settings-menu ${isOpen ? "open" : ""}`} aria-label={text.settings}>
+    <nav class={`settings-menu ${isOpen ? "open" : ""}`} aria-label="Settings">
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         <span class="soft">{current?.group}</span> {current?.titleInGroup ?? current?.title}
         <Icon name="open" />

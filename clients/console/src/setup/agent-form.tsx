@@ -7,12 +7,30 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { prefer } from "../page/preferences.ts";
 import { open, route } from "../page/router.ts";
-import { setupText as text } from "../texts/setup.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot } from "../ui/status.tsx";
 import { PriceFields, readPrice } from "../usage/price-fields.tsx";
+
+const FIELD_NAMES = {
+  apiKey: "The key",
+  key: "The key",
+  url: "The URL",
+  model: "The model",
+  title: "The name",
+  command: "The program",
+  pricing: "The price",
+};
+
+/** The gateway's remedies name the fields of an agent's entry. These are the words of the form for them. */
+const FORM_WORDS = [
+  ["the key that `apiKey` names", "the key"],
+  ["set `apiKey`", "paste one"],
+  ["`model`, `api` and `url`", "the model and the URL"],
+  ["its `url`", "its URL"],
+  ["`url`", "the URL"],
+] as const;
 
 export const PLAIN_INPUT = { autoComplete: "off", autoCapitalize: "none", spellcheck: false } as const;
 
@@ -52,7 +70,7 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
     const pricing = readPrice(data, agentType);
     const body = { ...definitionOf(data), ...(pricing === undefined ? {} : { pricing }) };
     // A new agent must not replace one that somebody else has added meanwhile.
-    await requested(() => rest.agents.write({ agentType, body, ...(exists.current ? {} : { ifNoneMatch: "*" }) }), text.fields);
+    await requested(() => rest.agents.write({ agentType, body, ...(exists.current ? {} : { ifNoneMatch: "*" }) }), FIELD_NAMES);
     exists.current = true;
     await loadAgents();
     const { ready, message = "" } = (await rest.agents.check({ agentType })).body;
@@ -79,8 +97,8 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
         {children}
         {stored === undefined && before === undefined && may("billing:write") && (
           <details>
-            <summary>{text.price}</summary>
-            <p class="soft">{text.priceWhy}</p>
+            <summary>Price in credits (optional)</summary>
+            <p class="soft">Budgets cover only agents with a price. You can change it later under Settings, Usage.</p>
             <div class="field-row">
               <PriceFields agentType={agentType} />
             </div>
@@ -90,21 +108,23 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
         {failure !== null && (
           <div class="test-failure" role="alert">
             <p>
-              <strong class="bad">{text.failed}</strong> {text.cause(failure)}
+              <strong class="bad">The test failed.</strong> {inFormWords(failure)}
             </p>
             <p>
-              {text.afterFailure} <Link to={{ page: "agents" }}>{text.toAgents}</Link>.
+              The agent is saved. Correct the fields and test again, or <Link to={{ page: "agents" }}>go to the list of agents</Link>.
             </p>
           </div>
         )}
         <footer>
           <p class="soft" role="status">
             {isBusy && <Dot state="working" />}
-            {isBusy ? (before?.busy ?? text.testing) : before === undefined && text.testCost}
+            {isBusy
+              ? (before?.busy ?? "Testing… This can take half a minute.")
+              : before === undefined && "The test sends one short prompt."}
           </p>
           {before !== undefined && problem !== null && alternative}
           <button type="submit" class="button primary" disabled={isBusy}>
-            {before?.action ?? (stored === undefined ? text.testAndStart : text.saveAndTest)}
+            {before?.action ?? (stored === undefined ? "Test and start" : "Save and test")}
           </button>
         </footer>
       </form>
@@ -142,10 +162,14 @@ export function KeyField({ label, hint, isRequired, keyPage, value, onChange }: 
         {hint}{" "}
         {keyPage !== undefined && (
           <a href={keyPage} target="_blank" rel="noreferrer">
-            {text.getKey}
+            Get a key
           </a>
         )}
       </span>
     </div>
   );
+}
+
+function inFormWords(message: string): string {
+  return FORM_WORDS.reduce((worded, [field, words]) => worded.replace(field, words), message);
 }

@@ -5,12 +5,20 @@ import type { ComponentChildren, JSX } from "preact";
 import type { AgentProgram } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { setupText as text } from "../texts/setup.ts";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
 import type { Provider } from "./providers.ts";
 import "../styles/setup.css";
+
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
+  anthropic: "Claude models",
+  openai: "GPT models",
+  google: "Gemini models",
+  openrouter: "Many providers",
+  ollama: "Local models, no key",
+  compatible: "Any OpenAI-style URL",
+};
 
 /** Choice of a program that is not listed. */
 export const COMMAND = "command";
@@ -22,7 +30,7 @@ export function usePrograms(): Listed<AgentProgram> {
 
 export function ProviderTile({ provider: { id, name, exampleUrl, needsUrl } }: { provider: Provider }): JSX.Element {
   return (
-    <Tile choice={id} name={name} about={text.about[id] ?? ""}>
+    <Tile choice={id} name={name} about={DESCRIPTIONS[id] ?? ""}>
       <Drawing node={exampleUrl === undefined ? Cloud : needsUrl ? Server : Laptop} size={18} />
     </Tile>
   );
@@ -30,7 +38,7 @@ export function ProviderTile({ provider: { id, name, exampleUrl, needsUrl } }: {
 
 export function ProgramTile({ program: { id, name, installed } }: { program: AgentProgram }): JSX.Element {
   return (
-    <Tile choice={id} name={name} about={installed ? text.installed : text.downloaded}>
+    <Tile choice={id} name={name} about={installed ? "Installed" : "Fetched on first use"}>
       <Icon name="terminal" size={18} />
     </Tile>
   );
@@ -38,7 +46,7 @@ export function ProgramTile({ program: { id, name, installed } }: { program: Age
 
 export function CommandTile(): JSX.Element {
   return (
-    <Tile choice={COMMAND} name={text.command} about={text.aboutCommand}>
+    <Tile choice={COMMAND} name="Other program" about="Any ACP command">
       <Icon name="plus" size={18} />
     </Tile>
   );

@@ -3,7 +3,6 @@ import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { ListedModel } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { number } from "../page/format.ts";
-import { setupText as text } from "../texts/setup.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { PLAIN_INPUT } from "./agent-form.tsx";
 
@@ -32,26 +31,26 @@ export function ModelField({ listed, value, hasFocus, onChange }: ModelFieldProp
   };
   return (
     <div class="field">
-      <label for={id}>{text.model}</label>
+      <label for={id}>Model</label>
       <input
         ref={input}
         id={id}
         class="input mono"
         required
         maxLength={SCALARS.AgentModelName.maxLength}
-        placeholder={listed.length > 0 ? text.modelPlaceholder : undefined}
+        placeholder={listed.length > 0 ? "Search, or type a name" : undefined}
         value={value}
         onInput={({ currentTarget }) => type(currentTarget.value)}
         {...PLAIN_INPUT}
       />
-      {listed.length > 0 && found.length === 0 && <span class="soft">{text.notListed}</span>}
+      {listed.length > 0 && found.length === 0 && <span class="soft">No listed model matches. The name is used as you typed it.</span>}
       {found.length > 0 && (
-        <fieldset class="model-list" aria-label={text.listedModels}>
+        <fieldset class="model-list" aria-label="Models of the provider">
           {found.map(({ model, title, contextTokens }) => (
             <label key={model}>
               <input type="radio" name={id} checked={model === value} onChange={() => onChange(model)} />
               <span class="cut">{title}</span> {title !== model && <code class="soft cut">{model}</code>}{" "}
-              {contextTokens !== undefined && <small class="soft">{text.context(number(contextTokens))}</small>}
+              {contextTokens !== undefined && <small class="soft">{number(contextTokens)} tokens</small>}
             </label>
           ))}
         </fieldset>

@@ -4,7 +4,6 @@ import type { ListedModel, NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
 import { withRecentSignIn } from "../gateway/step-up.ts";
-import { setupText as text } from "../texts/setup.ts";
 import { TextField } from "../ui/fields.tsx";
 import { AgentForm, KeyField, PLAIN_INPUT, type Target } from "./agent-form.tsx";
 import { baseUrlOf, titleOfServer, withModel } from "./definitions.ts";
@@ -49,19 +48,23 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
   return (
     <AgentForm
       target={target}
-      heading={provider.needsUrl ? text.connectServer : text.connect(provider.name)}
+      heading={provider.needsUrl ? "Connect a server" : `Connect ${provider.name}`}
       definitionOf={definitionOf}
-      before={listed === null ? { action: text.showModels, busy: text.loadingModels, run: () => withRecentSignIn(list) } : undefined}
+      before={listed === null ? { action: "Show models", busy: "Asking for the models…", run: () => withRecentSignIn(list) } : undefined}
       alternative={
         <button type="button" class="button" onClick={() => setListed([])}>
-          {text.typeModel}
+          Type a model instead
         </button>
       }
     >
       {provider.exampleUrl !== undefined && (
         <TextField
-          label={text.url}
-          hint={provider.needsUrl ? text.urlHint : text.defaultUrlHint}
+          label="URL"
+          hint={
+            provider.needsUrl
+              ? "The base address, as the gateway's machine reaches it. It often ends in /v1."
+              : "Leave it empty for the usual address."
+          }
           value={url}
           onChange={setUrl}
           input={{
@@ -74,8 +77,8 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
         />
       )}
       <KeyField
-        label={provider.keyPage === undefined ? text.optionalKey : text.key}
-        hint={credential === undefined ? text.keyHint : text.keepKey}
+        label={provider.keyPage === undefined ? "API key (optional)" : "API key"}
+        hint={credential === undefined ? "It is stored encrypted, and not shown again." : "Leave it empty to keep the stored key."}
         isRequired={provider.keyPage !== undefined && stored === undefined}
         keyPage={provider.keyPage}
         value={key}
@@ -87,11 +90,11 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
           {(listed.length > 1 || stored?.models !== undefined) && (
             <label class="check">
               <input type="checkbox" checked={offersOthers} onChange={({ currentTarget }) => setOffersOthers(currentTarget.checked)} />
-              {text.offersOthers}
+              Let tasks choose the other models, too
             </label>
           )}
           <TextField
-            label={text.name}
+            label="Name"
             value={title}
             onChange={setTitle}
             input={{ required: false, maxLength: SCALARS.AgentTitle.maxLength, placeholder: usualTitle }}

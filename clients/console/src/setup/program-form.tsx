@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { AgentProgram, NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import { setupText as text } from "../texts/setup.ts";
 import { Choice } from "../ui/fields.tsx";
 import { Field } from "../ui/form.tsx";
 import { LinesField, linesOf, pairsOf } from "../ui/lines-field.tsx";
@@ -25,26 +24,32 @@ export function ProgramForm({ target, program }: { target: Target; program: Agen
     ...(key === "" ? {} : { keys: { [name]: key } }),
   });
   return (
-    <AgentForm target={target} heading={text.connect(program.name)} definitionOf={definitionOf}>
+    <AgentForm target={target} heading={`Connect ${program.name}`} definitionOf={definitionOf}>
       {program.credentials.length > 1 && (
-        <Choice label={text.keyKind} value={name} choices={program.credentials.map((each) => [each, each] as const)} onChange={setName} />
+        <Choice label="Kind of key" value={name} choices={program.credentials.map((each) => [each, each] as const)} onChange={setName} />
       )}
       <KeyField
-        label={text.key}
-        hint={isStored ? text.sharedKey(name) : `${text.keyHint} ${text.programKey}`}
+        label="API key"
+        hint={
+          isStored
+            ? `${name} is stored already. Leave the field empty to use it. A new key replaces it for all agents.`
+            : "It is stored encrypted, and not shown again. The program does not use a sign-in of the gateway's machine."
+        }
         isRequired={!isStored}
         value={key}
         onChange={setKey}
       />
       <Field
-        label={text.name}
+        label="Name"
         name="title"
         required={false}
         maxLength={SCALARS.AgentTitle.maxLength}
         placeholder={program.name}
         defaultValue={stored?.title}
       />
-      {!program.installed && <p class="soft">{text.firstDownload(program.version)}</p>}
+      {!program.installed && (
+        <p class="soft">The first start downloads version {program.version}. If that takes longer than the test waits, test again.</p>
+      )}
     </AgentForm>
   );
 }
@@ -54,7 +59,7 @@ export function CommandForm({ target }: { target: Target }): JSX.Element {
   const { stored } = target;
   const definitionOf = (data: FormData): NewAgent => {
     const field = (name: string) => String(data.get(name)).trim();
-    const keys = pairsOf(field("keys"), "=", text.keys);
+    const keys = pairsOf(field("keys"), "=", "Keys");
     return {
       ...stored,
       title: field("title"),
@@ -64,18 +69,22 @@ export function CommandForm({ target }: { target: Target }): JSX.Element {
     };
   };
   return (
-    <AgentForm target={target} heading={text.connectCommand} definitionOf={definitionOf}>
-      <Field label={text.name} name="title" maxLength={SCALARS.AgentTitle.maxLength} defaultValue={stored?.title} />
+    <AgentForm target={target} heading="Connect a program" definitionOf={definitionOf}>
+      <Field label="Name" name="title" maxLength={SCALARS.AgentTitle.maxLength} defaultValue={stored?.title} />
       <Field
-        label={text.program}
-        hint={text.programHint}
+        label="Program"
+        hint="It runs on the gateway's machine, and speaks the Agent Client Protocol."
         name="command"
         class="input mono"
         defaultValue={stored?.command}
         {...PLAIN_INPUT}
       />
-      <LinesField label={text.args} hint={text.argsHint} name="args" lines={stored?.args} />
-      <LinesField label={text.keys} hint={text.keysHint} name="keys" />
+      <LinesField label="Arguments" hint="One per line." name="args" lines={stored?.args} />
+      <LinesField
+        label="Keys"
+        hint="One per line, as NAME=value. Each is stored as the tenant's credential of that name, and not shown again."
+        name="keys"
+      />
     </AgentForm>
   );
 }

@@ -1,17 +1,18 @@
 import type { JSX } from "preact";
 import { may } from "../gateway/client.ts";
-import { setupText as text } from "../texts/setup.ts";
 import { Link } from "../ui/link.tsx";
 import { ProgramTile, ProviderTile, usePrograms } from "./choices.tsx";
 import { PROVIDERS } from "./providers.ts";
 import { WhomToAsk } from "./whom-to-ask.tsx";
+
+const OFFER = "The built-in agents only play a demonstration.";
 
 /** Leads from the start page of a tenant that has only demonstration agents to the set-up. */
 export function SetupOffer({ isFirstVisit }: { isFirstVisit: boolean }): JSX.Element | null {
   if (may("credential:manage") && isFirstVisit) return <FirstChoices />;
   return (
     <p class="soft setup-note">
-      {text.offer} {may("credential:manage") ? <Link to={{ page: "setup" }}>{text.offerLink}</Link> : <WhomToAsk />}
+      {OFFER} {may("credential:manage") ? <Link to={{ page: "setup" }}>Set up an agent</Link> : <WhomToAsk />}
     </p>
   );
 }
@@ -24,10 +25,10 @@ function FirstChoices(): JSX.Element | null {
     <section class="setup-offer">
       <header>
         <div>
-          <h2>{text.offerTitle}</h2>
-          <p class="soft">{text.offer}</p>
+          <h2>Connect a model to start real work</h2>
+          <p class="soft">{OFFER}</p>
         </div>
-        <Link to={{ page: "setup" }}>{text.allChoices}</Link>
+        <Link to={{ page: "setup" }}>All providers and programs</Link>
       </header>
       <ul class="tiles">
         {programs?.map((program) => program.installed && <ProgramTile key={program.id} program={program} />)}

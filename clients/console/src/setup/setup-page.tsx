@@ -4,7 +4,6 @@ import type { Agent, AgentProgram } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
-import { setupText as text } from "../texts/setup.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useAgents } from "../ui/use-lists.ts";
@@ -25,7 +24,7 @@ interface ContentProps {
 export function SetupPage(): JSX.Element {
   const choice = "choice" in route.value ? route.value.choice : undefined;
   return (
-    <PageFrame title={text.add} back={choice === undefined ? { page: "home" } : { page: "setup" }}>
+    <PageFrame title="Add an agent" back={choice === undefined ? { page: "home" } : { page: "setup" }}>
       <Loaded key={choice} content={(loaded) => <NewAgent {...loaded} choice={choice} />} />
     </PageFrame>
   );
@@ -35,7 +34,7 @@ export function SetupPage(): JSX.Element {
 export function EditAgentPage(): JSX.Element {
   const agentType = "agentType" in route.value ? route.value.agentType : "";
   return (
-    <PageFrame title={text.edit} back={{ page: "agents" }}>
+    <PageFrame title="Edit an agent" back={{ page: "agents" }}>
       <Loaded key={agentType} content={(loaded) => <StoredAgent {...loaded} agentType={agentType} />} />
     </PageFrame>
   );
@@ -78,7 +77,8 @@ function NewAgent({ agents, programs, choice }: ContentProps & { choice: string 
 
 function StoredAgent({ agents, programs, agentType }: ContentProps & { agentType: string }): JSX.Element {
   const { definition, title } = agents.find((agent) => agent.agentType === agentType) ?? {};
-  if (definition === undefined || title === undefined) return <p class="soft">{text.notEditable}</p>;
+  if (definition === undefined || title === undefined)
+    return <p class="soft">This agent does not exist, or only the operator of the gateway can change it.</p>;
   const target: Target = { agentType, stored: { title, ...definition } };
   const program = programs.find(({ id }) => id === definition.programId);
   if (definition.model !== undefined) return <ModelForm target={target} provider={providerOf(definition)} />;
@@ -91,17 +91,17 @@ function Choices({ programs }: Pick<ContentProps, "programs">): JSX.Element {
   return (
     <div class="setup">
       <header>
-        <h2>{text.question}</h2>
-        <p class="soft">{text.why}</p>
+        <h2>Who should do the work?</h2>
+        <p class="soft">Choose a provider or an agent program. You can add others later.</p>
       </header>
       {tiles(true).length > 0 && (
         <section>
-          <h3>{text.installedPrograms}</h3>
+          <h3>Installed on the gateway's machine</h3>
           <ul class="tiles">{tiles(true)}</ul>
         </section>
       )}
       <section>
-        <h3>{text.providers}</h3>
+        <h3>Model providers</h3>
         <ul class="tiles">
           {PROVIDERS.map((provider) => (
             <ProviderTile key={provider.id} provider={provider} />
@@ -109,7 +109,7 @@ function Choices({ programs }: Pick<ContentProps, "programs">): JSX.Element {
         </ul>
       </section>
       <section>
-        <h3>{text.programs}</h3>
+        <h3>Agent programs</h3>
         <ul class="tiles">
           {tiles(false)}
           <CommandTile />

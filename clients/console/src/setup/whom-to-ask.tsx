@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { setupText as text } from "../texts/setup.ts";
 import { memberLabel, useMembers } from "../ui/use-lists.ts";
 
 const MAX_NAMES = 3;
@@ -9,5 +8,6 @@ export function WhomToAsk(): JSX.Element {
   const managers = (useMembers().value ?? []).filter(
     ({ role, customRole }) => customRole === undefined && ["owner", "admin"].includes(role),
   );
-  return <>{text.ask(managers.slice(0, MAX_NAMES).map(memberLabel))}</>;
+  const names = managers.slice(0, MAX_NAMES).map(memberLabel);
+  return <>To add an agent, ask {names.length === 0 ? "an owner or admin of this tenant" : names.join(" or ")}.</>;
 }

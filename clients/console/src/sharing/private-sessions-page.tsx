@@ -6,11 +6,10 @@ import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { now } from "../page/clock.ts";
-import { ago } from "../page/format.ts";
+import { ago, number } from "../page/format.ts";
 import { open } from "../page/router.ts";
 import { Section } from "../settings/row.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { sharingText as text } from "../texts/sharing.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -20,6 +19,7 @@ import { Switch } from "../ui/switch.tsx";
 import { all, PAGE, useListed, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { addressesOf, Person } from "./person.tsx";
+import { VISIBILITIES } from "./sharing-dialog.tsx";
 
 const SETTING = "sessions.defaultVisibility";
 
@@ -40,14 +40,14 @@ function DefaultVisibility(): JSX.Element {
   const save = (chosen: SessionVisibility) =>
     run(async () => void (await rest.tenantSettings.update({ body: { settings: { [SETTING]: chosen } } })));
   return (
-    <Section title={text.newSessions}>
+    <Section title="New sessions">
       <div class="setting wraps">
         <div>
-          <span>{text.defaultLabel}</span>
-          <p class="soft">{text.defaultWhy}</p>
+          <span>Who can see a new session</span>
+          <p class="soft">Its creator can change this. Automations and shared threads always start sessions that everybody sees.</p>
           <Problem message={problem ?? settings.problem?.message ?? null} />
         </div>
-        {settings.value !== null && <Switch label={text.defaultLabel} value={value} choices={text.choices} onChange={save} />}
+        {settings.value !== null && <Switch label="Who can see a new session" value={value} choices={VISIBILITIES} onChange={save} />}
       </div>
     </Section>
   );
@@ -71,36 +71,45 @@ function PrivateSessions(): JSX.Element {
   };
   return (
     <>
-      {askedId !== null && list.value !== null && asked === undefined && <Problem message={text.notListed} />}
-      <ListSection title={text.list} description={text.listWhy} list={list} empty={text.empty} searchLabel={text.find} matches={matches}>
+      {askedId !== null && list.value !== null && asked === undefined && (
+        <Problem message="The session is not among the private sessions. It was deleted, or it belongs to another tenant." />
+      )}
+      <ListSection
+        title="Private sessions"
+        description="Their names and contents are hidden from everybody who is not invited."
+        list={list}
+        empty="There are no private sessions."
+        searchLabel="Find by creator or session ID"
+        matches={matches}
+      >
         {(session) => (
           <div key={session.id} class="setting">
             <div>
               <Person userId={session.createdBy} addresses={addresses} />
               <p class="soft">
-                {[agentTitle(session.agentType), text.usage(session), ago(Date.parse(session.updatedAt), now.value)].join(" · ")}
+                {[agentTitle(session.agentType), usageSummary(session), ago(Date.parse(session.updatedAt), now.value)].join(" · ")}
               </p>
               {(session.members ?? []).length > 0 && (
                 <p class="soft breakable">
-                  {text.sharedWith((session.members ?? []).map((userId) => addresses.get(userId) ?? displayName(userId)))}
+                  Shared with {(session.members ?? []).map((userId) => addresses.get(userId) ?? displayName(userId)).join(", ")}
                 </p>
               )}
             </div>
             <button type="button" class="button" onClick={() => choose(session)}>
-              {text.open}
+              Open
             </button>
           </div>
         )}
       </ListSection>
       {asked !== undefined && (
         <ConfirmDialog
-          title={text.openTitle}
-          action={text.open}
-          cancel={text.cancel}
+          title="Open a private session"
+          action="Open"
+          cancel="Cancel"
           onConfirm={() => join(asked)}
           onClose={() => setAskedId(null)}
         >
-          <p>{text.openWhy(displayName(asked.createdBy))}</p>
+          <p>This is recorded in the audit log, and {displayName(asked.createdBy)} will see you among the people of the session.</p>
         </ConfirmDialog>
       )}
     </>
@@ -110,4 +119,8 @@ function PrivateSessions(): JSX.Element {
 async function join({ id }: PrivateSession): Promise<void> {
   await requested(() => rest.privateSessions.open({ privateSessionId: id }));
   open({ page: "conversation", sessionId: id });
+}
+
+function usageSummary({ usage: { inputTokens, outputTokens, cost } }: PrivateSession): string {
+  return `${number(inputTokens + outputTokens)} tokens${cost === null ? "" : ` · ${cost.amount} ${cost.currency}`}`;
 }

@@ -4,13 +4,18 @@ import type { Session } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { put } from "../gateway/sessions.ts";
-import { sharingText as text } from "../texts/sharing.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Switch } from "../ui/switch.tsx";
 import { memberLabel, useMembers } from "../ui/use-lists.ts";
 import { addressesOf, Person } from "./person.tsx";
+
+/** Choices of who sees a session. */
+export const VISIBILITIES = [
+  { value: "tenant", name: "Everybody" },
+  { value: "private", name: "Private" },
+] as const;
 
 /** Shows who can see a session, and lets its creator change that. */
 export function SharingDialog({ session, onClose }: { session: Session; onClose: () => void }): JSX.Element {
@@ -28,23 +33,31 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
     put((await requested(() => rest.sessionInvitations.invite({ sessionId, userId: person.trim() }))).body);
   const remove = (userId: string) => run(async () => void (await rest.sessionInvitations.uninvite({ sessionId, userId })));
   return (
-    <Dialog title={text.title} onClose={onClose}>
-      {mayShare && <Switch label={text.title} value={visibility} choices={text.choices} onChange={choose} />}
-      <p class="soft">{text[visibility]}</p>
-      {attemptOf !== undefined && <p class="soft">{text.attempt}</p>}
+    <Dialog title="Who can see this session" onClose={onClose}>
+      {mayShare && <Switch label="Who can see this session" value={visibility} choices={VISIBILITIES} onChange={choose} />}
+      <p class="soft">
+        {visibility === "private"
+          ? "Only these people can see it. Administrators see that it exists and what it costs. One who opens it appears here."
+          : "All members of the tenant can see this session."}
+      </p>
+      {attemptOf !== undefined && (
+        <p class="soft">
+          An attempt follows the session in which it was compared. You can restrict it here; to show it to more people, share that session.
+        </p>
+      )}
       <Problem message={problem} />
       {visibility === "private" && (
         <div class="card rows">
           <div class="setting">
             <Person userId={createdBy} addresses={addresses} />
-            <span class="soft">{excludesCreator ? text.excludedCreator : text.creator}</span>
+            <span class="soft">{excludesCreator ? "Creator, without access" : "Creator"}</span>
           </div>
           {members.map((userId) => (
             <div key={userId} class="setting">
               <Person userId={userId} addresses={addresses} />
               {(mayShare || userId === me) && (
                 <button type="button" class="button" disabled={isBusy} onClick={() => remove(userId)}>
-                  {userId === me ? text.leave : text.remove}
+                  {userId === me ? "Leave" : "Remove"}
                 </button>
               )}
             </div>
@@ -52,8 +65,8 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
         </div>
       )}
       {visibility === "private" && mayShare && (
-        <Form key={members.length} action={text.invite} onSubmit={invite}>
-          <Field label={text.person} name="person" autocomplete="off" autocapitalize="off" inputMode="email" list={listId} />
+        <Form key={members.length} action="Invite" onSubmit={invite}>
+          <Field label="Email address of a member" name="person" autocomplete="off" autocapitalize="off" inputMode="email" list={listId} />
           <datalist id={listId}>
             {others.map((member) =>
               member.email && !member.emailUnverified ? (

@@ -1,7 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { stepUp } from "../gateway/step-up.ts";
 import type { Route } from "../page/routes.ts";
-import { text as general } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
@@ -27,7 +26,7 @@ export function PageFrame({ title, subtitle, back, actions, isFilled = false, ch
   return (
     <div class="plain-page">
       <header class="page-header frame-header">
-        <Link to={back} class={`icon-button ${isBelowHome ? "back" : ""}`} aria-label={isBelowHome ? general.back : general.up}>
+        <Link to={back} class={`icon-button ${isBelowHome ? "back" : ""}`} aria-label={isBelowHome ? "Back to all sessions" : "Back"}>
           <Icon name="back" size={20} />
         </Link>
         <div class="title">

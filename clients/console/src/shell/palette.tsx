@@ -8,8 +8,6 @@ import { type MenuPage, menuPages, open, route } from "../page/router.ts";
 import { queryOf, requestOf } from "../results/filters.ts";
 import { Hit, ICONS, keyOf, routeOf } from "../results/hit.tsx";
 import { useSearch } from "../results/use-search.ts";
-import { dialogsText as text } from "../texts/dialogs.ts";
-import { searchText } from "../texts/search-page.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
@@ -57,15 +55,15 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
     event.preventDefault();
   };
   return (
-    <Dialog title={text.find} class="palette" onClose={onClose}>
+    <Dialog title="Find" class="palette" onClose={onClose}>
       <input
         class="input"
         role="combobox"
         aria-expanded={found.length > 0}
         aria-controls={id}
         aria-activedescendant={found.length > 0 ? `${id}-${active}` : undefined}
-        aria-label={text.findAnything}
-        placeholder={text.findAnything}
+        aria-label="Sessions, messages, files and commands"
+        placeholder="Sessions, messages, files and commands"
         value={search}
         onInput={({ currentTarget }) => {
           setSearch(currentTarget.value);
@@ -73,7 +71,7 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
         }}
         onKeyDown={press}
       />
-      <div ref={list} id={id} role="listbox" aria-label={text.found} hidden={found.length === 0}>
+      <div ref={list} id={id} role="listbox" aria-label="Found" hidden={found.length === 0}>
         {found.map((entry, index) => (
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the text field, which names the active option
           // biome-ignore lint/a11y/useKeyWithClickEvents: the text field handles the keys
@@ -91,7 +89,7 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
       </div>
       {found.length === 0 && (
         <p class="soft none" role="status">
-          {problem ?? (isSearching ? text.searching : text.nothingFound)}
+          {problem ?? (isSearching ? "Searching …" : "Nothing found")}
         </p>
       )}
     </Dialog>
@@ -139,21 +137,21 @@ function resultEntries(hits: readonly SearchHit[], search: string): Entry[] {
   const best = hits.filter(({ type }) => type !== "session" && type !== "entry").slice(0, MAX_PER_KIND);
   return [
     ...best.map((hit): Entry => ({ key: keyOf(hit), icon: ICONS[hit.type], name: hit, run: () => open(routeOf(hit)) })),
-    { key: "all", icon: "search", name: searchText.allResults, run: () => open({ page: "search", query: queryOf({ q: search }) }) },
+    { key: "all", icon: "search", name: "All results and filters", run: () => open({ page: "search", query: queryOf({ q: search }) }) },
   ];
 }
 
 function commands(pages: readonly MenuPage[], onShortcuts: () => void): (Entry & { name: string })[] {
   return [
-    { key: "new", icon: "plus", name: text.newTask, run: () => open({ page: "home" }) },
+    { key: "new", icon: "plus", name: "New task", run: () => open({ page: "home" }) },
     ...pages.map(({ to, title, group, icon = group === undefined ? "file" : "settings" }) => ({
       key: `page ${to.page}`,
       icon,
       name: title,
       run: () => open(to),
     })),
-    { key: "light", icon: "settings", name: text.useTheme(text.themes.light), run: () => prefer({ theme: "light" }) },
-    { key: "dark", icon: "settings", name: text.useTheme(text.themes.dark), run: () => prefer({ theme: "dark" }) },
-    { key: "keys", icon: "question", name: text.shortcuts, run: onShortcuts },
+    { key: "light", icon: "settings", name: "Theme: Light", run: () => prefer({ theme: "light" }) },
+    { key: "dark", icon: "settings", name: "Theme: Dark", run: () => prefer({ theme: "dark" }) },
+    { key: "keys", icon: "question", name: "Keyboard", run: onShortcuts },
   ];
 }

@@ -7,8 +7,6 @@ import type { RepositoryGroup } from "../gateway/session-groups.ts";
 import type { SessionPages } from "../gateway/session-pages.ts";
 import { addSessions, archived, groups, isFull, older, sessions } from "../gateway/sessions.ts";
 import { unreadSessions } from "../gateway/unread-sessions.ts";
-import { text } from "../texts/en.ts";
-import { navigationText } from "../texts/navigation.ts";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -25,18 +23,18 @@ export function SessionList({ search, hasNeedsYou }: { search: string; hasNeedsY
       <>
         <Found search={search} />
         <p class="none">
-          <Link to={{ page: "search", query: `?${new URLSearchParams({ q: search })}` }}>{text.searchEverything}</Link>
+          <Link to={{ page: "search", query: `?${new URLSearchParams({ q: search })}` }}>Search in messages and files</Link>
         </p>
       </>
     );
   }
   return (
     <>
-      {hasNeedsYou && <Group title={text.needsYou} entries={needsYou} isCall />}
+      {hasNeedsYou && <Group title="Needs you" entries={needsYou} isCall />}
       {byRepository.map((group) => (
         <Repository key={foldKeyOf(group)} group={group} />
       ))}
-      {isFull.value && <More pages={older} label={text.showOlder} />}
+      {isFull.value && <More pages={older} label="Show older sessions" />}
       <Archived />
     </>
   );
@@ -45,8 +43,8 @@ export function SessionList({ search, hasNeedsYou }: { search: string; hasNeedsY
 /** Sessions with a name, or the reason why there are none. */
 function Found({ search }: { search: string }): JSX.Element {
   const { found, isSearching, problem } = useFoundSessions(search);
-  if (found.length > 0) return <Group title={text.found} entries={found} />;
-  if (problem === null) return <p class="soft none">{isSearching ? text.searching : text.nothingFound}</p>;
+  if (found.length > 0) return <Group title="Found" entries={found} />;
+  if (problem === null) return <p class="soft none">{isSearching ? "Searching …" : "Nothing found"}</p>;
   return (
     <p class="bad none" role="alert">
       {problem}
@@ -79,7 +77,7 @@ function Group({
 function Repository({ group }: { group: RepositoryGroup }): JSX.Element {
   const { place, entries } = group;
   const isOpen = !isFolded(group);
-  const name = place?.name ?? (groups.value.byRepository.length > 1 ? navigationText.otherSessions : text.recent);
+  const name = place?.name ?? (groups.value.byRepository.length > 1 ? "Other sessions" : "Recent");
   const hidesUnread = !isOpen && entries.some(({ session }) => unreadSessions.value.has(session.id));
   return (
     <section class="group">
@@ -92,7 +90,7 @@ function Repository({ group }: { group: RepositoryGroup }): JSX.Element {
           <span class="fold">
             <Icon name="open" size={12} />
           </span>
-          {hidesUnread && <span class="dot unread" role="img" aria-label={navigationText.unread} />}
+          {hidesUnread && <span class="dot unread" role="img" aria-label="Unread" />}
           <span> {entries.length}</span>
         </button>
       </h2>
@@ -137,15 +135,17 @@ function Archived(): JSX.Element | null {
     if (entries.length === 0) return null;
     return (
       <button type="button" class="quiet more" onClick={() => setWanted(true)}>
-        {text.showArchived}
+        Show archived sessions
       </button>
     );
   }
   return (
     <>
-      {isShown && <Group title={text.archived} entries={entries} />}
-      {isWanted && archived.isOver.value && entries.length === 0 && <p class="soft none">{text.noneArchived}</p>}
-      {!isLoading && <More pages={archived} label={isWanted ? text.showMoreArchived : text.showArchived} onLoad={() => setWanted(true)} />}
+      {isShown && <Group title="Archived" entries={entries} />}
+      {isWanted && archived.isOver.value && entries.length === 0 && <p class="soft none">No session is archived.</p>}
+      {!isLoading && (
+        <More pages={archived} label={isWanted ? "Show more archived sessions" : "Show archived sessions"} onLoad={() => setWanted(true)} />
+      )}
     </>
   );
 }

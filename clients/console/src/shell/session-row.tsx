@@ -11,12 +11,12 @@ import { hasFailed, isActive } from "../gateway/open-comparisons.ts";
 import { placeOf } from "../gateway/session-groups.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
-import { text } from "../texts/en.ts";
-import { navigationText } from "../texts/navigation.ts";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
+
+const PULL_REQUEST_STATES = { merged: "Merged", closed: "Closed" };
 
 interface SessionRowProps {
   readonly entry: SessionActivity;
@@ -48,16 +48,16 @@ export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparis
         <time>{ago(pendingRequests[0]?.ts ?? activeTurn?.startedAt ?? Date.parse(session.updatedAt), now.value)}</time>
         <span class="row-details">
           {session.visibility === "private" && (
-            <span class="private-mark" role="img" aria-label={text.private} title={text.private}>
+            <span class="private-mark" role="img" aria-label="Private" title="Private">
               <Drawing node={Lock} size={12} />
             </span>
           )}
           <span class="cut">
             {shown
-              ? navigationText.attempts(shown.attempts.length, hasFailed(shown) ? "failed" : shown.state)
+              ? `${shown.attempts.length} attempts · ${hasFailed(shown) ? "failed" : shown.state === "ready" ? "ready to compare" : shown.state}`
               : ((hasPlace ? placeOf(session)?.name : undefined) ?? agentTitle(session.agentType))}
             {word !== "" && <span class={state === "failed" ? "bad" : state === "working" ? "unseen" : ""}> · {word}</span>}
-            {isUnread && <span class="unseen"> · {navigationText.unread}</span>}
+            {isUnread && <span class="unseen"> · Unread</span>}
           </span>
           {!isWaiting && !shown && session.changes !== undefined && (
             <Counts added={session.changes.additions} removed={session.changes.deletions} />
@@ -70,11 +70,11 @@ export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparis
 });
 
 function stateOf({ session, pendingRequests, pendingCount, activeTurn, failure }: SessionActivity, isUnread: boolean) {
-  const asks = pendingRequests[0]?.type === "question_requested" ? navigationText.asksQuestion : navigationText.asksPermission;
+  const asks = pendingRequests[0]?.type === "question_requested" ? "asks a question" : "asks for permission";
   if (pendingCount > 0) return ["needs-you", asks] as const;
-  if (activeTurn !== null) return ["working", text.working] as const;
-  if (failure !== undefined) return ["failed", text.failed] as const;
-  return [isUnread ? "unread" : "idle", session.archived ? text.archived : ""] as const;
+  if (activeTurn !== null) return ["working", "Working"] as const;
+  if (failure !== undefined) return ["failed", "Failed"] as const;
+  return [isUnread ? "unread" : "idle", session.archived ? "Archived" : ""] as const;
 }
 
 function PullRequestMark({ pullRequest: { number, state, draft, checks } }: { pullRequest: SessionPullRequest }): JSX.Element {
@@ -83,15 +83,15 @@ function PullRequestMark({ pullRequest: { number, state, draft, checks } }: { pu
     state !== "open"
       ? [state === "merged" ? GitMerge : GitPullRequestClosed, "", ""]
       : has("failed")
-        ? [CircleX, "bad", navigationText.checkFailed]
+        ? [CircleX, "bad", "a check failed"]
         : has("pending")
-          ? [GitPullRequest, "", navigationText.checksRun]
+          ? [GitPullRequest, "", "checks are running"]
           : [GitPullRequest, draft ? "" : "good", ""];
   return (
-    <span class={`pull-request-mark ${tone}`} title={`${navigationText.pullRequest} #${number}${note && `: ${note}`}`}>
+    <span class={`pull-request-mark ${tone}`} title={`Pull request #${number}${note && `: ${note}`}`}>
       <Drawing node={icon} size={13} />
-      <span class="unseen">{navigationText.pullRequest} </span>
-      {state === "open" ? `#${number}` : navigationText.pullRequestStates[state]}
+      <span class="unseen">Pull request </span>
+      {state === "open" ? `#${number}` : PULL_REQUEST_STATES[state]}
       {note !== "" && <span class="unseen">, {note}</span>}
     </span>
   );

@@ -1,15 +1,31 @@
 import type { JSX } from "preact";
 import { preferences } from "../page/preferences.ts";
-import { dialogsText as text } from "../texts/dialogs.ts";
 import { Dialog } from "../ui/dialog.tsx";
+
+const SHORTCUTS: [keys: string[], effect: string][] = [
+  [["Ctrl", "K"], "Find sessions, messages, files and commands"],
+  [["/"], "Go to the search field; in the text field, list the agent's commands"],
+  [["@"], "In the text field, find a file"],
+  [["N"], "New task"],
+  [["J"], "Next session"],
+  [["K"], "Previous session"],
+  [["Enter"], "Send"],
+  [["Shift", "Enter"], "New line"],
+  [["Ctrl", "Enter"], "Send as the next task while the agent works"],
+  [["1", "…", "9"], "Choose an answer of the open request"],
+  [["Esc", "Esc"], "Stop the turn"],
+  [["Alt", "↑"], "Turn before"],
+  [["Alt", "↓"], "Turn after"],
+  [["?"], "This list"],
+];
 
 /** All keys and what they do. */
 export function ShortcutList({ onClose }: { onClose: () => void }): JSX.Element {
   return (
-    <Dialog title={text.shortcuts} onClose={onClose}>
+    <Dialog title="Keyboard" onClose={onClose}>
       <table class="shortcuts">
         <tbody>
-          {text.shortcutRows.map(([keys, effect]) => (
+          {SHORTCUTS.map(([keys, effect]) => (
             <tr key={effect}>
               <th scope="row">
                 {keys.map((key) => (
@@ -21,7 +37,7 @@ export function ShortcutList({ onClose }: { onClose: () => void }): JSX.Element 
           ))}
         </tbody>
       </table>
-      {!preferences.value.shortcuts && <p class="soft">{text.shortcutsAreOff}</p>}
+      {!preferences.value.shortcuts && <p class="soft">Keys without a modifier are switched off in the settings.</p>}
     </Dialog>
   );
 }

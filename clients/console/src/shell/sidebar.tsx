@@ -4,11 +4,11 @@ import { connection, identity, may } from "../gateway/client.ts";
 import { unread } from "../gateway/inbox.ts";
 import { focusComposer } from "../page/drafts.ts";
 import { menuPages, open, pages, route } from "../page/router.ts";
-import { text } from "../texts/en.ts";
-import { navigationText } from "../texts/navigation.ts";
 import { Icon, Logo } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { SessionList } from "./session-list.tsx";
+
+const CONNECTION_STATES = { connecting: "Connecting …", open: "Connected", lost: "Reconnecting …", closed: "Disconnected" };
 
 /** Highest number of unread notifications that is written out. */
 const MAX_COUNT = 99;
@@ -36,24 +36,24 @@ export function beginTask(): void {
 export function Sidebar(): JSX.Element {
   const [search, setSearch] = useState("");
   return (
-    <aside class="sidebar" aria-label={text.sessions}>
+    <aside class="sidebar" aria-label="Sessions">
       <Brand />
       <SearchField search={search} onSearch={setSearch} />
-      <nav class="pages" aria-label={navigationText.pages}>
+      <nav class="pages" aria-label="Pages">
         <Link to={{ page: "home" }} aria-current={currentIf(route.value.page === "home")} onOpen={focusComposer}>
           <Icon name="plus" />
-          {text.newTask}
+          New task
         </Link>
         <PageLinks />
       </nav>
-      <nav class="sessions" aria-label={text.sessions}>
+      <nav class="sessions" aria-label="Sessions">
         <SessionList search={search} hasNeedsYou />
       </nav>
       <footer class="pages">
         {may("session:read") && (
           <Link to={{ page: "agents" }} aria-current={currentIf(route.value.page === "agents")}>
             <Icon name="agent" />
-            {navigationText.agentsAndModels}
+            Agents and models
           </Link>
         )}
         <div>
@@ -72,8 +72,8 @@ export function SearchField({ search, onSearch }: { search: string; onSearch: (s
       <input
         type="search"
         value={search}
-        placeholder={text.findSession}
-        aria-label={text.findSession}
+        placeholder="Find a session"
+        aria-label="Find a session"
         onInput={({ currentTarget }) => onSearch(currentTarget.value)}
         onKeyDown={(event) => {
           if (event.key !== "Escape") return;
@@ -92,10 +92,13 @@ export function PageLinks(): JSX.Element {
   const [section] = pages[route.value.page]?.paths[0]?.split("/") ?? [];
   return (
     <>
-      <Link to={{ page: "inbox" }} aria-label={text.inboxWith(unread.value)} aria-current={currentIf(route.value.page === "inbox")}>
+      <Link
+        to={{ page: "inbox" }}
+        aria-label={unread.value === 0 ? "Inbox" : `Inbox, ${unread.value} unread`}
+        aria-current={currentIf(route.value.page === "inbox")}
+      >
         <Icon name="inbox" />
-        {text.inbox}
-        {unread.value > 0 && <span class="count"> {unread.value > MAX_COUNT ? `${MAX_COUNT}+` : unread}</span>}
+        Inbox{unread.value > 0 && <span class="count"> {unread.value > MAX_COUNT ? `${MAX_COUNT}+` : unread}</span>}
       </Link>
       {menuPages().map(
         ({ to, title, icon, permission, group, paths }) =>
@@ -118,7 +121,7 @@ export function SettingsLink(): JSX.Element {
   return (
     <Link to={{ page: "settings" }} aria-current={currentIf(page !== "agents" && pages[page]?.group !== undefined)}>
       <Icon name="settings" />
-      {text.settings}
+      Settings
     </Link>
   );
 }
@@ -128,7 +131,7 @@ export function ConnectionState(): JSX.Element {
   return (
     <span class="connection" title={identity.value?.userId}>
       <span class={`light ${state}`} aria-hidden="true" />
-      {text.connection[state]}
+      {CONNECTION_STATES[state]}
     </span>
   );
 }

@@ -4,7 +4,6 @@ import { type Grant, grantOf, issuers, leaveToSignIn } from "../gateway/authoriz
 import { enter, isInvited } from "../gateway/enter.ts";
 import { signInRequest } from "../gateway/token.ts";
 import { type Issuer, ROOT } from "../page/root.ts";
-import { dialogsText as text } from "../texts/dialogs.ts";
 import { Dialog } from "../ui/dialog.tsx";
 
 /** Asks for a sign-in over the page, which keeps its drafts. */
@@ -19,15 +18,15 @@ export function SignInDialog(): JSX.Element | null {
     enter(grant).catch((error: Error) => setProblem(error.message));
   };
   return (
-    <Dialog title={text.signIn}>
+    <Dialog title="Sign in">
       {reason !== null && (
         <p class="bad" role="alert">
           {reason}
         </p>
       )}
-      {isInvited() && reason === null && <p>{text.joinWhy}</p>}
+      {isInvited() && reason === null && <p>You are invited. Sign in to join.</p>}
       <SignInWays onIssuer={leave} onToken={submit} />
-      {isInvited() && reason !== null && <a href={ROOT.href}>{text.joinedAlready}</a>}
+      {isInvited() && reason !== null && <a href={ROOT.href}>I am a member already</a>}
     </Dialog>
   );
 }
@@ -46,11 +45,11 @@ function SignInWays({ onIssuer, onToken }: SignInWaysProps): JSX.Element {
     <>
       {issuers.map((issuer) => (
         <button key={issuer.name} type="button" class="button primary wide" onClick={() => onIssuer(issuer)}>
-          {issuers.length === 1 ? text.signIn : text.signInWith(issuer.name)}
+          {issuers.length === 1 ? "Sign in" : `Sign in with ${issuer.name}`}
         </button>
       ))}
       <details>
-        <summary>{text.useToken}</summary>
+        <summary>Use an access token</summary>
         <TokenForm onToken={onToken} />
       </details>
     </>
@@ -68,7 +67,7 @@ function TokenForm({ onToken }: Pick<SignInWaysProps, "onToken">): JSX.Element {
   return (
     <form onSubmit={submit}>
       <label class="field">
-        {text.token}
+        Access token
         <input
           class="input mono"
           type="password"
@@ -78,9 +77,9 @@ function TokenForm({ onToken }: Pick<SignInWaysProps, "onToken">): JSX.Element {
           onInput={({ currentTarget }) => setToken(currentTarget.value)}
         />
       </label>
-      <p class="soft">{text.tokenIsKept}</p>
+      <p class="soft">It stays in the memory of this page, and is gone when you reload it.</p>
       <button type="submit" class="button primary">
-        {text.signInWithToken}
+        Continue
       </button>
     </form>
   );

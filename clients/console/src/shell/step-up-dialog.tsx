@@ -6,7 +6,6 @@ import { sessionGrant } from "../gateway/authorization.ts";
 import { identity } from "../gateway/client.ts";
 import type { StepUp } from "../gateway/step-up.ts";
 import { signedIn } from "../gateway/token.ts";
-import { accessText as text } from "../texts/access.ts";
 import { Dialog } from "../ui/dialog.tsx";
 
 /** Asks a person with an account at the gateway to sign in again, over whatever the page shows. */
@@ -17,7 +16,7 @@ export function StepUpDialog({ onEnd }: StepUp): JSX.Element {
     if (user?.id !== identity.value?.userId) {
       // Otherwise the page would continue in the name of somebody else.
       await auth("sign-out", {});
-      throw new Error(text.otherPerson(identity.value?.email ?? ""));
+      throw new Error(`This is the account of somebody else. Sign in as ${identity.value?.email ?? ""}.`);
     }
     const grant = await sessionGrant();
     if (grant !== null) signedIn(grant);
@@ -27,9 +26,9 @@ export function StepUpDialog({ onEnd }: StepUp): JSX.Element {
     onEnd(true);
   };
   return (
-    <Dialog title={text.confirmIdentity} isForm onClose={() => onEnd(false)}>
-      <p>{text.confirmIdentityWhy}</p>
-      <SignInForm action={text.confirm} email={identity.value?.email} onSignedIn={confirm} />
+    <Dialog title="Confirm that it is you" isForm onClose={() => onEnd(false)}>
+      <p>This needs a recent sign-in. What you have typed stays, unless you leave the page for single sign-on.</p>
+      <SignInForm action="Confirm" email={identity.value?.email} onSignedIn={confirm} />
     </Dialog>
   );
 }

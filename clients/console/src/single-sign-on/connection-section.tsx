@@ -3,7 +3,6 @@ import { useState } from "preact/hooks";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { Section } from "../settings/row.tsx";
-import { ssoText as text } from "../texts/single-sign-on.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -28,17 +27,20 @@ export function ConnectionSection({ provider, mayChange, onChanged }: Connection
     onChanged();
   };
   const remove = () => requested(() => rest.directories.deleteToken({ name })).then(onChanged);
-  const confirmation = { cancel: text.cancel, isDangerous: true, onClose: () => setAsked(null) };
+  const confirmation = { cancel: "Cancel", isDangerous: true, onClose: () => setAsked(null) };
   return (
     <>
-      <Section title={text.connectionOf(company)} description={text.connectionWhy}>
-        <UrlRow name={text.redirectUrl} url={redirectUrl} />
-        <UrlRow name={text.logoutUrl} url={directory.logoutUrl} />
-        <UrlRow name={text.scimUrl} url={directory.scimUrl} />
+      <Section
+        title={`Connection to ${company}`}
+        description="Enter these at the provider. With SCIM, its directory creates, changes and deactivates members."
+      >
+        <UrlRow name="Redirect URL" url={redirectUrl} />
+        <UrlRow name="Back-channel logout URL" url={directory.logoutUrl} />
+        <UrlRow name="SCIM URL" url={directory.scimUrl} />
         <div class="setting wraps">
           <div>
-            <span>{text.token}</span>
-            <p class="soft">{directory.hasScimToken ? text.hasToken : text.noToken}</p>
+            <span>SCIM token</span>
+            <p class="soft">{directory.hasScimToken ? "The directory can manage members." : "SCIM is off until you create one."}</p>
             <Problem message={problem} />
           </div>
           {mayChange && (
@@ -48,24 +50,24 @@ export function ConnectionSection({ provider, mayChange, onChanged }: Connection
               disabled={isBusy}
               onClick={() => (directory.hasScimToken ? setAsked("replace") : run(create))}
             >
-              {directory.hasScimToken ? text.replace : text.createToken}
+              {directory.hasScimToken ? "Replace" : "Create a token"}
             </button>
           )}
           {mayChange && directory.hasScimToken && (
             <button type="button" class="button danger" onClick={() => setAsked("delete")}>
-              {text.delete}
+              Delete
             </button>
           )}
         </div>
       </Section>
       {asked === "replace" && (
-        <ConfirmDialog title={text.replaceTitle} action={text.replace} onConfirm={create} {...confirmation}>
-          <p>{text.replaceWhy}</p>
+        <ConfirmDialog title="Replace the SCIM token?" action="Replace" onConfirm={create} {...confirmation}>
+          <p>The current token stops working at once. Nobody is added or deactivated until the directory has the new one.</p>
         </ConfirmDialog>
       )}
       {asked === "delete" && (
-        <ConfirmDialog title={text.deleteTokenTitle} action={text.delete} onConfirm={remove} {...confirmation}>
-          <p>{text.deleteTokenWhy}</p>
+        <ConfirmDialog title="Delete the SCIM token?" action="Delete" onConfirm={remove} {...confirmation}>
+          <p>The directory can no longer add or deactivate anybody. Members stay.</p>
         </ConfirmDialog>
       )}
       {asked === null && token !== null && <TokenDialog url={directory.scimUrl} token={token} onClose={() => setToken(null)} />}
@@ -75,12 +77,12 @@ export function ConnectionSection({ provider, mayChange, onChanged }: Connection
 
 function TokenDialog({ url, token, onClose }: { url: string; token: string; onClose: () => void }): JSX.Element {
   return (
-    <Dialog title={text.token} isForm onClose={onClose}>
-      <OneTimeText label={text.token} content={token} copy={text.copyToken} />
-      <UrlRow name={text.scimUrl} url={url} />
+    <Dialog title="SCIM token" isForm onClose={onClose}>
+      <OneTimeText label="SCIM token" content={token} copy="Copy the token" />
+      <UrlRow name="SCIM URL" url={url} />
       <div class="dialog-actions">
         <button type="button" class="button" onClick={onClose}>
-          {text.done}
+          Done
         </button>
       </div>
     </Dialog>

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import type { GroupRole, RoleDefinition } from "#sdk";
-import { roleName } from "../texts/en.ts";
-import { ssoText as text } from "../texts/single-sign-on.ts";
+import { roleName } from "../access/role-name.ts";
 import { Icon } from "../ui/icon.tsx";
+import { FIELD_NAMES, GROUP_ROLES_HINT } from "./providers.ts";
 
 interface GroupFieldsProps {
   readonly rules: readonly GroupRole[];
@@ -15,23 +15,21 @@ export function GroupFields({ rules, roles, onChange }: GroupFieldsProps): JSX.E
   const names = roles.map(({ name }) => name);
   return (
     <fieldset class="group-rules">
-      <legend>{text.fields.groupRoles}</legend>
-      <p class="soft">
-        {text.groupsWhy} {text.groupsHint}
-      </p>
+      <legend>{FIELD_NAMES.groupRoles}</legend>
+      <p class="soft">{GROUP_ROLES_HINT} Name it as the groups claim or SCIM does.</p>
       {rules.map((rule, index) => (
         <div key={index} class="group-rule">
           <input
             class="input"
             required
-            aria-label={text.groupNumber(index + 1)}
-            placeholder={text.fields.group}
+            aria-label={`Group ${index + 1}`}
+            placeholder={FIELD_NAMES.group}
             value={rule.group}
             onInput={({ currentTarget }) => onChange(rules.with(index, { ...rule, group: currentTarget.value }))}
           />
           <select
             class="input"
-            aria-label={text.roleNumber(index + 1)}
+            aria-label={`Role of group ${index + 1}`}
             value={rule.role}
             onChange={({ currentTarget }) => onChange(rules.with(index, { ...rule, role: currentTarget.value }))}
           >
@@ -44,7 +42,7 @@ export function GroupFields({ rules, roles, onChange }: GroupFieldsProps): JSX.E
           <button
             type="button"
             class="icon-button"
-            aria-label={text.moveUp(index + 1)}
+            aria-label={`Move group ${index + 1} up`}
             disabled={index === 0}
             onClick={() => onChange(rules.toSpliced(index, 1).toSpliced(index - 1, 0, rule))}
           >
@@ -53,7 +51,7 @@ export function GroupFields({ rules, roles, onChange }: GroupFieldsProps): JSX.E
           <button
             type="button"
             class="icon-button"
-            aria-label={text.removeGroup(index + 1)}
+            aria-label={`Remove group ${index + 1}`}
             onClick={() => onChange(rules.toSpliced(index, 1))}
           >
             <Icon name="close" />
@@ -62,7 +60,7 @@ export function GroupFields({ rules, roles, onChange }: GroupFieldsProps): JSX.E
       ))}
       <button type="button" class="button small" onClick={() => onChange([...rules, { group: "", role: "member" }])}>
         <Icon name="plus" size={14} />
-        {text.addGroup}
+        Add a group
       </button>
     </fieldset>
   );

@@ -1,16 +1,21 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { RoleDefinition } from "#sdk";
+import { roleName } from "../access/role-name.ts";
 import { rest } from "../gateway/rest.ts";
 import { ROOT } from "../page/root.ts";
-import { roleName } from "../texts/en.ts";
-import { ssoText as text } from "../texts/single-sign-on.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice, TextField } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
-import { changeProvider, type Provider } from "./providers.ts";
+import { changeProvider, FIELD_NAMES, type Provider } from "./providers.ts";
 import { UrlRow } from "./url-row.tsx";
+
+const DELETE_EFFECTS = [
+  "Everybody who signed in there is signed out.",
+  "Its rules, its SCIM token and what its directory has sent are deleted. Members stay.",
+  "People without a password need a recovery link from an operator.",
+];
 
 interface ProviderDialogProps {
   /** Undefined to add one. */
@@ -40,39 +45,39 @@ export function ProviderDialog({ provider, tenantId, roles, onClose }: ProviderD
     onClose();
   };
   return (
-    <Dialog title={isNew ? text.add : text.editTitle(provider.company)} class="large" isForm onClose={onClose}>
-      <Form action={text.save} onSubmit={save}>
+    <Dialog title={isNew ? "Add a provider" : `Edit ${provider.company}`} class="large" isForm onClose={onClose}>
+      <Form action="Save" onSubmit={save}>
         {isNew && (
           <TextField
-            label={text.fields.name}
-            hint={text.nameHint}
+            label={FIELD_NAMES.name}
+            hint="Lowercase letters, digits, - and _. It is part of the URLs and cannot be changed."
             value={name}
             onChange={(typed) => setName(typed.toLowerCase())}
             input={VERBATIM}
           />
         )}
-        {isNew && <UrlRow name={text.redirectUrl} url={`${ROOT.href}auth/sso/callback/${tenantId}.${name || "NAME"}`} />}
-        <Field label={text.fields.company} hint={text.companyHint} name="company" defaultValue={provider?.company} />
+        {isNew && <UrlRow name="Redirect URL" url={`${ROOT.href}auth/sso/callback/${tenantId}.${name || "NAME"}`} />}
+        <Field label={FIELD_NAMES.company} hint="Shown on the sign-in page." name="company" defaultValue={provider?.company} />
         <Field
-          label={text.fields.issuer}
+          label={FIELD_NAMES.issuer}
           name="issuer"
           type="url"
           defaultValue={provider?.issuer}
-          {...(provider && { hint: text.issuerChange })}
+          {...(provider && { hint: "Changing it signs out everybody who signed in there." })}
         />
-        <Field label={text.fields.clientId} name="clientId" defaultValue={provider?.clientId} {...VERBATIM} />
+        <Field label={FIELD_NAMES.clientId} name="clientId" defaultValue={provider?.clientId} {...VERBATIM} />
         <Field
-          label={text.fields.clientSecret}
+          label={FIELD_NAMES.clientSecret}
           name="clientSecret"
           class="input secret"
           required={isNew}
-          {...(provider && { hint: text.secretKept })}
+          {...(provider && { hint: "Leave it empty to keep the secret." })}
           {...VERBATIM}
         />
         <Choice
-          label={text.firstRole}
+          label="Role at the first sign-in"
           value={role}
-          choices={[["", text.byInvitation], ...roles.map((one) => [one.name, roleName(one.name)] as const)]}
+          choices={[["", "None: people need an invitation"], ...roles.map((one) => [one.name, roleName(one.name)] as const)]}
           onChange={setRole}
         />
       </Form>
@@ -84,16 +89,9 @@ export function ProviderDialog({ provider, tenantId, roles, onClose }: ProviderD
 export function DeleteProviderDialog({ provider, onClose }: { provider: Provider; onClose: () => void }): JSX.Element {
   const remove = () => changeProvider(() => rest.signInProviders.delete({ name: provider.name }));
   return (
-    <ConfirmDialog
-      title={text.deleteTitle(provider.company)}
-      action={text.delete}
-      cancel={text.cancel}
-      isDangerous
-      onConfirm={remove}
-      onClose={onClose}
-    >
+    <ConfirmDialog title={`Delete ${provider.company}?`} action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
       <ul class="effects">
-        {text.deleteEffects.map((effect) => (
+        {DELETE_EFFECTS.map((effect) => (
           <li key={effect}>{effect}</li>
         ))}
       </ul>

@@ -3,13 +3,12 @@ import { useState } from "preact/hooks";
 import type { DirectoryRules, GroupRole, Identity, Member, RoleDefinition } from "#sdk";
 import { isOwner, successorsOf } from "../access/member-rules.ts";
 import { rest } from "../gateway/rest.ts";
-import { ssoText as text } from "../texts/single-sign-on.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { memberLabel } from "../ui/use-lists.ts";
 import { GroupFields } from "./group-fields.tsx";
-import { changeProvider, type Provider } from "./providers.ts";
+import { changeProvider, EMERGENCY_OWNER_HINT, FIELD_NAMES, type Provider, SUCCESSOR_HINT } from "./providers.ts";
 
 interface RulesDialogProps {
   readonly provider: Provider;
@@ -43,28 +42,30 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
     onClose();
   };
   return (
-    <Dialog title={text.rulesOf(company)} class="large" isForm onClose={onClose}>
-      <Form action={text.save} onSubmit={save}>
+    <Dialog title={`Directory of ${company}`} class="large" isForm onClose={onClose}>
+      <Form action="Save" onSubmit={save}>
         <div>
           <label class="check">
             <input type="checkbox" checked={required} onChange={({ currentTarget }) => setRequired(currentTarget.checked)} />
-            {text.fields.required}
+            {FIELD_NAMES.required}
           </label>
-          <p class="soft">{text.requiredWhy}</p>
+          <p class="soft">No other sign-in opens this tenant. API keys keep working.</p>
         </div>
         <div class="field">
           <Choice
-            label={text.fields.emergencyOwner}
+            label={FIELD_NAMES.emergencyOwner}
             value={emergencyOwner}
-            choices={required ? owners : [["", text.nobody], ...owners]}
+            choices={required ? owners : [["", "Nobody"], ...owners]}
             onChange={setChosenOwner}
           />
-          <p class="soft">{text.emergencyWhy}</p>
-          {required && emergencyOwner !== person.userId && <p role="status">{text.signsYouOut}</p>}
+          <p class="soft">{EMERGENCY_OWNER_HINT}</p>
+          {required && emergencyOwner !== person.userId && (
+            <p role="status">You are not the emergency owner, so you will need single sign-on too.</p>
+          )}
         </div>
         <Field
-          label={text.fields.maxAgeMinutes}
-          hint={text.maxAgeWhy}
+          label={FIELD_NAMES.maxAgeMinutes}
+          hint="In minutes. If empty, a single sign-on ends after 30 days."
           name="maxAgeMinutes"
           type="number"
           required={false}
@@ -72,9 +73,9 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
         />
         <GroupFields rules={groups} roles={roles} onChange={setGroups} />
         <details>
-          <summary>{text.claimAndScope}</summary>
+          <summary>Claim and scope</summary>
           <Field
-            label={text.fields.groupsClaim}
+            label={FIELD_NAMES.groupsClaim}
             name="groupsClaim"
             placeholder="groups"
             autocapitalize="off"
@@ -82,8 +83,8 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
             defaultValue={directory.groupsClaim}
           />
           <Field
-            label={text.fields.groupsScope}
-            hint={text.scopeHint}
+            label={FIELD_NAMES.groupsScope}
+            hint="Only if the provider needs a scope to send groups."
             name="groupsScope"
             autocapitalize="off"
             required={false}
@@ -92,12 +93,12 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
         </details>
         <div class="field">
           <Choice
-            label={text.fields.successor}
+            label={FIELD_NAMES.successor}
             value={successor}
-            choices={[["", text.firstOwner], ...choicesOf(successorsOf(null, members, roles))]}
+            choices={[["", "The owner who joined first"], ...choicesOf(successorsOf(null, members, roles))]}
             onChange={setSuccessor}
           />
-          <p class="soft">{text.successorWhy}</p>
+          <p class="soft">{SUCCESSOR_HINT}</p>
         </div>
       </Form>
     </Dialog>

@@ -1,11 +1,12 @@
 import type { JSX } from "preact";
 import type { Member, RoleDefinition } from "#sdk";
 import { isOwner, successorsOf } from "../access/member-rules.ts";
+import { roleName } from "../access/role-name.ts";
+import { number } from "../page/format.ts";
 import { Row } from "../settings/row.tsx";
-import { roleName } from "../texts/en.ts";
-import { ssoText as text } from "../texts/single-sign-on.ts";
 import { memberLabel } from "../ui/use-lists.ts";
 import type { Provider } from "./providers.ts";
+import { EMERGENCY_OWNER_HINT, FIELD_NAMES, GROUP_ROLES_HINT, SUCCESSOR_HINT } from "./providers.ts";
 
 interface RulesSectionProps {
   readonly provider: Provider;
@@ -22,32 +23,40 @@ export function RulesSection({ provider, members, roles, mayChange, onEdit }: Ru
   const nameAmong = (eligible: readonly Member[], userId: string) => {
     const member = eligible.find((one) => one.userId === userId);
     if (member !== undefined) return memberLabel(member);
-    return eligible.length > 0 ? text.firstOwner : userId;
+    return eligible.length > 0 ? "The owner who joined first" : userId;
   };
   return (
     <section>
       <header class="list-header">
-        <h2 class="breakable">{text.rulesOf(provider.company)}</h2>
+        <h2 class="breakable">Directory of {provider.company}</h2>
         {mayChange && (
           <button type="button" class="button" onClick={onEdit}>
-            {text.editRules}
+            Edit rules
           </button>
         )}
       </header>
-      <p class="soft">{mayChange ? text.rulesWhy : text.onlyOwners}</p>
+      <p class="soft">
+        {mayChange ? "Changes apply at once, also to people who are signed in." : "Only an owner can change the directory."}
+      </p>
       <div class="card rows directory-rules">
-        <Row name={text.fields.required}>
-          <span>{required ? text.yes : text.no}</span>
+        <Row name={FIELD_NAMES.required}>
+          <span>{required ? "Yes" : "No"}</span>
         </Row>
-        <Row name={text.fields.emergencyOwner} description={text.emergencyWhy}>
-          <span>{emergencyOwner === undefined ? text.nobody : nameAmong(members.filter(isOwner), emergencyOwner)}</span>
+        <Row name={FIELD_NAMES.emergencyOwner} description={EMERGENCY_OWNER_HINT}>
+          <span>{emergencyOwner === undefined ? "Nobody" : nameAmong(members.filter(isOwner), emergencyOwner)}</span>
         </Row>
-        <Row name={text.fields.maxAgeMinutes}>
-          <span>{maxAgeMinutes === undefined ? text.defaultAge : text.age(maxAgeMinutes)}</span>
+        <Row name={FIELD_NAMES.maxAgeMinutes}>
+          <span>
+            {maxAgeMinutes === undefined
+              ? "30 days for single sign-on"
+              : maxAgeMinutes % 60 === 0
+                ? `${number(maxAgeMinutes / 60)} h`
+                : `${number(maxAgeMinutes)} min`}
+          </span>
         </Row>
-        <Row name={text.fields.groupRoles} description={text.groupsWhy}>
+        <Row name={FIELD_NAMES.groupRoles} description={GROUP_ROLES_HINT}>
           <div>
-            {groupRoles.length === 0 && text.noGroups}
+            {groupRoles.length === 0 && "None"}
             {groupRoles.map(({ group, role }, index) => (
               <div key={index}>
                 <bdi>{group}</bdi>: {roleName(role)}
@@ -55,8 +64,8 @@ export function RulesSection({ provider, members, roles, mayChange, onEdit }: Ru
             ))}
           </div>
         </Row>
-        <Row name={text.fields.successor} description={text.successorWhy}>
-          <span>{successor === undefined ? text.firstOwner : nameAmong(successorsOf(null, members, roles), successor)}</span>
+        <Row name={FIELD_NAMES.successor} description={SUCCESSOR_HINT}>
+          <span>{successor === undefined ? "The owner who joined first" : nameAmong(successorsOf(null, members, roles), successor)}</span>
         </Row>
       </div>
     </section>

@@ -3,11 +3,10 @@ import { Fragment, type JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Identity } from "#sdk";
 import { invitableRoles, isOwner } from "../access/member-rules.ts";
+import { roleName } from "../access/role-name.ts";
 import { hasAccounts } from "../gateway/authorization.ts";
 import { identity } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { roleName } from "../texts/en.ts";
-import { ssoText as text } from "../texts/single-sign-on.ts";
 import { Failure } from "../ui/failure.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu } from "../ui/menu.tsx";
@@ -44,14 +43,14 @@ function Providers({ person }: { person: Identity }): JSX.Element {
     <>
       {failed?.problem && <Failure message={failed.problem.message} onRetry={failed.reload} />}
       <ListSection
-        title={text.title}
-        description={text.why}
+        title="Single sign-on"
+        description="People sign in through your company's OpenID Connect provider, such as Entra, Okta or Keycloak."
         list={providers}
-        empty={hasAccounts ? text.none : text.needsAccounts}
+        empty={hasAccounts ? "No provider is set up." : "Single sign-on needs built-in accounts, which this gateway does not use."}
         action={
           hasAccounts && (
             <button type="button" class="button primary" disabled={providers.value === null} onClick={() => setTask({ name: "edit" })}>
-              {text.add}
+              Add a provider
             </button>
           )
         }
@@ -89,19 +88,22 @@ function ProviderRow({ provider, tenantId, onTask }: { provider: Provider; tenan
         <span dir="auto">{company}</span>
         <p class="soft">{issuer}</p>
         {domains.length > 0 ? (
-          <p class="soft">{text.joining(domains, role && roleName(role))}</p>
+          <p class="soft">
+            People of {domains.join(", ")} {role === undefined ? "need an invitation" : `join as ${roleName(role)}`}.
+          </p>
         ) : (
           <p class="bad">
-            {text.noDomain} <code>{text.confirmCommand(tenantId)}</code>
+            Nobody can sign in here until an operator confirms your email domain:{" "}
+            <code>diminuendo operator domains confirm DOMAIN --tenant {tenantId}</code>
           </p>
         )}
       </div>
-      <Menu label={text.actionsFor(company)} icon="more">
+      <Menu label={`Actions for ${company}`} icon="more">
         <button type="button" onClick={() => onTask({ name: "edit", provider })}>
-          {text.edit}
+          Edit
         </button>
         <button type="button" onClick={() => onTask({ name: "delete", provider })}>
-          {text.delete}
+          Delete
         </button>
       </Menu>
     </div>

@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { skillsText as text } from "../texts/skills.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -10,11 +9,11 @@ import { useSkills } from "./use-skills.ts";
 export function SessionSkills({ sessionId, onClose }: { sessionId: string; onClose: () => void }): JSX.Element {
   const { value, problem, reload } = useSkills({ sessionId });
   return (
-    <Dialog title={text.ofSession} class="large" onClose={onClose}>
-      <p class="soft">{text.ofSessionWhy}</p>
+    <Dialog title="Skills of this session" class="large" onClose={onClose}>
+      <p class="soft">Changes apply when the agent starts the next time.</p>
       {problem !== null && <Failure message={problem.message} onRetry={reload} />}
       {value === null && problem === null && <Skeleton lines={3} />}
-      {value?.length === 0 && <p class="soft">{text.noneForSession}</p>}
+      {value?.length === 0 && <p class="soft">There are no skills yet. Add them in the settings.</p>}
       {value !== null && value.length > 0 && (
         <div class="card rows">
           {value.map((skill) => (

@@ -4,8 +4,8 @@ import type { Skill, SkillScope } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { counted } from "../page/format.ts";
 import { saveFile } from "../page/save-file.ts";
-import { skillsText as text } from "../texts/skills.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -34,7 +34,7 @@ export function SkillRow({ skill, scope, onChanged, onReplace, onDelete }: Skill
           </span>
           {skill.warnings?.map((warning) => (
             <span key={warning} class="facts">
-              <strong>{text.warning}</strong> {warning}
+              <strong>Warning:</strong> {warning}
             </span>
           ))}
         </summary>
@@ -42,10 +42,10 @@ export function SkillRow({ skill, scope, onChanged, onReplace, onDelete }: Skill
         {isOpen && (
           <p class="actions">
             <DownloadButton skill={skill} />
-            {may("skill:write") && <FolderButton label={text.replace} class="small" onChosen={onReplace} />}
+            {may("skill:write") && <FolderButton label="Replace the files" class="small" onChosen={onReplace} />}
             {may("skill:manage") && (
               <button type="button" class="button small danger" onClick={onDelete}>
-                {text.delete}
+                Delete
               </button>
             )}
           </p>
@@ -69,11 +69,11 @@ function SkillDetails({ skill }: { skill: Skill }): JSX.Element {
           {value.compatibility}
         </p>
       )}
-      <h3>{text.instructions}</h3>
+      <h3>Instructions</h3>
       <div class="skill-text">
         <Markdown text={value.text.replace(/^---\n[\s\S]*?\n---\s*/, "")} />
       </div>
-      <h3>{text.files(value.files.length)}</h3>
+      <h3>{counted(value.files.length, "file")}</h3>
       <ul class="names">
         {value.files.map(({ path }) => (
           <li key={path}>{path}</li>
@@ -89,7 +89,7 @@ function DownloadButton({ skill: { id: skillId, name } }: { skill: Skill }): JSX
   return (
     <>
       <button type="button" class="button small" disabled={isBusy} onClick={() => run(save)}>
-        {text.download}
+        Download
       </button>
       <Problem message={problem} />
     </>

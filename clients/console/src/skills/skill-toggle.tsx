@@ -3,9 +3,10 @@ import { useEffect, useState } from "preact/hooks";
 import type { Skill, SkillScope } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { skillsText as text } from "../texts/skills.ts";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
+
+const INHERITED_FROM = { tenant: "as in the whole tenant", project: "as in the project", session: "" };
 
 interface SkillToggleProps {
   readonly skill: Skill;
@@ -34,17 +35,23 @@ export function SkillToggle({ skill, scope, onChanged }: SkillToggleProps): JSX.
     });
   return (
     <div class="skill-toggle">
-      {own !== "tenant" && <span class="soft">{isOwn ? text.ownSetting : text.settingOf[skill.enabledBy]}</span>}
+      {own !== "tenant" && <span class="soft">{isOwn ? "set here" : INHERITED_FROM[skill.enabledBy]}</span>}
       {isOwn && mayChange && (
-        <button type="button" class="button small" aria-label={text.resetOf(skill.name)} disabled={isBusy} onClick={() => change("reset")}>
-          {text.reset}
+        <button
+          type="button"
+          class="button small"
+          aria-label={`Undo the setting for ${skill.name}`}
+          disabled={isBusy}
+          onClick={() => change("reset")}
+        >
+          Undo
         </button>
       )}
       <input
         type="checkbox"
         role="switch"
         class="toggle"
-        aria-label={text.use(skill.name)}
+        aria-label={`Use ${skill.name}`}
         aria-checked={chosen ?? skill.enabled}
         checked={chosen ?? skill.enabled}
         disabled={!mayChange}

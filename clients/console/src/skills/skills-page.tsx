@@ -5,8 +5,6 @@ import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { skillsText as text } from "../texts/skills.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { DropArea } from "../ui/drop-area.tsx";
@@ -31,9 +29,9 @@ function Skills(): JSX.Element {
     <>
       {(projects.value ?? []).length > 0 && (
         <label class="skill-scope">
-          {text.scope}
+          Switch skills on for
           <select class="input" value={projectId} onChange={({ currentTarget }) => setProjectId(currentTarget.value)}>
-            <option value="">{text.everywhere}</option>
+            <option value="">the whole tenant</option>
             {projects.value?.map(({ id, name }) => (
               <option key={id} value={id}>
                 {name}
@@ -60,23 +58,28 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
           ? (await rest.skills.create({ body })).body
           : (await rest.skills.replace({ skillId: replaced.id, body })).body,
       );
-      announce([replaced === undefined ? text.added(name) : text.replaced(name), ...warnings].join(" "));
+      announce(
+        [
+          replaced === undefined ? `${name} is added. Switch it on for your agents.` : `The files of ${name} are replaced.`,
+          ...warnings,
+        ].join(" "),
+      );
       skills.reload();
     });
   return (
     <DropArea isEnabled={mayWrite} onDrop={(data) => upload(droppedForm(data))}>
       <ListSection
-        title={general.skills}
-        description={text.why}
+        title="Skills"
+        description="Instructions that agents follow when a task needs them. Changes apply when an agent starts the next time."
         list={skills}
-        empty={text.none}
-        searchLabel={text.find}
+        empty="There are no skills yet. Drop the folder of a skill here, or a ZIP archive of it."
+        searchLabel="Find a skill"
         matches={({ name, description }, search) => containsWords(`${name} ${description}`, search)}
         action={
           mayWrite && (
             <div class="list-actions" aria-busy={isBusy}>
-              <FolderButton label={text.uploadArchive} isArchive onChosen={upload} />
-              <FolderButton label={text.uploadFolder} class="primary" onChosen={upload} />
+              <FolderButton label="Upload a ZIP archive" isArchive onChosen={upload} />
+              <FolderButton label="Upload a folder" class="primary" onChosen={upload} />
             </div>
           )
         }
@@ -95,9 +98,9 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
       <Problem message={problem} />
       {deleted !== null && (
         <ConfirmDialog
-          title={text.deleteTitle(deleted.name)}
-          action={text.delete}
-          cancel={text.cancel}
+          title={`Delete “${deleted.name}”?`}
+          action="Delete"
+          cancel="Cancel"
           isDangerous
           onConfirm={async () => {
             await requested(() => rest.skills.delete({ skillId: deleted.id }));
@@ -105,7 +108,7 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
           }}
           onClose={() => setDeleted(null)}
         >
-          <p>{text.deleteWhy}</p>
+          <p>Agents no longer get it when they start the next time. This cannot be undone.</p>
         </ConfirmDialog>
       )}
     </DropArea>

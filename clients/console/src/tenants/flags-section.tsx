@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Flag } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { tenantsText as text } from "../texts/tenants.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -25,7 +24,7 @@ export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Elem
     await requested(async () => {
       const { body, etag } = await rest.flags.read();
       const others = body.flags.filter(({ name }) => name !== before?.name);
-      if (others.some(({ name }) => name === after?.name)) throw new Error(text.flagExists);
+      if (others.some(({ name }) => name === after?.name)) throw new Error("A flag has this name already.");
       await rest.flags.write({ ifMatch: etag ?? "*", body: { flags: after === undefined ? others : [after, ...others] } });
     });
     close();
@@ -35,15 +34,15 @@ export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Elem
   return (
     <>
       <ListSection
-        title={text.flags}
-        description={text.flagsWhy}
+        title="Flags"
+        description="A flag switches a feature of your clients on for a share of the tenants. Changes apply at once."
         list={flags}
-        empty={text.noFlags}
-        searchLabel={text.findFlag}
+        empty="There are no flags yet."
+        searchLabel="Find a flag"
         matches={({ name, description = "" }, search) => containsWords(`${name} ${description}`, search)}
         action={
           <button type="button" class="button" onClick={() => setTask({ name: "edit" })}>
-            {text.addFlag}
+            Add a flag
           </button>
         }
       >
@@ -52,14 +51,14 @@ export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Elem
       {task?.name === "edit" && <FlagDialog flag={task.flag} onSave={(flag) => replace(task.flag, flag)} onClose={close} />}
       {task?.name === "delete" && (
         <ConfirmDialog
-          title={text.deleteFlag(task.flag.name)}
-          action={text.delete}
-          cancel={text.cancel}
+          title={`Delete ${task.flag.name}?`}
+          action="Delete"
+          cancel="Cancel"
           isDangerous
           onConfirm={() => replace(task.flag, undefined)}
           onClose={close}
         >
-          <p>{text.deleteFlagWhy}</p>
+          <p>The flag is off for all tenants at once.</p>
         </ConfirmDialog>
       )}
     </>
@@ -68,7 +67,11 @@ export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Elem
 
 function FlagRow({ flag, onTask }: { flag: Flag; onTask: (task: Task) => void }): JSX.Element {
   const { name, percentage, description, onFor, offFor } = flag;
-  const facts = [text.share(percentage), onFor && text.alwaysOn(onFor), offFor && text.alwaysOff(offFor)];
+  const facts = [
+    `On for ${percentage} % of the tenants`,
+    onFor && `always on for ${onFor.join(", ")}`,
+    offFor && `always off for ${offFor.join(", ")}`,
+  ];
   return (
     <div class="setting job">
       <div class="job-body">
@@ -78,12 +81,12 @@ function FlagRow({ flag, onTask }: { flag: Flag; onTask: (task: Task) => void })
         {description !== undefined && <p dir="auto">{description}</p>}
         <p class="soft facts">{facts.filter((fact) => fact !== undefined).join(" · ")}</p>
       </div>
-      <Menu label={text.actionsFor(name)} icon="more">
+      <Menu label={`Actions for ${name}`} icon="more">
         <button type="button" onClick={() => onTask({ name: "edit", flag })}>
-          {text.edit}
+          Edit
         </button>
         <button type="button" onClick={() => onTask({ name: "delete", flag })}>
-          {text.delete}
+          Delete
         </button>
       </Menu>
     </div>
@@ -101,14 +104,14 @@ function FlagDialog({ flag, onSave, onClose }: FlagDialogProps): JSX.Element {
   const idsIn = (list = "") => list.split(/[\s,;]+/).filter((id) => id !== "");
   const submit = ({ name = flag?.name ?? "", percentage, description = "", onFor, offFor }: Readonly<Record<string, string>>) =>
     onSave({ name, percentage: Number(percentage), description: description.trim(), onFor: idsIn(onFor), offFor: idsIn(offFor) });
-  const tenants = { hint: text.tenantsHint, class: "input mono", required: false, autoComplete: "off" };
+  const tenants = { hint: "IDs of tenants, separated by spaces.", class: "input mono", required: false, autoComplete: "off" };
   return (
-    <Dialog title={flag === undefined ? text.addFlag : text.editFlag(flag.name)} isForm onClose={onClose}>
-      <Form action={flag === undefined ? text.addFlag : text.save} onSubmit={submit}>
+    <Dialog title={flag === undefined ? "Add a flag" : `Edit ${flag.name}`} isForm onClose={onClose}>
+      <Form action={flag === undefined ? "Add a flag" : "Save"} onSubmit={submit}>
         {flag === undefined && (
           <Field
-            label={text.name}
-            hint={text.flagNameHint}
+            label="Name"
+            hint="Small letters, digits, dots, dashes and underscores, for example new-editor."
             name="name"
             class="input mono"
             maxLength={64}
@@ -117,8 +120,8 @@ function FlagDialog({ flag, onSave, onClose }: FlagDialogProps): JSX.Element {
           />
         )}
         <Field
-          label={text.percentage}
-          hint={text.percentageHint}
+          label="Share of the tenants, in percent"
+          hint="Raising it switches the flag off for nobody."
           name="percentage"
           type="number"
           min={0}
@@ -126,10 +129,10 @@ function FlagDialog({ flag, onSave, onClose }: FlagDialogProps): JSX.Element {
           step="any"
           defaultValue={String(flag?.percentage ?? 0)}
         />
-        <Field label={text.onFor} name="onFor" defaultValue={flag?.onFor?.join(" ")} {...tenants} />
-        <Field label={text.offFor} name="offFor" defaultValue={flag?.offFor?.join(" ")} {...tenants} />
+        <Field label="Always on for (optional)" name="onFor" defaultValue={flag?.onFor?.join(" ")} {...tenants} />
+        <Field label="Always off for (optional)" name="offFor" defaultValue={flag?.offFor?.join(" ")} {...tenants} />
         <Field
-          label={text.description}
+          label="Description (optional)"
           name="description"
           required={false}
           maxLength={2000}

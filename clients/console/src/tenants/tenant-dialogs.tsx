@@ -5,11 +5,11 @@ import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../page/format.ts";
-import { tenantsText as text } from "../texts/tenants.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
+import { totalsText } from "./tenant-row.tsx";
 
 interface TenantDialogProps {
   readonly tenant: Tenant;
@@ -33,12 +33,12 @@ export function TenantDialog({ tenant, onDone, onClose }: EditProps): JSX.Elemen
     onDone();
   };
   return (
-    <Dialog title={tenant === undefined ? text.add : text.editTitle} isForm onClose={onClose}>
-      <Form action={tenant === undefined ? text.add : text.save} onSubmit={submit}>
+    <Dialog title={tenant === undefined ? "Add a tenant" : "Edit the tenant"} isForm onClose={onClose}>
+      <Form action={tenant === undefined ? "Add a tenant" : "Save"} onSubmit={submit}>
         {tenant === undefined && (
           <Field
-            label={text.id}
-            hint={text.idHint}
+            label="ID"
+            hint="Letters, digits, dots, dashes and underscores. It cannot be changed, or used again after a purge."
             name="id"
             class="input mono"
             maxLength={64}
@@ -46,10 +46,10 @@ export function TenantDialog({ tenant, onDone, onClose }: EditProps): JSX.Elemen
             autoComplete="off"
           />
         )}
-        <Field label={text.optionalName} name="name" required={false} maxLength={100} defaultValue={tenant?.name} autoComplete="off" />
+        <Field label="Name (optional)" name="name" required={false} maxLength={100} defaultValue={tenant?.name} autoComplete="off" />
         <Field
-          label={text.note}
-          hint={text.noteHint}
+          label="Note (optional)"
+          hint="Only operators see it."
           name="note"
           required={false}
           maxLength={2000}
@@ -67,11 +67,15 @@ export function StopDialog({ action, tenant, onDone, onClose }: TenantDialogProp
     await requested(() => rest.tenants[action]({ tenantId: tenant.id }));
     onDone();
   };
-  const { title, why, action: label } = text[action];
+  const verb = action === "suspend" ? "Suspend" : "Archive";
   return (
-    <ConfirmDialog title={title(tenant.name)} action={label} cancel={text.cancel} isDangerous onConfirm={stop} onClose={onClose}>
-      <p>{why}</p>
-      {tenant.id === identity.value?.tenantId && <p class="bad">{text.isOwn}</p>}
+    <ConfirmDialog title={`${verb} ${tenant.name}?`} action={verb} cancel="Cancel" isDangerous onConfirm={stop} onClose={onClose}>
+      <p>
+        {action === "suspend"
+          ? "Its people are disconnected, and running turns stop. Queued turns, jobs and automations wait until you resume it."
+          : "Everything in it stops, and its people are told that it is closed. Its data is kept, and you can resume it."}
+      </p>
+      {tenant.id === identity.value?.tenantId && <p class="bad">You are signed in to this tenant. Only this page keeps working for you.</p>}
     </ConfirmDialog>
   );
 }
@@ -81,24 +85,17 @@ export function PurgeDialog({ tenant, onDone, onClose }: TenantDialogProps): JSX
   const { id: tenantId, name, totals } = tenant;
   const [typed, setTyped] = useState("");
   const purge = async () => {
-    if (typed.trim() !== name) throw new Error(text.wrongName);
+    if (typed.trim() !== name) throw new Error("This is not the name of the tenant.");
     await requested(() => rest.tenants.purge({ tenantId, body: { name } }));
     onDone();
   };
   return (
-    <ConfirmDialog
-      title={text.purgeTitle(name)}
-      action={text.purgeAction}
-      cancel={text.cancel}
-      isDangerous
-      onConfirm={purge}
-      onClose={onClose}
-    >
-      <p>{text.purgeWhy}</p>
-      {totals !== undefined && <p class="soft">{text.totals(totals)}</p>}
+    <ConfirmDialog title={`Purge ${name}?`} action="Purge permanently" cancel="Cancel" isDangerous onConfirm={purge} onClose={onClose}>
+      <p>This permanently removes its sessions, files, settings and members. Only a backup can bring them back.</p>
+      {totals !== undefined && <p class="soft">{totalsText(totals)}</p>}
       <Field
-        label={text.purgeName}
-        hint={text.purgeHint(name)}
+        label="Name of the tenant"
+        hint={`Type “${name}” to confirm.`}
         value={typed}
         autoComplete="off"
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
@@ -110,12 +107,12 @@ export function PurgeDialog({ tenant, onDone, onClose }: TenantDialogProps): JSX
 /** Shows the link for the first owner of a tenant. */
 export function LinkDialog({ invitation, onClose }: { invitation: OwnerInvitation; onClose: () => void }): JSX.Element {
   return (
-    <Dialog title={text.invite} isForm onClose={onClose}>
-      <p>{text.linkWhy(dateOf(invitation.expiresAt))}</p>
-      <OneTimeText label={text.link} content={invitation.link} copy={text.copyLink} />
+    <Dialog title="Invite the first owner" isForm onClose={onClose}>
+      <p>Whoever opens this link first becomes the owner of the tenant. It works until {dateOf(invitation.expiresAt)}.</p>
+      <OneTimeText label="Link for the first owner" content={invitation.link} copy="Copy the link" />
       <div class="dialog-actions">
         <button type="button" class="button" onClick={onClose}>
-          {text.done}
+          Done
         </button>
       </div>
     </Dialog>

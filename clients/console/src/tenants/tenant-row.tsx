@@ -1,9 +1,17 @@
 import type { JSX } from "preact";
-import type { Tenant, TenantState } from "#sdk";
-import { dateOf } from "../page/format.ts";
-import { tenantsText as text } from "../texts/tenants.ts";
+import type { Tenant, TenantState, TenantTotals } from "#sdk";
+import { bytes, counted, dateOf } from "../page/format.ts";
 import { Menu } from "../ui/menu.tsx";
 import { Dot } from "../ui/status.tsx";
+
+/** Names of the states of a tenant. */
+export const STATE_NAMES: Record<TenantState, string> = {
+  active: "Active",
+  suspended: "Suspended",
+  archived: "Archived",
+  purging: "Being purged",
+  purged: "Purged",
+};
 
 export type TenantAction = "edit" | "invite" | "suspend" | "resume" | "archive" | "purge";
 
@@ -17,12 +25,12 @@ const ACTIONS: Readonly<Record<TenantState, readonly TenantAction[]>> = {
 };
 
 const LABELS: Readonly<Record<TenantAction, string>> = {
-  edit: text.edit,
-  invite: text.invite,
-  suspend: text.suspend.action,
-  resume: text.resume,
-  archive: text.archive.action,
-  purge: text.purge,
+  edit: "Edit",
+  invite: "Invite the first owner",
+  suspend: "Suspend",
+  resume: "Resume",
+  archive: "Archive",
+  purge: "Purge",
 };
 
 /** A tenant with its state and totals, and what can be done with it. */
@@ -32,9 +40,9 @@ export function TenantRow({ tenant, onAction }: { tenant: Tenant; onAction: (act
   const isKept = actions.length > 0;
   const facts = [
     ...(name === id ? [] : [id]),
-    ...(isKept ? [totals === undefined ? text.unreadable : text.totals(totals)] : []),
-    ...(flags.length === 0 ? [] : [text.flagsOn(flags)]),
-    ...(purge === undefined || purge.error !== undefined ? [] : [text.step(purge.step)]),
+    ...(isKept ? [totals === undefined ? "Its database cannot be read." : totalsText(totals)] : []),
+    ...(flags.length === 0 ? [] : [`Flags: ${flags.join(", ")}`]),
+    ...(purge === undefined || purge.error !== undefined ? [] : [`Step: ${purge.step}`]),
   ];
   return (
     <div class="setting job">
@@ -45,16 +53,18 @@ export function TenantRow({ tenant, onAction }: { tenant: Tenant; onAction: (act
           <span class="breakable" dir="auto">
             {name}
           </span>
-          <span class="soft">
-            {state === "active" ? text.states[state] : `${text.states[state]} ${text.since(dateOf(stateChangedAt))}`}
-          </span>
+          <span class="soft">{state === "active" ? STATE_NAMES[state] : `${STATE_NAMES[state]} since ${dateOf(stateChangedAt)}`}</span>
         </p>
         {note !== "" && <p dir="auto">{note}</p>}
-        {purge?.error !== undefined && <p class="bad">{text.stepFailed(purge.step, purge.error)}</p>}
+        {purge?.error !== undefined && (
+          <p class="bad">
+            The step “{purge.step}” failed, and is repeated. {purge.error}
+          </p>
+        )}
         {facts.length > 0 && <p class="soft facts">{facts.join(" · ")}</p>}
       </div>
       {isKept && (
-        <Menu label={text.actionsFor(name)} icon="more">
+        <Menu label={`Actions for ${name}`} icon="more">
           {actions.map((action) => (
             <button key={action} type="button" onClick={() => onAction(action)}>
               {LABELS[action]}
@@ -64,4 +74,10 @@ export function TenantRow({ tenant, onAction }: { tenant: Tenant; onAction: (act
       )}
     </div>
   );
+}
+
+/** Formats the amounts that a tenant holds. */
+export function totalsText({ members, sessions, files, fileBytes }: TenantTotals): string {
+  const size = files === 0 ? "" : `, ${bytes(fileBytes)}`;
+  return `${counted(members, "member")} · ${counted(sessions, "session")} · ${counted(files, "file")}${size}`;
 }

@@ -4,15 +4,13 @@ import type { OwnerInvitation, Tenant } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { tenantsText as text } from "../texts/tenants.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { FlagsSection } from "./flags-section.tsx";
 import { LinkDialog, PurgeDialog, StopDialog, TenantDialog } from "./tenant-dialogs.tsx";
-import { type TenantAction, TenantRow } from "./tenant-row.tsx";
+import { STATE_NAMES, type TenantAction, TenantRow } from "./tenant-row.tsx";
 
 /** Dialog that is open. */
 type Task =
@@ -51,16 +49,16 @@ export function TenantsPage(): JSX.Element {
   return (
     <SettingsFrame>
       <ListSection
-        title={general.tenants}
-        description={text.why}
+        title="Tenants"
+        description="The organizations on this gateway. You see their totals, but none of their conversations."
         list={tenants}
-        empty={text.none}
-        searchLabel={text.find}
-        matches={({ id, name, note, state }, search) => containsWords(`${id} ${name} ${note} ${text.states[state]}`, search)}
+        empty="There are no tenants yet."
+        searchLabel="Find a tenant"
+        matches={({ id, name, note, state }, search) => containsWords(`${id} ${name} ${note} ${STATE_NAMES[state]}`, search)}
         action={
           tenants.value !== null && (
             <button type="button" class="button primary" onClick={() => setTask({ name: "add" })}>
-              {text.add}
+              Add a tenant
             </button>
           )
         }

@@ -3,7 +3,6 @@ import { FitAddon } from "@xterm/addon-fit";
 import { Terminal } from "@xterm/xterm";
 import type { ProcessScreen } from "#sdk";
 import { client } from "../gateway/client.ts";
-import { terminalText as text } from "../texts/terminal.ts";
 import { InputQueue } from "./input-queue.ts";
 import { actionOf } from "./keys.ts";
 import { terminalTheme } from "./theme.ts";
@@ -68,7 +67,7 @@ export class AttachedTerminal {
     const input = new InputQueue(
       (data) => client.writeProcess({ ...this.#target, data }),
       ({ message }) => {
-        if (!this.hasExited) this.problem.value = text.inputLost(message);
+        if (!this.hasExited) this.problem.value = `Input may be lost. ${message}`;
       },
     );
     // Without a connection, input would run later by surprise.

@@ -7,7 +7,6 @@ import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { route } from "../page/router.ts";
-import { terminalText as text } from "../texts/terminal.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { ProcessNotices } from "./process-notices.tsx";
@@ -19,7 +18,7 @@ const shownKey = (sessionId: string) => `console.terminal ${sessionId}`;
 
 /** The terminals of a session. Fills the height of its container. */
 export function TerminalTab({ session }: { session: Session }): JSX.Element {
-  if (!mayChange(session)) return <p class="terminal-empty soft">{text.notPermitted}</p>;
+  if (!mayChange(session)) return <p class="terminal-empty soft">Only those who can direct this session's agent can use its terminals.</p>;
   return <Terminals key={session.id} sessionId={session.id} />;
 }
 
@@ -65,7 +64,7 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
   const left = shown?.command === undefined && shown?.exitCode === 0 ? shown : undefined;
   useEffect(() => left && close(left), [left?.id]);
   return (
-    <section class="terminals" aria-label={text.terminals}>
+    <section class="terminals" aria-label="Terminals">
       <div class="terminal-bar" ref={bar}>
         {shown !== undefined && (
           <ul>
@@ -80,14 +79,14 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
                   {process.command !== undefined && process.exitCode === undefined && <span class="dot done" />}
                   <span>{nameOf(process)}</span>
                 </button>
-                <button type="button" aria-label={text.close(nameOf(process))} onClick={() => close(process)}>
+                <button type="button" aria-label={`Close ${nameOf(process)}`} onClick={() => close(process)}>
                   <Icon name="close" size={13} />
                 </button>
               </li>
             ))}
           </ul>
         )}
-        <button type="button" class="icon-button terminal-add" aria-label={text.open} title={text.open} onClick={open}>
+        <button type="button" class="icon-button terminal-add" aria-label="New terminal" title="New terminal" onClick={open}>
           <Icon name="plus" />
         </button>
         <button
@@ -96,10 +95,10 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
           aria-pressed={forScreenReader}
           onClick={() => setForScreenReader(!forScreenReader)}
         >
-          {text.screenReader}
+          Screen reader mode
         </button>
         <span class="terminal-hint soft" aria-hidden="true">
-          <kbd class="key">F6</kbd> {text.leaveHint}
+          <kbd class="key">F6</kbd> leaves the terminal
         </span>
       </div>
       {failure !== null && <Failure message={failure} onRetry={reload} />}
@@ -108,11 +107,11 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
       {processes?.length === 0 && typeof opening === "boolean" && (
         <div class="terminal-empty">
           <p class="soft" role="status">
-            {opening ? text.opening : text.none}
+            {opening ? "Opening a terminal…" : "Run commands in the workspace of this session. They continue when you leave the page."}
           </p>
           {!opening && (
             <button type="button" class="button" onClick={open}>
-              {text.openFirst}
+              Open a terminal
             </button>
           )}
         </div>
@@ -142,5 +141,9 @@ function useNames(processes: readonly SessionProcess[]): (process: SessionProces
       if (![...numbers.values()].includes(number)) numbers.set(id, number);
     }
   }
-  return ({ id, command }) => command ?? text.shell(numbers.get(id) ?? 1);
+  return ({ id, command }) => command ?? shellName(numbers.get(id) ?? 1);
+}
+
+function shellName(number: number): string {
+  return number === 1 ? "Shell" : `Shell ${number}`;
 }

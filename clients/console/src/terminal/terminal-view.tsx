@@ -1,10 +1,13 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { SessionProcess } from "#sdk";
-import { terminalText as text } from "../texts/terminal.ts";
 import { Failure } from "../ui/failure.tsx";
 import { AttachedTerminal } from "./attached-terminal.ts";
 import { TOUCH_KEYS } from "./keys.ts";
+
+const KEY_LABELS = { escape: "Esc", tab: "Tab", interrupt: "Ctrl C", left: "Left", up: "Up", down: "Down", right: "Right" };
+
+const KEY_NAMES = { escape: "Esc", tab: "Tab", interrupt: "Ctrl C", left: "←", up: "↑", down: "↓", right: "→" };
 
 interface TerminalViewProps {
   readonly sessionId: string;
@@ -43,7 +46,7 @@ export function TerminalView({
     if (terminal === null) return;
     terminal.hasExited = exitCode !== undefined;
     terminal.xterm.options.screenReaderMode = forScreenReader;
-    terminal.xterm.textarea?.setAttribute("aria-label", text.input(name));
+    terminal.xterm.textarea?.setAttribute("aria-label", `${name}. F6 leaves the terminal.`);
   }, [terminal, exitCode, forScreenReader, name]);
   useLayoutEffect(() => {
     if (focusRequest !== 0 && isShown) terminal?.xterm.focus();
@@ -58,22 +61,26 @@ export function TerminalView({
       {problem !== null && <Failure message={problem} onRetry={() => terminal?.attach()} />}
       <div class="terminal-screen" ref={screen} />
       <span class="terminal-end" ref={end} tabIndex={-1}>
-        {text.end}
+        End of the terminal
       </span>
       <p class="terminal-state" role="status">
-        {exitCode !== undefined ? text.exited(exitCode) : terminal?.isAttached.value === false && text.connecting}
+        {exitCode !== undefined
+          ? exitCode === null
+            ? "The terminal was killed."
+            : `Exited with code ${exitCode}.`
+          : terminal?.isAttached.value === false && "Connecting…"}
       </p>
-      <fieldset class="terminal-keys" aria-label={text.keys}>
+      <fieldset class="terminal-keys" aria-label="Keys">
         {(Object.keys(TOUCH_KEYS) as (keyof typeof TOUCH_KEYS)[]).map((key) => (
           <button
             key={key}
             type="button"
-            aria-label={text.keyLabels[key]}
+            aria-label={KEY_LABELS[key]}
             // The keyboard stays open.
             onMouseDown={(event) => event.preventDefault()}
             onClick={() => press(TOUCH_KEYS[key])}
           >
-            {text.keyNames[key]}
+            {KEY_NAMES[key]}
           </button>
         ))}
       </fieldset>

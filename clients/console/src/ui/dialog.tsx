@@ -1,6 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
-import { text } from "../texts/en.ts";
 import { Icon } from "./icon.tsx";
 
 interface DialogProps {
@@ -41,7 +40,7 @@ export function Dialog({ title, onClose, isForm = false, class: className = "", 
         <header>
           <h2 id={id}>{title}</h2>
           {onClose !== undefined && (
-            <button type="button" class="icon-button" aria-label={text.close} onClick={onClose}>
+            <button type="button" class="icon-button" aria-label="Close" onClick={onClose}>
               <Icon name="close" size={18} />
             </button>
           )}

@@ -1,5 +1,8 @@
 import { Component, type ComponentChild, type ComponentChildren } from "preact";
 
+/** Text in place of a part that has failed to render. */
+export const CANNOT_BE_SHOWN = "This part of the page cannot be shown because of an error in it. The rest works.";
+
 interface Properties {
   /** Drawn in place of content that cannot be drawn. */
   readonly instead: ComponentChild;

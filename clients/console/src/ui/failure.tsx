@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { text } from "../texts/en.ts";
 
 interface FailureProps {
   readonly message: string;
@@ -13,7 +12,7 @@ export function Failure({ message, onRetry }: FailureProps): JSX.Element {
     <p class="banner bad" role="alert">
       {message}
       <button type="button" class="button" onClick={onRetry}>
-        {text.tryAgain}
+        Try again
       </button>
     </p>
   );

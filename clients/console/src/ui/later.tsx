@@ -1,6 +1,5 @@
 import type { FunctionComponent, JSX } from "preact";
 import { useState } from "preact/hooks";
-import { text } from "../texts/en.ts";
 import { Skeleton } from "./status.tsx";
 import { useLoaded } from "./use-loaded.ts";
 
@@ -19,9 +18,9 @@ export function Later<Properties extends object>({ load, properties, isQuiet }: 
   if (problem === null) return isQuiet ? null : <Skeleton lines={6} />;
   return (
     <div class="missing">
-      <h1>{text.newVersion}</h1>
+      <h1>The console was updated</h1>
       <button type="button" class="button primary" onClick={() => location.reload()}>
-        {text.reload}
+        Reload
       </button>
     </div>
   );

@@ -1,6 +1,5 @@
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
-import { mcpText as text } from "../texts/mcp.ts";
 
 interface LinesFieldProps {
   readonly label: string;
@@ -43,7 +42,7 @@ export function pairsOf(lines: string, separator: string, label: string): Record
   return Object.fromEntries(
     linesOf(lines).map((line, index) => {
       const at = line.indexOf(separator);
-      if (at < 1) throw new Error(text.lacksSeparator(label, index + 1, separator));
+      if (at < 1) throw new Error(`${label}: Line ${index + 1} needs “${separator}” after the name.`);
       return [line.slice(0, at).trim(), line.slice(at + 1).trim()];
     }),
   );

@@ -1,7 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { number } from "../page/format.ts";
-import { text } from "../texts/en.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import type { Listed } from "./use-lists.ts";
@@ -57,7 +56,7 @@ export function ListSection<Item>(properties: ListSectionProps<Item>): JSX.Eleme
       {list.problem === null && (
         <div class="card rows">
           {list.value === null && <Skeleton lines={3} />}
-          {list.value !== null && found.length === 0 && <p class="soft padded">{items.length === 0 ? empty : text.nothingFound}</p>}
+          {list.value !== null && found.length === 0 && <p class="soft padded">{items.length === 0 ? empty : "Nothing found"}</p>}
           {found.map(children)}
           {footer}
         </div>

@@ -1,5 +1,4 @@
 import type { ComponentChildren, JSX } from "preact";
-import { text } from "../texts/en.ts";
 import { Icon } from "./icon.tsx";
 import { Link } from "./link.tsx";
 
@@ -13,7 +12,7 @@ interface PageHeaderProps {
 export function PageHeader({ title, children }: PageHeaderProps): JSX.Element {
   return (
     <header class="page-header">
-      <Link to={{ page: "home" }} class="icon-button back" aria-label={text.back}>
+      <Link to={{ page: "home" }} class="icon-button back" aria-label="Back to all sessions">
         <Icon name="back" size={20} />
       </Link>
       <div class="title">

@@ -2,7 +2,6 @@ import { useEffect, useState } from "preact/hooks";
 import type { Agent, ApiKey, Credential, Integration, Invitation, Member, Project, Repository, RoleDefinition } from "#sdk";
 import { client, identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { text } from "../texts/en.ts";
 import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
 
 /** Number of items that are requested at once. */
@@ -35,7 +34,7 @@ export function useMembers(): Listed<Member> {
 
 /** Returns the text that stands for a member in a list or a choice. Anybody can have entered an address that is not confirmed. */
 export function memberLabel({ userId, email, emailUnverified }: Member): string {
-  return email && emailUnverified ? text.unconfirmedAddress(email) : email || userId;
+  return email && emailUnverified ? `${email} (unconfirmed)` : email || userId;
 }
 
 /** Returns the roles that members can have: first the predefined ones. */

@@ -8,8 +8,6 @@ import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { dateOf } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
-import { text as general } from "../texts/en.ts";
-import { uploadsText as text } from "../texts/uploads.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
@@ -32,18 +30,22 @@ export function FileList({ deleted, action }: { deleted: boolean; action?: Compo
   return (
     <>
       <ListSection
-        title={deleted ? text.deleted : general.filesPage}
-        description={deleted ? text.deletedWhy : text.why}
+        title={deleted ? "Deleted files" : "Files"}
+        description={
+          deleted
+            ? "They count against the quota until they are removed."
+            : "Files of the tenant, including those that were sent with tasks. Drop files here to upload them."
+        }
         list={{ value: value?.files ?? null, problem, reload: () => fileChanges.value++ }}
-        empty={text.none}
-        searchLabel={text.find}
+        empty="There are no files yet."
+        searchLabel="Find a file"
         matches={({ name }, search) => containsWords(name, search)}
         action={action}
         footer={
           value?.hasMore && (
             <div class="setting">
               <button type="button" class="button" onClick={() => setWanted(wanted + PAGE)}>
-                {text.more}
+                Show older files
               </button>
             </div>
           )
@@ -54,14 +56,14 @@ export function FileList({ deleted, action }: { deleted: boolean; action?: Compo
       {task?.name === "link" && <LinkDialog file={task.file} onClose={close} />}
       {task?.name === "purge" && (
         <ConfirmDialog
-          title={text.purgeTitle(task.file.name)}
-          action={text.purge}
-          cancel={text.cancel}
+          title={`Delete ${task.file.name} permanently?`}
+          action="Delete permanently"
+          cancel="Cancel"
           isDangerous
-          onConfirm={() => changed(rest.files.delete({ fileId: task.file.id, permanent: true }), text.wasDeleted(task.file.name))}
+          onConfirm={() => changed(rest.files.delete({ fileId: task.file.id, permanent: true }), `Deleted ${task.file.name}`)}
           onClose={close}
         >
-          <p>{text.purgeWhy}</p>
+          <p>The file cannot be restored. Sessions keep their own copies.</p>
         </ConfirmDialog>
       )}
     </>
@@ -77,17 +79,20 @@ interface FileRowProps {
 function FileRow({ file, creator, onTask }: FileRowProps): JSX.Element {
   const { id: fileId, name, size, createdBy, createdAt, expiresAt, deletedAt } = file;
   const mayDelete = may("file:write") && (createdBy === identity.value?.userId || may("file:manage"));
-  const expiry = expiresAt === undefined ? [] : [deletedAt === undefined ? text.expires(expiresAt) : text.removed(expiresAt)];
+  const expiry =
+    expiresAt === undefined
+      ? []
+      : [deletedAt === undefined ? `Deleted on ${dateOf(expiresAt)} unless a task uses it` : `Removed on ${dateOf(expiresAt)}`];
   const actions: readonly (readonly [label: string, run: () => void] | false)[] =
     deletedAt === undefined
       ? [
-          [text.download, () => attempt(download(file))],
-          [text.link, () => onTask("link")],
-          mayDelete && [text.delete, () => attempt(changed(rest.files.delete({ fileId }), text.wasDeleted(name)))],
+          ["Download", () => attempt(download(file))],
+          ["Create a link", () => onTask("link")],
+          mayDelete && ["Delete", () => attempt(changed(rest.files.delete({ fileId }), `Deleted ${name}`))],
         ]
       : [
-          [text.restore, () => attempt(changed(rest.files.restore({ fileId }), text.wasRestored(name)))],
-          [text.purge, () => onTask("purge")],
+          ["Restore", () => attempt(changed(rest.files.restore({ fileId }), `Restored ${name}`))],
+          ["Delete permanently", () => onTask("purge")],
         ];
   return (
     <div class="setting upload">
@@ -95,7 +100,7 @@ function FileRow({ file, creator, onTask }: FileRowProps): JSX.Element {
         <span dir="auto">{name}</span>
         <p class="soft">{[sizeText(size), creator, dateOf(createdAt), ...expiry].join(" · ")}</p>
       </div>
-      <Menu label={text.actionsFor(name)} icon="more">
+      <Menu label={`Actions for ${name}`} icon="more">
         {actions.map(
           (action) =>
             action && (

@@ -4,10 +4,15 @@ import type { FileLink, UploadedFile } from "#sdk";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
-import { uploadsText as text } from "../texts/uploads.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Form } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
+
+const DURATIONS = [
+  ["300", "5 minutes"],
+  ["900", "15 minutes"],
+  ["3600", "1 hour"],
+] as const;
 
 /** Creates a link by which anybody can download a file. */
 export function LinkDialog({ file, onClose }: { file: UploadedFile; onClose: () => void }): JSX.Element {
@@ -15,16 +20,17 @@ export function LinkDialog({ file, onClose }: { file: UploadedFile; onClose: () 
   const sign = async ({ seconds }: Readonly<Record<string, string>>) =>
     setLink((await rest.files.sign({ fileId: file.id, body: { expiresInSeconds: Number(seconds) } })).body);
   return (
-    <Dialog title={text.linkTo(file.name)} isForm onClose={onClose}>
+    <Dialog title={`Link to ${file.name}`} isForm onClose={onClose}>
       <p>
-        {text.linkWhy} {link !== null && text.validUntil(clockTime(Date.parse(link.expiresAt)))}
+        Anybody with the link can download the file, until the link expires or the file is deleted.{" "}
+        {link !== null && `Valid until ${clockTime(Date.parse(link.expiresAt))}.`}
       </p>
       {link === null ? (
-        <Form action={text.link} onSubmit={sign}>
-          <SelectField label={text.validFor} name="seconds" value="900" choices={text.durations} />
+        <Form action="Create a link" onSubmit={sign}>
+          <SelectField label="Valid for" name="seconds" value="900" choices={DURATIONS} />
         </Form>
       ) : (
-        <OneTimeText label={text.linkLabel} content={link.url} copy={text.copyLink} />
+        <OneTimeText label="Link" content={link.url} copy="Copy the link" />
       )}
     </Dialog>
   );

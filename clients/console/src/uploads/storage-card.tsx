@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { sizeText } from "#sdk/view/size-text";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Section } from "../settings/row.tsx";
-import { uploadsText as text } from "../texts/uploads.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -23,17 +23,17 @@ export function StorageCard(): JSX.Element {
   if (problem !== null) return <Failure message={problem.message} onRetry={() => fileChanges.value++} />;
   if (usage === null) {
     return (
-      <Section title={text.storage}>
+      <Section title="Storage">
         <Skeleton lines={2} />
       </Section>
     );
   }
   const { totalBytes = usage.usedBytes, quotaBytes, deletedBytes, reservedBytes, importedSessionBytes = 0, roomHistoryBytes = 0 } = usage;
   const parts = [
-    deletedBytes > 0 && text.inDeleted(deletedBytes),
-    reservedBytes > 0 && text.inUnfinished(reservedBytes),
-    importedSessionBytes > 0 && text.inImported(importedSessionBytes),
-    roomHistoryBytes > 0 && text.inRooms(roomHistoryBytes),
+    deletedBytes > 0 && `${sizeText(deletedBytes)} in deleted files`,
+    reservedBytes > 0 && `${sizeText(reservedBytes)} reserved for uploads`,
+    importedSessionBytes > 0 && `${sizeText(importedSessionBytes)} in imported sessions`,
+    roomHistoryBytes > 0 && `${sizeText(roomHistoryBytes)} in room history`,
   ].filter(Boolean);
   const save = async ({ quota }: Readonly<Record<string, string>>) => {
     const settings = { "files.quotaBytes": Math.round(Number(quota) * GIB) };
@@ -43,30 +43,32 @@ export function StorageCard(): JSX.Element {
   };
   return (
     <>
-      <Section title={text.storage}>
+      <Section title="Storage">
         <div class="setting upload">
           <div>
-            <span>{text.used(totalBytes, quotaBytes)}</span>
+            <span>
+              {sizeText(totalBytes)} of {sizeText(quotaBytes)} used
+            </span>
             <progress
               class={totalBytes >= NEARLY_FULL * quotaBytes ? "full" : ""}
-              aria-label={text.storage}
+              aria-label="Storage"
               value={quotaBytes === 0 ? 1 : totalBytes / quotaBytes}
             />
             {parts.length > 0 && <p class="soft">{parts.join(" · ")}</p>}
           </div>
           {may("config:manage") && (
             <button type="button" class="button" onClick={() => setChanging(true)}>
-              {text.changeQuota}
+              Change the quota
             </button>
           )}
         </div>
       </Section>
       {isChanging && (
-        <Dialog title={text.changeQuota} isForm onClose={() => setChanging(false)}>
-          <Form action={text.save} onSubmit={save}>
+        <Dialog title="Change the quota" isForm onClose={() => setChanging(false)}>
+          <Form action="Save" onSubmit={save}>
             <Field
-              label={text.quota}
-              hint={text.quotaWhy}
+              label="Quota in GiB"
+              hint="Existing files stay if they exceed it. The operator of the gateway may allow less."
               name="quota"
               type="number"
               min={0}

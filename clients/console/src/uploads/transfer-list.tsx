@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
 import type { ResumableUpload } from "#sdk";
+import { sizeText } from "#sdk/view/size-text";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { Section } from "../settings/row.tsx";
-import { uploadsText as text } from "../texts/uploads.ts";
 import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { endTransfer, fileChanges, startTransfers, type Transfer, transfers } from "./transfers.ts";
@@ -23,7 +23,7 @@ export function TransferList(): JSX.Element | null {
   const unfinished = value?.changes === changes ? value.uploads.filter((upload) => !isHere(upload)) : [];
   if (current.length + unfinished.length === 0) return null;
   return (
-    <Section title={text.uploads}>
+    <Section title="Uploads">
       {current.map((transfer) => (
         <TransferRow key={transfer.id} transfer={transfer} />
       ))}
@@ -32,7 +32,10 @@ export function TransferList(): JSX.Element | null {
           <div>
             <span dir="auto">{name}</span>
             <p class="soft">
-              {text.sent(offset, size)} · {createdBy === identity.value?.userId ? text.interrupted : text.begunBy(displayName(createdBy))}
+              {sizeText(offset)} of {sizeText(size)} ·{" "}
+              {createdBy === identity.value?.userId
+                ? "Unfinished. Upload the same file again to continue."
+                : `Unfinished, begun by ${displayName(createdBy)}`}
             </p>
           </div>
           <CancelButton name={name} onClick={() => attempt(rest.uploads.delete({ uploadId: id }).then(() => fileChanges.value++))} />
@@ -54,8 +57,8 @@ function TransferRow({ transfer }: { transfer: Transfer }): JSX.Element {
         <span dir="auto">{file.name}</span>
         {problem === null ? (
           <>
-            <progress aria-label={text.progressOf(file.name)} value={sent ?? 0} max={file.size || 1} />
-            <p class="soft">{sent === null ? text.waiting : text.sent(sent, file.size)}</p>
+            <progress aria-label={`Progress of ${file.name}`} value={sent ?? 0} max={file.size || 1} />
+            <p class="soft">{sent === null ? "Waiting" : `${sizeText(sent)} of ${sizeText(file.size)}`}</p>
           </>
         ) : (
           <p class="bad" role="alert">
@@ -65,7 +68,7 @@ function TransferRow({ transfer }: { transfer: Transfer }): JSX.Element {
       </div>
       {problem !== null && (
         <button type="button" class="button" onClick={retry}>
-          {text.retry}
+          Retry
         </button>
       )}
       <CancelButton name={file.name} onClick={() => endTransfer(transfer)} />
@@ -75,8 +78,8 @@ function TransferRow({ transfer }: { transfer: Transfer }): JSX.Element {
 
 function CancelButton({ name, onClick }: { name: string; onClick: () => void }): JSX.Element {
   return (
-    <button type="button" class="button" aria-label={text.cancelUpload(name)} onClick={onClick}>
-      {text.cancel}
+    <button type="button" class="button" aria-label={`Cancel the upload of ${name}`} onClick={onClick}>
+      Cancel
     </button>
   );
 }

@@ -1,7 +1,6 @@
 import { effect, signal } from "@preact/signals";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { uploadsText as text } from "../texts/uploads.ts";
 
 /** An upload of this tab. It continues while the person looks at other pages. */
 export interface Transfer {
@@ -56,7 +55,7 @@ async function run(transfer: Transfer): Promise<void> {
     const onProgress = (sent: number) => update({ sent });
     await rest.uploadFile(file, { keep: true, resumeKey: String(file.lastModified), onProgress, signal: cancellation.signal });
     endTransfer(transfer);
-    announce(text.uploaded(file.name));
+    announce(`Uploaded ${file.name}`);
   } catch (error) {
     update({ problem: (error as Error).message });
   }

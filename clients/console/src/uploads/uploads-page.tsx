@@ -2,7 +2,6 @@ import type { JSX, TargetedEvent } from "preact";
 import { useRef } from "preact/hooks";
 import { identity, may } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { uploadsText as text } from "../texts/uploads.ts";
 import { DropArea } from "../ui/drop-area.tsx";
 import { FileList } from "./file-list.tsx";
 import { StorageCard } from "./storage-card.tsx";
@@ -38,7 +37,7 @@ function UploadButton(): JSX.Element {
   return (
     <>
       <button type="button" class="button primary" onClick={() => input.current?.click()}>
-        {text.upload}
+        Upload files
       </button>
       <input ref={input} type="file" multiple hidden onChange={chosen} />
     </>

@@ -2,7 +2,6 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { CreditBalance } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { usageText as text } from "../texts/usage.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 
@@ -19,24 +18,24 @@ export function Balance({ balance, onGranted }: { balance: CreditBalance; onGran
       <div>
         {balance.charged ? (
           <>
-            <h2>{text.available}</h2>
+            <h2>Available credits</h2>
             <strong class={balance.available.startsWith("-") ? "bad" : undefined}>{balance.available}</strong>
-            {balance.reserved !== "0" && <p class="soft">{text.reserved(balance.reserved)}</p>}
+            {balance.reserved !== "0" && <p class="soft">{balance.reserved} reserved for turns that run or wait</p>}
           </>
         ) : (
-          <p class="soft">{text.notCharged}</p>
+          <p class="soft">Turns are not charged, because no credits were granted yet.</p>
         )}
       </div>
       {balance.mayGrant && (
         <button type="button" class="button" onClick={() => setGranting(true)}>
-          {text.grant}
+          Grant credits
         </button>
       )}
       {isGranting && (
-        <Dialog title={text.grant} onClose={() => setGranting(false)} isForm>
-          <Form action={text.grant} onSubmit={grant}>
-            <Field label={text.amount} hint={text.amountHint} name="amount" inputMode="decimal" autoComplete="off" />
-            <Field label={`${text.note} (${text.optional})`} name="note" required={false} maxLength={500} autoComplete="off" />
+        <Dialog title="Grant credits" onClose={() => setGranting(false)} isForm>
+          <Form action="Grant credits" onSubmit={grant}>
+            <Field label="Credits" hint="For example 250 or 0.5" name="amount" inputMode="decimal" autoComplete="off" />
+            <Field label="Note (optional)" name="note" required={false} maxLength={500} autoComplete="off" />
           </Form>
         </Dialog>
       )}

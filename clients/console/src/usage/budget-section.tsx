@@ -5,13 +5,17 @@ import { enteredAmount } from "../../../shared/price-amounts.ts";
 import { may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
-import { usageText as text } from "../texts/usage.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Form, Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { memberLabel, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { PriceFields, readPrice } from "./price-fields.tsx";
+
+const LIMIT_LABELS = {
+  day: { soft: "Warn at, a day", hard: "Limit a day" },
+  month: { soft: "Warn at, a month", hard: "Limit a month" },
+};
 
 const PERIODS = ["day", "month"] as const;
 const KINDS = ["soft", "hard"] as const;
@@ -57,14 +61,14 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
   const isReadOnly = !may("billing:write");
   const rows = (
     <>
-      <Limits name="tenant" who={text.who.tenant} limits={budget.tenant} isReadOnly={isReadOnly} />
-      <Limits name="eachMember" who={text.who.eachMember} limits={budget.eachMember} isReadOnly={isReadOnly} />
+      <Limits name="tenant" who="Everybody together" limits={budget.tenant} isReadOnly={isReadOnly} />
+      <Limits name="eachMember" who="Each member" limits={budget.eachMember} isReadOnly={isReadOnly} />
       {members.map((userId) => (
         <Limits key={userId} name={MEMBER + userId} who={displayName(userId)} limits={budget.members?.[userId]} isReadOnly={isReadOnly} />
       ))}
       {agentTypes.map((agentType) => (
         <fieldset key={agentType}>
-          <legend>{text.priceOf(agentType)}</legend>
+          <legend>Price of {agentType}, in credits</legend>
           <PriceFields agentType={agentType} price={prices.get(agentType)} isReadOnly={isReadOnly} />
         </fieldset>
       ))}
@@ -75,26 +79,34 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
           disabled={isReadOnly}
           defaultChecked={budget.rejectUncovered ?? !(hasLimits || isReadOnly)}
         />{" "}
-        {text.rejectUncovered}
+        Reject the turns of agents without a price, for members with a limit
       </label>
     </>
   );
   return (
     <section class="usage-budget">
-      <h2>{text.budget}</h2>
-      <p class="soft">{text.budgetWhy}</p>
-      {!isCharged && <p class="soft">{text.budgetUncharged}</p>}
-      {hasLimits && uncoveredAgents.length > 0 && <p class="bad">{text.uncovered(uncoveredAgents, budget.rejectUncovered === true)}</p>}
+      <h2>Budget</h2>
+      <p class="soft">
+        Turns that would exceed a limit are rejected until the next day or month (UTC). A warning level only notifies. Only agents with a
+        price count. Empty fields set no limit.
+      </p>
+      {!isCharged && <p class="soft">Limits apply although turns are not charged.</p>}
+      {hasLimits && uncoveredAgents.length > 0 && (
+        <p class="bad">
+          The budget does not cover agents without a price: {uncoveredAgents.join(", ")}. Their turns are{" "}
+          {budget.rejectUncovered ? "rejected" : "not limited"}.
+        </p>
+      )}
       <div class="card">
         {isReadOnly ? (
           rows
         ) : (
-          <Form key={etag} action={text.save} onSubmit={save}>
+          <Form key={etag} action="Save the budget" onSubmit={save}>
             {rows}
           </Form>
         )}
       </div>
-      {isSaved && <p role="status">{text.saved}</p>}
+      {isSaved && <p role="status">The budget is saved.</p>}
       {!isReadOnly && <AddMember onAdd={(userId) => setAdded([...added, userId])} />}
     </section>
   );
@@ -119,8 +131,8 @@ function AddMember({ onAdd }: { onAdd: (userId: string) => void }): JSX.Element 
       <form class="usage-add" onSubmit={add}>
         <input
           class="input"
-          aria-label={`${text.addMember}: ${text.member}`}
-          placeholder={text.member}
+          aria-label="Limits for one member: Email address or user ID"
+          placeholder="Email address or user ID"
           list={listId}
           value={entered}
           onInput={({ currentTarget }) => setEntered(currentTarget.value)}
@@ -135,7 +147,7 @@ function AddMember({ onAdd }: { onAdd: (userId: string) => void }): JSX.Element 
           ))}
         </datalist>
         <button type="submit" class="button">
-          {text.addMember}
+          Limits for one member
         </button>
       </form>
       <Problem message={problem} />
@@ -157,7 +169,7 @@ function Limits({ name, who, limits, isReadOnly }: LimitsProps): JSX.Element {
       {PERIODS.flatMap((period) =>
         KINDS.map((kind) => (
           <label key={period + kind} class="field">
-            {text.fields[period][kind]}
+            {LIMIT_LABELS[period][kind]}
             <input
               class="input"
               name={`${name} ${period} ${kind}`}
@@ -182,7 +194,7 @@ function read(values: Readonly<Record<string, string>>, name: string): SpendingL
   const limits: SpendingLimits = {};
   for (const period of PERIODS) {
     const set = KINDS.flatMap((kind) => {
-      const amount = enteredAmount(text.fields[period][kind], values[`${name} ${period} ${kind}`]);
+      const amount = enteredAmount(LIMIT_LABELS[period][kind], values[`${name} ${period} ${kind}`]);
       return amount === "" ? [] : [[kind, amount] as const];
     });
     if (set.length > 0) limits[period] = Object.fromEntries(set);

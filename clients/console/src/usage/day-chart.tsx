@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import type { UsageItem } from "#sdk";
-import { number } from "../page/format.ts";
-import { usageText as text } from "../texts/usage.ts";
+import { number, percent } from "../page/format.ts";
 import { tokensOf } from "./days.ts";
 
 const HEIGHT = 120;
@@ -21,7 +20,7 @@ export function DayChart({ days, isCharged }: DayChartProps): JSX.Element {
   const values = days.map(amountOf);
   const most = Math.max(...values);
   const total = values.reduce((sum, value) => sum + value, 0);
-  const name = isByCredits ? text.byDay.credits : text.byDay.tokens;
+  const name = isByCredits ? "Credits by day" : "Tokens by day";
   const [first, last] = [days[0]?.key, days.at(-1)?.key];
   return (
     <figure class="card usage-chart">
@@ -32,7 +31,7 @@ export function DayChart({ days, isCharged }: DayChartProps): JSX.Element {
         viewBox={`0 0 ${days.length} ${HEIGHT}`}
         preserveAspectRatio="none"
         role="img"
-        aria-label={text.chartOf(name, number(total), number(most))}
+        aria-label={`${name}: ${number(total)} in total, at most ${number(most)} on one day. The table below has all days.`}
       >
         {days.map((item, index) => {
           const height = most === 0 ? 0 : (amountOf(item) / most) * HEIGHT;
@@ -48,8 +47,8 @@ export function DayChart({ days, isCharged }: DayChartProps): JSX.Element {
         <span>{last}</span>
       </p>
       <details>
-        <summary>{text.asTable}</summary>
-        <UsageTable items={days.filter(({ turns }) => turns > 0).toReversed()} heading={text.day} nameless="" isCharged={isCharged} />
+        <summary>Show the days as a table</summary>
+        <UsageTable items={days.filter(({ turns }) => turns > 0).toReversed()} heading="Day (UTC)" nameless="" isCharged={isCharged} />
       </details>
     </figure>
   );
@@ -67,7 +66,7 @@ interface UsageTableProps {
 }
 
 export function UsageTable({ items, heading, nameless, isCharged, names }: UsageTableProps): JSX.Element {
-  if (items.length === 0) return <p class="soft padded">{text.nothing}</p>;
+  if (items.length === 0) return <p class="soft padded">No turns in this period.</p>;
   const hasUncharged = items.some(({ unchargedCredits }) => unchargedCredits !== undefined);
   const hasWrites = items.some(({ cacheWriteTokens }) => cacheWriteTokens !== undefined);
   return (
@@ -75,11 +74,11 @@ export function UsageTable({ items, heading, nameless, isCharged, names }: Usage
       <thead>
         <tr>
           <th scope="col">{heading}</th>
-          <th scope="col">{text.turns}</th>
-          <th scope="col">{text.tokens}</th>
-          {hasWrites && <th scope="col">{text.cacheWrites}</th>}
-          {isCharged && <th scope="col">{text.credits}</th>}
-          {hasUncharged && <th scope="col">{text.uncharged}</th>}
+          <th scope="col">Turns</th>
+          <th scope="col">Tokens</th>
+          {hasWrites && <th scope="col">Cache writes</th>}
+          {isCharged && <th scope="col">Credits</th>}
+          {hasUncharged && <th scope="col">Uncharged credits</th>}
         </tr>
       </thead>
       <tbody>
@@ -87,7 +86,7 @@ export function UsageTable({ items, heading, nameless, isCharged, names }: Usage
           <tr key={item.key}>
             <th scope="row">{item.key === "" ? nameless : (names?.get(item.key) ?? item.name ?? item.key)}</th>
             <td>{number(item.turns)}</td>
-            <td title={item.inputTokens === 0 ? undefined : text.cached(item.cachedInputTokens / item.inputTokens)}>
+            <td title={item.inputTokens === 0 ? undefined : `${percent(item.cachedInputTokens / item.inputTokens)} cached`}>
               {number(tokensOf(item))}
             </td>
             {hasWrites && <td>{number(item.cacheWriteTokens ?? 0)}</td>}

@@ -1,7 +1,15 @@
 import type { JSX } from "preact";
 import type { AgentPricing } from "#sdk";
-import { enteredAmount, enteredPrice, PRICE_AMOUNTS } from "../../../shared/price-amounts.ts";
-import { usageText as text } from "../texts/usage.ts";
+import { enteredAmount, enteredPrice, PRICE_AMOUNTS, type PriceAmount } from "../../../shared/price-amounts.ts";
+
+const AMOUNT_NAMES: Record<PriceAmount, string> = {
+  inputTokens: "1,000 input tokens",
+  outputTokens: "1,000 output tokens",
+  cachedInputTokens: "1,000 cache reads (optional)",
+  cacheWriteTokens: "1,000 cache writes (optional)",
+  turn: "Each turn (optional)",
+  reserve: "Reserved before a turn (optional)",
+};
 
 interface PriceFieldsProps {
   readonly agentType: string;
@@ -15,7 +23,7 @@ export function PriceFields({ agentType, price, isReadOnly = false }: PriceField
     <>
       {PRICE_AMOUNTS.map((amount) => (
         <label key={amount} class="field price-field">
-          {text.amounts[amount]}
+          {AMOUNT_NAMES[amount]}
           <input
             class="input"
             name={`price:${agentType} ${amount}`}
@@ -33,7 +41,8 @@ export function PriceFields({ agentType, price, isReadOnly = false }: PriceField
 /** Returns the price in the `PriceFields` of an agent. See `enteredPrice`. */
 export function readPrice(data: FormData, agentType: string, stored?: AgentPricing): AgentPricing | undefined {
   return enteredPrice(
-    (amount) => enteredAmount(`${text.priceOf(agentType)}, ${text.amounts[amount]}`, data.get(`price:${agentType} ${amount}`)?.toString()),
+    (amount) =>
+      enteredAmount(`Price of ${agentType}, in credits, ${AMOUNT_NAMES[amount]}`, data.get(`price:${agentType} ${amount}`)?.toString()),
     stored,
   );
 }

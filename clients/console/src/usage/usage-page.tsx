@@ -6,7 +6,6 @@ import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { usageText as text } from "../texts/usage.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -15,13 +14,29 @@ import { BudgetSection } from "./budget-section.tsx";
 import { DayChart, UsageTable } from "./day-chart.tsx";
 import { fillDays, lastDays } from "./days.ts";
 
+const GROUP_TITLES = {
+  user: "By person",
+  session: "By session",
+  project: "By project",
+  agent: "By agent",
+  model: "By model",
+} satisfies Partial<Record<UsageGroup, string>>;
+
+const PERIODS = [
+  ["7", "Last 7 days"],
+  ["30", "Last 30 days"],
+  ["90", "Last 90 days"],
+] as const;
+
+const UNNAMED_GROUPS = { user: "Started by agents", session: "", project: "No project", agent: "", model: "Not reported" };
+
 /** Number of rows in a table before the person asks for all. */
 const SHOWN = 8;
 const GROUPS = ["user", "project", "agent", "model"] as const satisfies readonly UsageGroup[];
 const OWN_GROUPS = ["session", "project", "agent", "model"] as const satisfies readonly UsageGroup[];
 
 interface GroupSectionProps {
-  readonly by: keyof typeof text.groups;
+  readonly by: keyof typeof GROUP_TITLES;
   readonly from: string;
   readonly isOwn: boolean;
   readonly isCharged: boolean;
@@ -30,7 +45,10 @@ interface GroupSectionProps {
 /** Tokens and credits that the turns of the tenant have used, and its budget. */
 export function UsagePage(): JSX.Element {
   return (
-    <SettingsFrame>{identity.value !== null && (may("billing:read") ? <Usage /> : <p class="soft">{text.onlyBilling}</p>)}</SettingsFrame>
+    <SettingsFrame>
+      {identity.value !== null &&
+        (may("billing:read") ? <Usage /> : <p class="soft">Owners, administrators and billing administrators see this page.</p>)}
+    </SettingsFrame>
   );
 }
 
@@ -38,7 +56,7 @@ export function UsagePage(): JSX.Element {
 export function OwnUsagePage(): JSX.Element {
   return (
     <SettingsFrame>
-      {identity.value !== null && (may("billing:read_own") ? <Report isOwn /> : <p class="soft">{text.notOwn}</p>)}
+      {identity.value !== null && (may("billing:read_own") ? <Report isOwn /> : <p class="soft">Your role does not include this page.</p>)}
     </SettingsFrame>
   );
 }
@@ -73,14 +91,14 @@ function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.
     <>
       <section>
         <header class="list-header">
-          <h2>{isOwn ? text.ownTitle : text.title}</h2>
+          <h2>{isOwn ? "My usage" : "Usage"}</h2>
           <select
             class="input usage-period"
-            aria-label={text.period}
+            aria-label="Period"
             value={period}
             onChange={({ currentTarget }) => setPeriod(currentTarget.value)}
           >
-            {text.periods.map(([value, name]) => (
+            {PERIODS.map(([value, name]) => (
               <option key={value} value={value}>
                 {name}
               </option>
@@ -102,15 +120,15 @@ function GroupSection({ by, from, isOwn, isCharged }: GroupSectionProps): JSX.El
   const names = useLoaded(() => (by === "project" ? projectNames() : Promise.resolve(new Map<string, string>())), [by]);
   return (
     <section>
-      <h2>{text.groups[by]}</h2>
+      <h2>{GROUP_TITLES[by]}</h2>
       <div class="card usage-group">
         {problem !== null && <p class="bad padded">{problem.message}</p>}
         {value === null && problem === null && <Skeleton lines={2} />}
         {value !== null && (
           <UsageTable
             items={isWhole ? value : value.slice(0, SHOWN)}
-            heading={text.groups[by].replace("By ", "").replace(/^./, (letter) => letter.toUpperCase())}
-            nameless={text.nameless[by]}
+            heading={GROUP_TITLES[by].replace("By ", "").replace(/^./, (letter) => letter.toUpperCase())}
+            nameless={UNNAMED_GROUPS[by]}
             isCharged={isCharged}
             {...(names.value === null ? {} : { names: names.value })}
           />
@@ -118,7 +136,7 @@ function GroupSection({ by, from, isOwn, isCharged }: GroupSectionProps): JSX.El
       </div>
       {value !== null && value.length > SHOWN && !isWhole && (
         <button type="button" class="button small" onClick={() => setWhole(true)}>
-          {text.more}
+          Show all
         </button>
       )}
     </section>
@@ -138,7 +156,7 @@ function LedgerExport(): JSX.Element {
   return (
     <div>
       <button type="button" class="button" disabled={isBusy} onClick={() => attempt(save())}>
-        {isBusy ? text.exporting : text.exportLedger}
+        {isBusy ? "Exporting …" : "Export the ledger"}
       </button>
     </div>
   );

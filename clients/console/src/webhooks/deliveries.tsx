@@ -1,14 +1,20 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { WebhookDelivery } from "#sdk";
+import type { WebhookDelivery, WebhookDeliveryState } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
-import { webhooksText as text } from "../texts/webhooks.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
+
+const STATES: Record<WebhookDeliveryState, string> = {
+  pending: "Waiting",
+  succeeded: "Accepted",
+  failed: "Failed",
+  cancelled: "Cancelled",
+};
 
 /** Number of deliveries that are shown at first, and maximum number. */
 const SHOWN = 20;
@@ -32,10 +38,10 @@ export function Deliveries({ webhookId }: { webhookId: string }): JSX.Element {
   const { value, problem } = useLoaded(async () => (await rest.webhooks.listDeliveries({ webhookId, limit })).body, [limit, reads]);
   if (problem !== null) return <Failure message={problem.message} onRetry={reload} />;
   if (value === null) return <Skeleton lines={3} />;
-  if (value.items.length === 0) return <p class="soft">{text.noDeliveries}</p>;
+  if (value.items.length === 0) return <p class="soft">Nothing was sent yet.</p>;
   return (
     <>
-      <ul class="deliveries" aria-label={text.deliveries}>
+      <ul class="deliveries" aria-label="Requests">
         {value.items.map((delivery) => (
           <Delivery key={delivery.id} webhookId={webhookId} delivery={delivery} onSent={reload} />
         ))}
@@ -43,7 +49,7 @@ export function Deliveries({ webhookId }: { webhookId: string }): JSX.Element {
       {value.nextCursor !== null && limit < MAX_SHOWN && (
         <p>
           <button type="button" class="button small" onClick={() => setLimit(MAX_SHOWN)}>
-            {text.more}
+            Show more
           </button>
         </p>
       )}
@@ -79,8 +85,8 @@ function Delivery({ webhookId, delivery, onSent }: DeliveryProps): JSX.Element {
         )}
         <Problem message={problem} />
       </div>
-      <button type="button" class="button small" aria-label={text.sendAgainOf(type, time)} disabled={isBusy} onClick={() => run(send)}>
-        {text.sendAgain}
+      <button type="button" class="button small" aria-label={`Send again: ${type}, ${time}`} disabled={isBusy} onClick={() => run(send)}>
+        Send again
       </button>
     </li>
   );
@@ -89,9 +95,9 @@ function Delivery({ webhookId, delivery, onSent }: DeliveryProps): JSX.Element {
 function factsOf({ state, attempts, nextAttemptAt }: WebhookDelivery): string[] {
   const last = attempts.at(-1);
   return [
-    text.states[state],
-    ...(last === undefined ? [] : [last.error ?? text.accepted(last.status ?? 0, duration(last.durationMs))]),
-    ...(attempts.length < 2 ? [] : [text.attempts(attempts.length)]),
-    ...(nextAttemptAt === undefined ? [] : [text.next(clockTime(Date.parse(nextAttemptAt)))]),
+    STATES[state],
+    ...(last === undefined ? [] : [last.error ?? `Status ${last.status ?? 0} after ${duration(last.durationMs)}`]),
+    ...(attempts.length < 2 ? [] : [`${attempts.length} attempts`]),
+    ...(nextAttemptAt === undefined ? [] : [`next attempt ${clockTime(Date.parse(nextAttemptAt))}`]),
   ];
 }

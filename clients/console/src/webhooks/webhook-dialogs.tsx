@@ -1,11 +1,22 @@
 import type { JSX } from "preact";
 import type { Webhook, WebhookWithSecret } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { webhooksText as text } from "../texts/webhooks.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
+
+/** Prefixes of the types of entries, and what they are about. */
+export const KIND_NAMES = [
+  ["turn.failed", "A turn fails"],
+  ["turn.completed", "A turn ends"],
+  ["question.asked", "An agent asks a question"],
+  ["permission.asked", "An agent asks for a permission"],
+  ["session.", "A session is created or changed"],
+  ["member.", "Members join, change or sign in"],
+  ["budget.exceeded", "A budget is exceeded"],
+  ["job.dead", "A job fails permanently"],
+] as const;
 
 interface WebhookDialogProps {
   readonly webhook: Webhook;
@@ -19,13 +30,13 @@ interface EditProps extends Omit<WebhookDialogProps, "webhook"> {
   readonly webhook: Webhook | undefined;
 }
 
-const KINDS: readonly string[] = text.kindNames.map(([type]) => type);
+const KINDS: readonly string[] = KIND_NAMES.map(([type]) => type);
 
 /** Adds a webhook, or changes one. */
 export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Element {
   const submit = async ({ url = "", description = "", others = "" }: Readonly<Record<string, string>>, data: FormData) => {
     const types = [...data.getAll("type").map(String), ...others.split(/[\s,;]+/).filter((type) => type !== "")];
-    if (types.length === 0) throw new Error(text.chooseKind);
+    if (types.length === 0) throw new Error("Choose at least one occasion.");
     const about = description.trim();
     if (webhook === undefined) {
       const body = { url: url.trim(), types, ...(about === "" ? {} : { description: about }) };
@@ -38,11 +49,11 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Elem
   };
   const chosen = webhook?.types ?? [];
   return (
-    <Dialog title={webhook === undefined ? text.addTitle : text.editTitle} isForm onClose={onClose}>
-      <Form action={webhook === undefined ? text.add : text.save} onSubmit={submit}>
+    <Dialog title={webhook === undefined ? "Add a webhook" : "Edit the webhook"} isForm onClose={onClose}>
+      <Form action={webhook === undefined ? "Add a webhook" : "Save"} onSubmit={submit}>
         <Field
-          label={text.url}
-          hint={text.urlHint}
+          label="URL"
+          hint="It receives POST requests, signed as Standard Webhooks define it."
           name="url"
           type="url"
           class="input mono"
@@ -51,7 +62,7 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Elem
           autoComplete="off"
         />
         <Field
-          label={text.description}
+          label="Description (optional)"
           name="description"
           required={false}
           maxLength={500}
@@ -59,8 +70,8 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Elem
           autoComplete="off"
         />
         <fieldset class="webhook-kinds">
-          <legend>{text.kinds}</legend>
-          {text.kindNames.map(([type, name]) => (
+          <legend>Send when</legend>
+          {KIND_NAMES.map(([type, name]) => (
             <label key={type} class="check">
               <input type="checkbox" name="type" value={type} defaultChecked={chosen.includes(type)} />
               <span>{name}</span>
@@ -68,8 +79,8 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Elem
           ))}
         </fieldset>
         <Field
-          label={text.otherKinds}
-          hint={text.otherKindsHint}
+          label="Other types (optional)"
+          hint="Prefixes of journal entry types, separated by spaces, for example: project. skill.changed"
           name="others"
           class="input mono"
           required={false}
@@ -84,8 +95,8 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Elem
 export function RotateSecretDialog({ webhook, onDone, onClose }: WebhookDialogProps): JSX.Element {
   const rotate = async () => onDone((await requested(() => rest.webhooks.rotateSecret({ webhookId: webhook.id }))).body);
   return (
-    <ConfirmDialog title={text.rotateTitle} action={text.rotate} cancel={text.cancel} onConfirm={rotate} onClose={onClose}>
-      <p>{text.rotateWhy}</p>
+    <ConfirmDialog title="Create a new secret?" action="New secret" cancel="Cancel" onConfirm={rotate} onClose={onClose}>
+      <p>For 24 hours, requests are signed with both secrets, so that you can replace it in the receiver.</p>
     </ConfirmDialog>
   );
 }
@@ -96,9 +107,9 @@ export function DeleteWebhookDialog({ webhook, onDone, onClose }: WebhookDialogP
     onDone();
   };
   return (
-    <ConfirmDialog title={text.deleteTitle} action={text.delete} cancel={text.cancel} isDangerous onConfirm={remove} onClose={onClose}>
+    <ConfirmDialog title="Delete the webhook?" action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
       <p class="mono breakable">{webhook.url}</p>
-      <p>{text.deleteWhy}</p>
+      <p>Requests that are still waiting are not sent.</p>
     </ConfirmDialog>
   );
 }

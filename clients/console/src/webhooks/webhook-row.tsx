@@ -4,10 +4,15 @@ import type { Webhook } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
-import { webhooksText as text } from "../texts/webhooks.ts";
 import { Menu } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Deliveries } from "./deliveries.tsx";
+import { KIND_NAMES } from "./webhook-dialogs.tsx";
+
+const DISABLED_REASONS = {
+  gone: "Disabled, because the URL answered that it is gone",
+  failing: "Disabled after three days of failures",
+};
 
 interface WebhookRowProps {
   readonly webhook: Webhook;
@@ -43,21 +48,21 @@ export function WebhookRow({ webhook, onChanged, onEdit, onRotate, onDelete }: W
         </summary>
         {isOpen && <Deliveries key={tests} webhookId={webhookId} />}
       </details>
-      <Menu label={text.actionsFor(name)} icon="more">
+      <Menu label={`Actions for ${name}`} icon="more">
         <button type="button" onClick={() => attempt(test())}>
-          {text.test}
+          Send a test
         </button>
         <button type="button" onClick={onEdit}>
-          {text.edit}
+          Edit
         </button>
         <button type="button" onClick={onRotate}>
-          {text.rotate}
+          New secret
         </button>
         <button type="button" onClick={() => attempt(toggle())}>
-          {enabled ? text.disable : text.enable}
+          {enabled ? "Disable" : "Enable"}
         </button>
         <button type="button" onClick={onDelete}>
-          {text.delete}
+          Delete
         </button>
       </Menu>
     </div>
@@ -67,11 +72,11 @@ export function WebhookRow({ webhook, onChanged, onEdit, onRotate, onDelete }: W
 /** The occasions of a webhook, or what keeps it from working. */
 function StateLine({ webhook }: { webhook: Webhook }): JSX.Element {
   const { enabled, disabledReason, failingSince, types } = webhook;
-  if (disabledReason !== undefined) return <span class="bad facts">{text.disabledReasons[disabledReason]}</span>;
-  if (enabled && failingSince !== undefined) return <span class="bad facts">{text.failing(clockTime(Date.parse(failingSince)))}</span>;
-  return <span class="soft facts">{enabled ? types.map(nameOf).join(" · ") : text.isDisabled}</span>;
+  if (disabledReason !== undefined) return <span class="bad facts">{DISABLED_REASONS[disabledReason]}</span>;
+  if (enabled && failingSince !== undefined) return <span class="bad facts">Failing since {clockTime(Date.parse(failingSince))}</span>;
+  return <span class="soft facts">{enabled ? types.map(nameOf).join(" · ") : "Disabled"}</span>;
 }
 
 function nameOf(type: string): string {
-  return text.kindNames.find(([known]) => known === type)?.[1] ?? type;
+  return KIND_NAMES.find(([known]) => known === type)?.[1] ?? type;
 }

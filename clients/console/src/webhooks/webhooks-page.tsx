@@ -5,8 +5,6 @@ import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
-import { text as general } from "../texts/en.ts";
-import { webhooksText as text } from "../texts/webhooks.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -35,15 +33,15 @@ function Webhooks(): JSX.Element {
   return (
     <>
       <ListSection
-        title={general.webhooks}
-        description={text.why}
+        title="Webhooks"
+        description="Other systems learn what happens here: the gateway sends a request to their URL."
         list={webhooks}
-        empty={text.none}
-        searchLabel={text.find}
+        empty="There are no webhooks yet."
+        searchLabel="Find a webhook"
         matches={({ url, description = "" }, search) => containsWords(`${url} ${description}`, search)}
         action={
           <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
-            {text.add}
+            Add a webhook
           </button>
         }
       >
@@ -62,12 +60,12 @@ function Webhooks(): JSX.Element {
       {task?.name === "rotate" && <RotateSecretDialog webhook={task.webhook} onDone={done} onClose={close} />}
       {task?.name === "delete" && <DeleteWebhookDialog webhook={task.webhook} onDone={done} onClose={close} />}
       {created !== null && (
-        <Dialog title={text.secret} isForm onClose={() => setCreated(null)}>
-          <p>{text.secretWhy}</p>
-          <OneTimeText label={text.secret} content={created.secret} copy={text.copySecret} />
+        <Dialog title="Signing secret" isForm onClose={() => setCreated(null)}>
+          <p>The receiver verifies requests with this secret.</p>
+          <OneTimeText label="Signing secret" content={created.secret} copy="Copy the secret" />
           <div class="dialog-actions">
             <button type="button" class="button" onClick={() => setCreated(null)}>
-              {text.done}
+              Done
             </button>
           </div>
         </Dialog>
