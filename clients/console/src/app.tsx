@@ -13,6 +13,7 @@ import type { DialogName } from "./shell/dialogs.tsx";
 import { shownEntries } from "./shell/folded-groups.ts";
 import { dialogs, loadDialogs } from "./shell/later-dialogs.ts";
 import { beginTask, Sidebar } from "./shell/sidebar.tsx";
+import { Button } from "./ui/button.tsx";
 import { Later } from "./ui/later.tsx";
 import { Link } from "./ui/link.tsx";
 
@@ -61,23 +62,19 @@ export function App(): JSX.Element {
         {connection.value === "closed" && (
           <p class="banner bad" role="alert">
             {closedBy.value?.message ?? "Disconnected"}
-            <button type="button" class="button" onClick={() => location.reload()}>
-              Reload
-            </button>
+            <Button onClick={() => location.reload()}>Reload</Button>
           </p>
         )}
         {problem.value !== null && (
           <p class="banner bad" role="alert">
             {problem}
-            <button
-              type="button"
-              class="button"
+            <Button
               onClick={() => {
                 problem.value = null;
               }}
             >
               Close
-            </button>
+            </Button>
           </p>
         )}
         <Page />

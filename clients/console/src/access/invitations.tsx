@@ -5,6 +5,7 @@ import { nameOf } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
 import { type Rejection, RowProblem } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { reasonOf } from "../ui/requested.ts";
 import type { Listed } from "../ui/use-lists.ts";
@@ -41,14 +42,13 @@ export function Invitations({ list }: InvitationsProps): JSX.Element | null {
               ].join(" · ")}
             </p>
           </div>
-          <button
-            type="button"
-            class="button small"
+          <Button
+            size="small"
             aria-label={`Withdraw the invitation for ${email ?? "Anybody with the link"}`}
             onClick={() => void withdraw(id)}
           >
             Withdraw
-          </button>
+          </Button>
           <RowProblem rejection={rejection} row={id} />
         </div>
       )}

@@ -4,6 +4,7 @@ import type { InvitationWithToken } from "#sdk";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
@@ -43,12 +44,8 @@ export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.E
         </p>
         <OneTimeText label="Invitation link" content={link} copy="Copy link" />
         <div class="dialog-actions">
-          <button type="button" class="button" onClick={() => setInvitation(null)}>
-            Invite somebody else
-          </button>
-          <button type="button" class="button" onClick={onClose}>
-            Done
-          </button>
+          <Button onClick={() => setInvitation(null)}>Invite somebody else</Button>
+          <Button onClick={onClose}>Done</Button>
         </div>
       </Dialog>
     );

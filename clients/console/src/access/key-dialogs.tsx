@@ -127,7 +127,7 @@ export function DeleteKeyDialog({ apiKey, onDone, onClose }: KeyDialogProps): JS
     onDone();
   };
   return (
-    <ConfirmDialog title={`Delete “${apiKey.name}”?`} action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
+    <ConfirmDialog title={`Delete “${apiKey.name}”?`} action="Delete" isDangerous onConfirm={remove} onClose={onClose}>
       <p>Programs that use the key stop working at once. This cannot be undone.</p>
     </ConfirmDialog>
   );

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { ApiKey } from "#sdk";
 import { now } from "../page/clock.ts";
 import { clockTime, counted, dateOf } from "../page/format.ts";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { PermissionList } from "./permission-choice.tsx";
 
 interface KeyRowProps {
@@ -33,17 +33,11 @@ export function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProp
       <Menu label={`Actions for ${name}`} icon="more">
         {owner === null && (
           <>
-            <button type="button" onClick={onEdit}>
-              Edit
-            </button>
-            <button type="button" onClick={onRotate}>
-              Replace the secret
-            </button>
+            <MenuItem onClick={onEdit}>Edit</MenuItem>
+            <MenuItem onClick={onRotate}>Replace the secret</MenuItem>
           </>
         )}
-        <button type="button" onClick={onDelete}>
-          Delete
-        </button>
+        <MenuItem onClick={onDelete}>Delete</MenuItem>
       </Menu>
     </div>
   );

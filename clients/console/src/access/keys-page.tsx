@@ -5,6 +5,7 @@ import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -42,9 +43,9 @@ function Keys({ person }: { person: Identity }): JSX.Element {
         searchLabel="Find an API key"
         matches={(key, search) => containsWords(`${key.name} dim_${key.id} ${ownerOf(key) ?? ""}`, search)}
         action={
-          <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
+          <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
             Create a key
-          </button>
+          </Button>
         }
       >
         {(apiKey) => (
@@ -66,9 +67,7 @@ function Keys({ person }: { person: Identity }): JSX.Element {
           <p>“{created.name}” is ready. Store the key where your program reads it.</p>
           <OneTimeText label="API key" content={created.key} copy="Copy key" />
           <div class="dialog-actions">
-            <button type="button" class="button" onClick={() => setCreated(null)}>
-              Done
-            </button>
+            <Button onClick={() => setCreated(null)}>Done</Button>
           </div>
         </Dialog>
       )}

@@ -4,6 +4,7 @@ import type { Identity, Member, RoleDefinition } from "#sdk";
 import { client, may } from "../gateway/client.ts";
 import { dateOf } from "../page/format.ts";
 import { type Rejection, RowProblem } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
@@ -73,20 +74,14 @@ export function MemberRow({ member, members, person, roles, assignable, onChange
           <span class="soft">{roleName(role)}</span>
         )}
         {state === "yes" && may("member:delete") && (
-          <button type="button" class="icon-button" aria-label={`Remove ${name}`} title="Remove" onClick={onRemove}>
+          <Button variant="icon" aria-label={`Remove ${name}`} title="Remove" onClick={onRemove}>
             <Icon name="close" />
-          </button>
+          </Button>
         )}
         <RowProblem rejection={rejection} row={userId} />
       </div>
       {wanted !== null && (
-        <ConfirmDialog
-          title="Change your own role?"
-          action="Change"
-          cancel="Cancel"
-          onConfirm={() => setRole(wanted)}
-          onClose={() => setWanted(null)}
-        >
+        <ConfirmDialog title="Change your own role?" action="Change" onConfirm={() => setRole(wanted)} onClose={() => setWanted(null)}>
           <p>You become {roleName(wanted)}. Only somebody else can undo this.</p>
         </ConfirmDialog>
       )}

@@ -5,6 +5,7 @@ import { hasAccounts } from "../gateway/authorization.ts";
 import { identity, may } from "../gateway/client.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { memberLabel, useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";
@@ -51,14 +52,14 @@ function Members({ person }: { person: Identity }): JSX.Element {
           isManager && (
             <div class="list-actions">
               {!hasAccounts && (
-                <button type="button" class="button" disabled={roles.value === null} onClick={() => setAdding("add")}>
+                <Button disabled={roles.value === null} onClick={() => setAdding("add")}>
                   Add a member
-                </button>
+                </Button>
               )}
               {hasInvitations && (
-                <button type="button" class="button primary" disabled={roles.value === null} onClick={() => setAdding("invite")}>
+                <Button variant="primary" disabled={roles.value === null} onClick={() => setAdding("invite")}>
                   Invite somebody
-                </button>
+                </Button>
               )}
             </div>
           )

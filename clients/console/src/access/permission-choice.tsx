@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { Permission } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { type PermissionGroup, permissionGroups } from "./permission-groups.ts";
 
 interface PermissionChoiceProps {
@@ -35,9 +36,9 @@ function Group({ group: { title, permissions }, chosen }: { group: PermissionGro
     <fieldset>
       <legend>{title}</legend>
       {permissions.length > 1 && (
-        <button type="button" class="quiet" aria-label={`${title}: all or none`} onClick={toggle}>
+        <Button variant="quiet" aria-label={`${title}: all or none`} onClick={toggle}>
           All
-        </button>
+        </Button>
       )}
       {permissions.map(({ name, description }) => (
         <label key={name} class="check">

@@ -58,7 +58,6 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
     <ConfirmDialog
       title={isSelf ? "Leave this tenant?" : `Remove ${memberLabel(member)}?`}
       action={isSelf ? "Leave" : "Remove"}
-      cancel="Cancel"
       isDangerous
       onConfirm={remove}
       onClose={onClose}

@@ -70,14 +70,7 @@ export function DeleteRoleDialog({
     onDone();
   };
   return (
-    <ConfirmDialog
-      title={`Delete the role “${role.name}”?`}
-      action="Delete"
-      cancel="Cancel"
-      isDangerous
-      onConfirm={remove}
-      onClose={onClose}
-    >
+    <ConfirmDialog title={`Delete the role “${role.name}”?`} action="Delete" isDangerous onConfirm={remove} onClose={onClose}>
       <p>Nobody has it. This cannot be undone.</p>
     </ConfirmDialog>
   );

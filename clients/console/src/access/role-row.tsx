@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import type { Identity, Member, RoleDefinition } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { memberLabel } from "../ui/use-lists.ts";
 import { PermissionList } from "./permission-choice.tsx";
 import { roleName } from "./role-name.ts";
@@ -50,13 +51,13 @@ export function RoleRow({ role, members, person, onEdit, onDelete }: RoleRowProp
         )}
         {isChangeable && isWithin && (
           <p class="actions">
-            <button type="button" class="button small" onClick={onEdit}>
+            <Button size="small" onClick={onEdit}>
               Edit
-            </button>
+            </Button>
             {members.length === 0 && (
-              <button type="button" class="button small danger" onClick={onDelete}>
+              <Button variant="danger" size="small" onClick={onDelete}>
                 Delete
-              </button>
+              </Button>
             )}
           </p>
         )}

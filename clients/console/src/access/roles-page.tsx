@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { Identity, RoleDefinition } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { useMembers, useRoles } from "../ui/use-lists.ts";
 import { ApproversSection } from "./approvers-section.tsx";
@@ -39,9 +40,9 @@ function Roles({ person }: { person: Identity }): JSX.Element {
         list={roles}
         action={
           may("member:write") && (
-            <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
+            <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
               Create a role
-            </button>
+            </Button>
           )
         }
       >

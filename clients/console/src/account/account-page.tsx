@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { chooseTenant, chosenTenant } from "../page/tenant.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth, currentSignIn, type User } from "./auth-client.ts";
@@ -77,9 +78,9 @@ export function AccountPage(): JSX.Element {
           <a class="button" href="./">
             Open the console
           </a>
-          <button type="button" class="button" disabled={isBusy} onClick={signOut}>
+          <Button disabled={isBusy} onClick={signOut}>
             Sign out
-          </button>
+          </Button>
         </p>
       </header>
       {account.tenants.length > 1 && <Tenants tenants={account.tenants} />}
@@ -90,15 +91,15 @@ export function AccountPage(): JSX.Element {
           <div class="card rows">
             {passkeys.map(({ id, name, createdAt }) => (
               <Entry key={id} name={name || "Passkey"} description={`Added on ${dateOf(createdAt)}`}>
-                <button type="button" class="button small" disabled={isBusy} onClick={() => change("passkey/delete-passkey", { id })}>
+                <Button size="small" disabled={isBusy} onClick={() => change("passkey/delete-passkey", { id })}>
                   Remove
-                </button>
+                </Button>
               </Entry>
             ))}
             <div class="setting alone">
-              <button type="button" class="button small" disabled={isBusy} onClick={() => run(add)}>
+              <Button size="small" disabled={isBusy} onClick={() => run(add)}>
                 Add a passkey
-              </button>
+              </Button>
             </div>
           </div>
         </section>
@@ -130,17 +131,17 @@ export function AccountPage(): JSX.Element {
                 description="You can sign in with this account. Removing it signs your other devices out."
               >
                 {!isSso && (hasPassword || services.length > 1) && (
-                  <button type="button" class="button small" disabled={isBusy} onClick={() => run(() => unlink(service))}>
+                  <Button size="small" disabled={isBusy} onClick={() => run(() => unlink(service))}>
                     Remove
-                  </button>
+                  </Button>
                 )}
               </Entry>
             ))}
             {linkable.map((service) => (
               <Entry key={service} name={SERVICE_NAMES[service]} description="Not linked.">
-                <button type="button" class="button small" disabled={isBusy} onClick={() => run(() => link(service))}>
+                <Button size="small" disabled={isBusy} onClick={() => run(() => link(service))}>
                   Link {SERVICE_NAMES[service]}
-                </button>
+                </Button>
               </Entry>
             ))}
           </div>
@@ -173,17 +174,17 @@ export function AccountPage(): JSX.Element {
               {isCurrent ? (
                 <span class="soft">This device</span>
               ) : (
-                <button type="button" class="button small" disabled={isBusy} onClick={() => change("sessions/end", { id })}>
+                <Button size="small" disabled={isBusy} onClick={() => change("sessions/end", { id })}>
                   Sign out
-                </button>
+                </Button>
               )}
             </Entry>
           ))}
           {sessions.length > 1 && (
             <div class="setting alone">
-              <button type="button" class="button small" disabled={isBusy} onClick={() => change("sessions/end", { others: true })}>
+              <Button size="small" disabled={isBusy} onClick={() => change("sessions/end", { others: true })}>
                 Sign out all other devices
-              </button>
+              </Button>
             </div>
           )}
         </div>
@@ -216,9 +217,9 @@ function Tenants({ tenants }: Pick<Account, "tenants">): JSX.Element {
       <div class="card rows">
         {tenants.map(({ tenantId, role }) => (
           <Entry key={tenantId} name={tenantId} description={role}>
-            <button type="button" class="button small" aria-current={tenantId === chosenTenant()} onClick={() => open(tenantId)}>
+            <Button size="small" aria-current={tenantId === chosenTenant()} onClick={() => open(tenantId)}>
               Open
-            </button>
+            </Button>
           </Entry>
         ))}
       </div>
@@ -243,9 +244,9 @@ function ChangePassword({ onChange }: { onChange: () => Promise<void> }): JSX.El
           <p role="status">
             {isDone ? "The password was changed, and all other devices were signed out." : "A new password signs out all other devices."}
           </p>
-          <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <Button size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             Change password
-          </button>
+          </Button>
         </div>
         {isOpen && (
           <div class="padded">

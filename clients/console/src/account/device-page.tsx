@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth, signedInUser } from "./auth-client.ts";
 import { SignInForm } from "./sign-in-page.tsx";
@@ -46,12 +47,12 @@ export function DevicePage(): JSX.Element {
           <p class="device-code mono">{code}</p>
           <p>A program on another device asks to act in your name. Allow it only if you started it yourself and the code is the same.</p>
           <Problem message={problem} />
-          <button type="button" class="button primary wide" disabled={isBusy} onClick={() => answer("approve", "allowed")}>
+          <Button variant="primary" size="wide" disabled={isBusy} onClick={() => answer("approve", "allowed")}>
             Allow
-          </button>
-          <button type="button" class="button wide" disabled={isBusy} onClick={() => answer("deny", "refused")}>
+          </Button>
+          <Button size="wide" disabled={isBusy} onClick={() => answer("deny", "refused")}>
             Deny
-          </button>
+          </Button>
         </>
       )}
       {step === "allowed" && <p role="status">Done. The other device is signed in; you can close this page.</p>}

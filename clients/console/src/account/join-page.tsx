@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { chooseTenant } from "../page/tenant.ts";
+import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
 import { fragment, go, type TenantOfPerson } from "./places.ts";
@@ -74,9 +75,9 @@ export function JoinPage(): JSX.Element {
       {isValid && isNew && <SocialSignIn returnTo={returnTo} />}
       {isValid && !isNew && <SignInForm action="Sign in and join" email={account} onSignedIn={accept} returnTo={returnTo} />}
       {isValid && (
-        <button type="button" class="quiet" disabled={isBusy} onClick={() => run(toggle)}>
+        <Button variant="quiet" disabled={isBusy} onClick={() => run(toggle)}>
           {isNew ? "I have an account already" : toNew}
-        </button>
+        </Button>
       )}
     </>
   );

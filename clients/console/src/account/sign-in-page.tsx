@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { SIGN_IN } from "../page/root.ts";
 import { chosenTenant } from "../page/tenant.ts";
+import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth, signedInUser } from "./auth-client.ts";
 import { signInWithPasskey } from "./passkeys.ts";
@@ -73,12 +74,12 @@ function Unconfirmed({ email, onContinue }: { readonly email: string; readonly o
       <h1>Confirm your email address</h1>
       <p role="status">Open the link that was sent to {email} to confirm your address. Then continue.</p>
       <Problem message={problem} />
-      <button type="button" class="button primary wide" disabled={isBusy} onClick={() => run(onContinue)}>
+      <Button variant="primary" size="wide" disabled={isBusy} onClick={() => run(onContinue)}>
         Continue
-      </button>
-      <button type="button" class="quiet" disabled={isBusy} onClick={() => run(() => auth("send-verification-email", { email }))}>
+      </Button>
+      <Button variant="quiet" disabled={isBusy} onClick={() => run(() => auth("send-verification-email", { email }))}>
         Send the link again
-      </button>
+      </Button>
     </>
   );
 }
@@ -121,9 +122,9 @@ export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignI
         <Field label="Password" name="password" type="password" autoComplete="current-password" autoFocus={known !== undefined} />
       </Form>
       <Problem message={problem} />
-      <button type="button" class="button wide" disabled={isBusy} onClick={() => run(usePasskey)}>
+      <Button size="wide" disabled={isBusy} onClick={() => run(usePasskey)}>
         Sign in with a passkey
-      </button>
+      </Button>
       <SingleSignOn {...(returnTo === undefined ? {} : { returnTo })} />
       <SocialSignIn {...(returnTo === undefined ? {} : { returnTo })} />
     </>
@@ -154,9 +155,9 @@ function CodeForm({ onSignedIn }: Pick<SignInFormProps, "onSignedIn">): JSX.Elem
           <Field label="Backup code" name="code" autoComplete="off" autoFocus />
         )}
       </Form>
-      <button type="button" class="quiet" onClick={() => setHasApp(!hasApp)}>
+      <Button variant="quiet" onClick={() => setHasApp(!hasApp)}>
         {hasApp ? "Use a backup code" : "Use the authenticator app"}
-      </button>
+      </Button>
     </>
   );
 }

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ROOT } from "../page/root.ts";
+import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth } from "./auth-client.ts";
 
@@ -55,14 +56,14 @@ export function SingleSignOn({ returnTo = location.href, isInAccount = false }: 
   const choices = (
     <>
       {providers.map(({ id, company }) => (
-        <button key={id} type="button" class="button wide" disabled={isBusy} onClick={() => run(() => leave({ providerId: id }))}>
+        <Button size="wide" key={id} disabled={isBusy} onClick={() => run(() => leave({ providerId: id }))}>
           Continue with {company}
-        </button>
+        </Button>
       ))}
       {hasOthers && !asksAddress && (
-        <button type="button" class="button wide" onClick={() => setAsksAddress(true)}>
+        <Button size="wide" onClick={() => setAsksAddress(true)}>
           Use single sign-on (SSO)
-        </button>
+        </Button>
       )}
       {asksAddress && (
         <Form action="Use single sign-on (SSO)" onSubmit={({ email = "" }) => leave({ email })}>

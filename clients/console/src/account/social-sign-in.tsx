@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ROOT } from "../page/root.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
 import { NO_ADDRESS } from "./single-sign-on.tsx";
@@ -36,15 +37,9 @@ export function SocialSignIn({ returnTo = location.href }: { readonly returnTo?:
   return (
     <>
       {services.map((service) => (
-        <button
-          key={service}
-          type="button"
-          class="button wide"
-          disabled={isBusy}
-          onClick={() => run(() => leaveFor(service, "sign-in/social", returnTo))}
-        >
+        <Button size="wide" key={service} disabled={isBusy} onClick={() => run(() => leaveFor(service, "sign-in/social", returnTo))}>
           Continue with {SERVICE_NAMES[service]}
-        </button>
+        </Button>
       ))}
       {problem !== null && <Problem message={problem} />}
     </>

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { encode } from "uqr";
+import { Button } from "../ui/button.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
 
@@ -35,9 +36,9 @@ export function TwoFactor({ isOn, onChange }: { isOn: boolean; onChange: () => P
         <div class="setting">
           <p>After your password, a code from an authenticator app is required.</p>
           {isOn && <span class="good">On</span>}
-          <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <Button size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             {isOn ? "Turn off" : "Turn on"}
-          </button>
+          </Button>
         </div>
         {isOpen && enrolment === null && (
           <div class="padded">

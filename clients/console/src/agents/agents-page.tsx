@@ -10,6 +10,7 @@ import { useIsOperator } from "../gateway/use-may-see.ts";
 import { McpDialog } from "../mcp/mcp-dialog.tsx";
 import { dateOf } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -139,36 +140,36 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: Ag
         )}
       </div>
       {maySignIn && signedInAt === undefined && (
-        <button type="button" class="button" aria-label={`Sign in for everybody: ${title}`} onClick={() => setSigning("in")}>
+        <Button aria-label={`Sign in for everybody: ${title}`} onClick={() => setSigning("in")}>
           Sign in for everybody
-        </button>
+        </Button>
       )}
       {signedInAt !== undefined && (
-        <button type="button" class="button" aria-label={`Sign out ${title}`} onClick={() => setSigning("out")}>
+        <Button aria-label={`Sign out ${title}`} onClick={() => setSigning("out")}>
           Sign out
-        </button>
+        </Button>
       )}
       {signing === "in" && <SignInDialog agent={agent} onClose={closeSignIn} />}
       {signing === "out" && <SignOutDialog agent={agent} onClose={closeSignIn} />}
       {usesMcp(agent) && (
-        <button type="button" class="button" aria-label={`MCP servers of ${title}`} onClick={() => setShowingMcp(true)}>
+        <Button aria-label={`MCP servers of ${title}`} onClick={() => setShowingMcp(true)}>
           MCP servers
-        </button>
+        </Button>
       )}
       {isShowingMcp && <McpDialog owner={{ agentType }} onClose={() => setShowingMcp(false)} />}
       {may("session:create") && (
-        <button type="button" class="button" disabled={test === "running"} aria-label={`Test ${title}`} onClick={() => void run()}>
+        <Button disabled={test === "running"} aria-label={`Test ${title}`} onClick={() => void run()}>
           Test
-        </button>
+        </Button>
       )}
       {agent.editable === true && may("credential:manage") && (
         <>
           <Link to={{ page: "editAgent", agentType }} class="button" aria-label={`Edit ${title}`}>
             Edit
           </Link>
-          <button type="button" class="button" aria-label={`Delete ${title}`} onClick={() => setDeleting(true)}>
+          <Button aria-label={`Delete ${title}`} onClick={() => setDeleting(true)}>
             Delete
-          </button>
+          </Button>
         </>
       )}
       {isDeleting && <DeleteDialog agent={agent} onDone={onDelete} onClose={() => setDeleting(false)} />}

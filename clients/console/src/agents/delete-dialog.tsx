@@ -19,7 +19,7 @@ export function DeleteDialog({ agent: { agentType, title }, onDone, onClose }: D
     await loadAgents();
   };
   return (
-    <ConfirmDialog title={`Delete “${title}”?`} action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
+    <ConfirmDialog title={`Delete “${title}”?`} action="Delete" isDangerous onConfirm={remove} onClose={onClose}>
       <p>Its sessions stay, but cannot start the agent again. Its key stays in Credentials until you delete it there.</p>
     </ConfirmDialog>
   );

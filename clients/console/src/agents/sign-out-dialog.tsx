@@ -11,7 +11,7 @@ export function SignOutDialog({ agent: { agentType, title }, isPersonal = false,
     onClose();
   };
   return (
-    <ConfirmDialog title={`Sign out of “${title}”?`} action="Sign out" cancel="Cancel" isDangerous onConfirm={signOut} onClose={onClose}>
+    <ConfirmDialog title={`Sign out of “${title}”?`} action="Sign out" isDangerous onConfirm={signOut} onClose={onClose}>
       <p>The gateway deletes the sign-in, and sessions lose it with their next turn. To revoke it, use your account at the provider.</p>
     </ConfirmDialog>
   );

@@ -6,6 +6,7 @@ import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { EntryRow } from "./entry-row.tsx";
@@ -45,9 +46,9 @@ function Audit(): JSX.Element {
         <div class="card nothing">
           <p class="soft">{isFiltered ? "No entry matches these filters." : "Nothing was changed yet."}</p>
           {isFiltered && (
-            <button type="button" class="button small" onClick={() => change(NO_FILTERS)}>
+            <Button size="small" onClick={() => change(NO_FILTERS)}>
               Clear filters
-            </button>
+            </Button>
           )}
         </div>
       )}
@@ -64,9 +65,9 @@ function Audit(): JSX.Element {
         ))}
       </div>
       {hasMore && (
-        <button type="button" class="button earlier" disabled={isLoading} onClick={loadMore}>
+        <Button class="earlier" disabled={isLoading} onClick={loadMore}>
           Show earlier entries
-        </button>
+        </Button>
       )}
     </section>
   );
@@ -84,9 +85,9 @@ function ExportButton({ request }: { request: AuditRequest }): JSX.Element {
     }
   };
   return (
-    <button type="button" class="button" disabled={isBusy} onClick={() => attempt(save())}>
+    <Button disabled={isBusy} onClick={() => attempt(save())}>
       {isBusy ? "Exporting …" : "Export as CSV"}
-    </button>
+    </Button>
   );
 }
 

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import type { AuditEntry } from "#sdk";
 import { changesOf, describeEntry } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import type { AuditFilters } from "./filters.ts";
@@ -41,12 +42,12 @@ export const EntryRow = memo(({ entry, onFilter }: EntryRowProps): JSX.Element =
           {entry.correlationid !== undefined && <Fact name="Request" value={entry.correlationid} />}
         </dl>
         <div class="actions">
-          <button type="button" class="button small" onClick={() => onFilter({ subject: entry.subject })}>
+          <Button size="small" onClick={() => onFilter({ subject: entry.subject })}>
             Everything about this
-          </button>
-          <button type="button" class="button small" onClick={() => onFilter({ actor: entry.actor })}>
+          </Button>
+          <Button size="small" onClick={() => onFilter({ actor: entry.actor })}>
             Everything by the same
-          </button>
+          </Button>
         </div>
       </div>
     </details>

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { ApiKey } from "#sdk";
 import { displayName } from "../gateway/names.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { memberLabel, useApiKeys, useMembers } from "../ui/use-lists.ts";
 import { type AuditFilters, KINDS, type Kind } from "./filters.ts";
@@ -74,10 +75,10 @@ export function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
         <input class="input" type="date" value={to} min={from} onInput={({ currentTarget }) => onChange({ to: currentTarget.value })} />
       </label>
       {subject !== "" && (
-        <button type="button" class="button small chip" onClick={() => onChange({ subject: "" })}>
+        <Button size="small" class="chip" onClick={() => onChange({ subject: "" })}>
           <span class="cut">Only {subject}</span>
           <Icon name="close" size={14} />
-        </button>
+        </Button>
       )}
     </search>
   );

@@ -4,6 +4,7 @@ import type { Automation, AutomationReport, CatchUpPolicy, OverlapPolicy } from 
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ExampleCards } from "../ui/example-cards.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
@@ -123,12 +124,10 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
         <Limits draft={draft} isNew={automation === null} onChange={change} />
         <Problem message={problem} />
         <footer>
-          <button type="submit" class="button primary" disabled={isBusy}>
+          <Button type="submit" variant="primary" disabled={isBusy}>
             {automation === null ? "New automation" : "Save"}
-          </button>
-          <button type="button" class="button" onClick={() => open(back)}>
-            Cancel
-          </button>
+          </Button>
+          <Button onClick={() => open(back)}>Cancel</Button>
         </footer>
       </form>
     </PageFrame>

@@ -9,7 +9,7 @@ import { PageFrame } from "../shell/page-frame.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -87,19 +87,15 @@ function Actions({ automation, onChanged }: { automation: Automation; onChanged:
       <RunNowButton automation={automation} onStarted={onChanged} />
       {mayEnd && (
         <Menu label="More actions" icon="more">
-          {isOwn && (
-            <button type="button" onClick={() => open({ page: "automationEdit", automationId })}>
-              Edit
-            </button>
-          )}
+          {isOwn && <MenuItem onClick={() => open({ page: "automationEdit", automationId })}>Edit</MenuItem>}
           {(state === "active" || isOwn) && (
-            <button type="button" disabled={isBusy} onClick={() => set(state === "active" ? "pause" : "resume")}>
+            <MenuItem disabled={isBusy} onClick={() => set(state === "active" ? "pause" : "resume")}>
               {state === "active" ? "Pause" : "Resume"}
-            </button>
+            </MenuItem>
           )}
-          <button type="button" class="bad" onClick={() => setDeleting(true)}>
+          <MenuItem isDangerous onClick={() => setDeleting(true)}>
             Delete
-          </button>
+          </MenuItem>
         </Menu>
       )}
       <Problem message={problem} />
@@ -107,7 +103,6 @@ function Actions({ automation, onChanged }: { automation: Automation; onChanged:
         <ConfirmDialog
           title={`Delete “${name}”?`}
           action="Delete"
-          cancel="Cancel"
           isDangerous
           onConfirm={async () => {
             await requested(() => rest.automations.delete({ automationId }));

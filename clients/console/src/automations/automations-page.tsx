@@ -5,6 +5,7 @@ import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ExampleCards } from "../ui/example-cards.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -28,9 +29,9 @@ export function AutomationsPage(): JSX.Element {
       back={{ page: "home" }}
       actions={
         may("automation:write") && (
-          <button type="button" class="button primary" onClick={() => begin(null)}>
+          <Button variant="primary" onClick={() => begin(null)}>
             New automation
-          </button>
+          </Button>
         )
       }
     >

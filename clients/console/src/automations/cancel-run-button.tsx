@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -14,9 +15,9 @@ export function CancelRunButton({ runId, onChanged }: { runId: string; onChanged
   };
   return (
     <>
-      <button type="button" class="button small" disabled={isBusy} onClick={() => run(cancel)}>
+      <Button size="small" disabled={isBusy} onClick={() => run(cancel)}>
         Cancel run
-      </button>
+      </Button>
       <Problem message={problem} />
     </>
   );

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { WebhookCondition, WebhookTrigger } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 
@@ -24,10 +25,10 @@ export function ConditionFields({ trigger, onChange }: ConditionFieldsProps): JS
         />
       ))}
       <p class="list-actions">
-        <button type="button" class="button small" onClick={() => set([...conditions, { field: "body.action", values: [""] }])}>
+        <Button size="small" onClick={() => set([...conditions, { field: "body.action", values: [""] }])}>
           <Icon name="plus" size={14} />
           Only for some calls
-        </button>
+        </Button>
       </p>
     </>
   );
@@ -58,9 +59,9 @@ function ConditionRow({ condition, onChange, onRemove }: ConditionRowProps): JSX
         input={plain}
       />
       <TextField label="is one of" value={isTyped ? typed : condition.values.join(", ")} onChange={change} input={plain} />
-      <button type="button" class="icon-button" aria-label={`Remove the condition for ${condition.field}`} onClick={onRemove}>
+      <Button variant="icon" aria-label={`Remove the condition for ${condition.field}`} onClick={onRemove}>
         <Icon name="close" />
-      </button>
+      </Button>
     </FieldRow>
   );
 }

@@ -5,6 +5,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { clockTime } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -42,12 +43,12 @@ export function DecisionForm({ runId, step, onDecided }: { runId: string; step: 
       </div>
       <Problem message={problem} />
       <div class="options">
-        <button type="submit" class="button primary" disabled={isBusy}>
+        <Button type="submit" variant="primary" disabled={isBusy}>
           Approve
-        </button>
-        <button type="button" class="button" disabled={isBusy} onClick={() => decide(false)}>
+        </Button>
+        <Button disabled={isBusy} onClick={() => decide(false)}>
           Reject
-        </button>
+        </Button>
         {step.decideUntil !== undefined && <span class="soft">Until {clockTime(Date.parse(step.decideUntil))}</span>}
       </div>
     </form>

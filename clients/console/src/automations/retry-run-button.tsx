@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import type { RecordedRun } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -19,9 +20,9 @@ export function RetryRunButton({ run: { id: runId, retryable }, createdBy, onRep
   const retry = async () => onRepeated((await requested(() => rest.automationRuns.retry({ runId }))).body.id);
   return (
     <>
-      <button type="button" class="button small" disabled={isBusy} onClick={() => run(retry)}>
+      <Button size="small" disabled={isBusy} onClick={() => run(retry)}>
         Run again
-      </button>
+      </Button>
       <Problem message={problem} />
     </>
   );

@@ -4,6 +4,7 @@ import type { RecordedRun, RunCause } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -53,9 +54,9 @@ export function RunHistory({ automationId, createdBy, isWorkflow, changes }: Run
         </div>
       )}
       {value?.hasMore === true && (
-        <button type="button" class="button small" onClick={() => setCount(count + SHOWN)}>
+        <Button size="small" onClick={() => setCount(count + SHOWN)}>
           Show earlier runs
-        </button>
+        </Button>
       )}
     </section>
   );

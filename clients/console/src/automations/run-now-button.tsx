@@ -3,6 +3,7 @@ import type { Automation } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -24,15 +25,15 @@ export function RunNowButton({ automation, isSmall = false, onStarted }: RunNowB
   };
   return (
     <>
-      <button
-        type="button"
-        class={`button ${isSmall ? "small" : "primary"}`}
+      <Button
+        variant={isSmall ? "normal" : "primary"}
+        size={isSmall ? "small" : undefined}
         aria-label={`Run now: ${name}`}
         disabled={isBusy}
         onClick={() => run(start)}
       >
         Run now
-      </button>
+      </Button>
       <Problem message={problem} />
     </>
   );

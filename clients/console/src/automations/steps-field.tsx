@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { Agent } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { freeName, type Start, type StepDraft } from "./draft.ts";
@@ -56,14 +57,14 @@ export function StepsField({ steps, usualAgent, agents, placeholders, onChange }
         ))}
       </ol>
       <p class="list-actions">
-        <button type="button" class="button small" onClick={() => add("agent")}>
+        <Button size="small" onClick={() => add("agent")}>
           <Icon name="plus" size={14} />
           Add a step
-        </button>
-        <button type="button" class="button small" onClick={() => add("approval")}>
+        </Button>
+        <Button size="small" onClick={() => add("approval")}>
           <Icon name="plus" size={14} />
           Add a decision
-        </button>
+        </Button>
       </p>
     </>
   );
@@ -104,18 +105,18 @@ function StepFields(properties: StepFieldsProps): JSX.Element {
       <div class="part-header">
         <strong>{STEP_KINDS[type]}</strong>
         {earlier.length > 0 && (
-          <button type="button" class="icon-button" aria-label={`Move ${name} up`} onClick={() => onMove(-1)}>
+          <Button variant="icon" aria-label={`Move ${name} up`} onClick={() => onMove(-1)}>
             <Icon name="up" />
-          </button>
+          </Button>
         )}
         {!isLast && (
-          <button type="button" class="icon-button" aria-label={`Move ${name} down`} onClick={() => onMove(1)}>
+          <Button variant="icon" aria-label={`Move ${name} down`} onClick={() => onMove(1)}>
             <Icon name="down" />
-          </button>
+          </Button>
         )}
-        <button type="button" class="icon-button" aria-label={`Remove ${name}`} onClick={onRemove}>
+        <Button variant="icon" aria-label={`Remove ${name}`} onClick={onRemove}>
           <Icon name="close" />
-        </button>
+        </Button>
       </div>
       <TemplateField
         label={type === "agent" ? "What should the agent do?" : "What should the person decide?"}

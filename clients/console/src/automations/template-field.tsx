@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { useId, useRef } from "preact/hooks";
+import { Button } from "../ui/button.tsx";
 
 interface TemplateFieldProps {
   readonly label: string;
@@ -37,9 +38,9 @@ export function TemplateField({ label, value, placeholders, rows = 5, isOptional
       <p class="placeholders">
         <span class="soft">Insert:</span>
         {placeholders.map((placeholder) => (
-          <button key={placeholder} type="button" class="quiet" onClick={() => insert(placeholder)}>
+          <Button variant="quiet" key={placeholder} onClick={() => insert(placeholder)}>
             <code>{placeholder}</code>
-          </button>
+          </Button>
         ))}
       </p>
     </div>

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ActiveHours, AutomationTrigger, EventTrigger, IntervalTrigger, WebhookTrigger } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { ConditionFields } from "./condition-fields.tsx";
@@ -48,14 +49,13 @@ export function TriggersField({ triggers, onChange, webhookSecret, onSecret, has
           <legend class="unseen">{triggerWords(trigger)}</legend>
           <div class="part-header">
             <strong>{TRIGGER_KINDS[trigger.type]}</strong>
-            <button
-              type="button"
-              class="icon-button"
+            <Button
+              variant="icon"
               aria-label={`Remove: ${triggerWords(trigger)}`}
               onClick={() => onChange(triggers.filter((_, other) => other !== index))}
             >
               <Icon name="close" />
-            </button>
+            </Button>
           </div>
           {trigger.type === "schedule" && <ScheduleFields trigger={trigger} onChange={(next) => replace(index, next)} />}
           {trigger.type === "interval" && <IntervalFields trigger={trigger} onChange={(next) => replace(index, next)} />}
@@ -73,10 +73,10 @@ export function TriggersField({ triggers, onChange, webhookSecret, onSecret, has
       ))}
       <p class="list-actions">
         {possible.map((kind) => (
-          <button key={kind} type="button" class="button small" onClick={() => onChange([...triggers, NEW[kind]])}>
+          <Button size="small" key={kind} onClick={() => onChange([...triggers, NEW[kind]])}>
             <Icon name="plus" size={14} />
             {TRIGGER_KINDS[kind]}
-          </button>
+          </Button>
         ))}
       </p>
     </>

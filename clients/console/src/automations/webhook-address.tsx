@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { CopyButton } from "../content/code-block.tsx";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -29,10 +30,10 @@ export function WebhookAddress({ automationId, url, onChanged }: WebhookAddressP
           value={url}
           onFocus={({ currentTarget }) => currentTarget.select()}
         />
-        <CopyButton content={url} label="Copy" class="button" />
-        <button type="button" class="button" disabled={isBusy} onClick={() => run(replace)}>
+        <CopyButton content={url} label="Copy" variant="normal" />
+        <Button disabled={isBusy} onClick={() => run(replace)}>
           Replace the address
-        </button>
+        </Button>
       </div>
       <Problem message={problem} />
     </section>

@@ -1,3 +1,4 @@
+import { Button } from "../ui/button.tsx";
 import "../styles/changes.css";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -62,9 +63,7 @@ function Files({ comparison: { id: comparisonId }, from, to }: AttemptChangesPro
       ))}
       {files.length > shown && (
         <p class="more-changes">
-          <button type="button" class="button" onClick={() => setShown(shown + PAGE)}>
-            Show more files
-          </button>
+          <Button onClick={() => setShown(shown + PAGE)}>Show more files</Button>
         </p>
       )}
     </>

@@ -5,6 +5,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { keepOffer, taskSettings } from "../composer/task-choices.ts";
 import { agents } from "../gateway/agents.ts";
+import { Button } from "../ui/button.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 
@@ -52,16 +53,16 @@ export function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[];
               <SettingFields agentType={agentType} values={settings} onLoad={(offered) => keepOffer(agentType, offered)} />
             </form>
             {rows.length > LIMITS.minComparisonAttempts && (
-              <button type="button" class="icon-button" aria-label={`Remove attempt ${index + 1}`} onClick={remove}>
+              <Button variant="icon" aria-label={`Remove attempt ${index + 1}`} onClick={remove}>
                 <Icon name="close" />
-              </button>
+              </Button>
             )}
           </fieldset>
         );
       })}
-      <button ref={add} type="button" class="button small" aria-disabled={isFull} onClick={() => isFull || onChange(withSuggestion(rows))}>
+      <Button size="small" ref={add} aria-disabled={isFull} onClick={() => isFull || onChange(withSuggestion(rows))}>
         {isFull ? `At most ${LIMITS.comparisonAttempts} attempts` : "Add an attempt"}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { Counts } from "../content/counts.tsx";
 import { may } from "../gateway/client.ts";
 import { isActive } from "../gateway/open-comparisons.ts";
 import { counted, duration } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { entriesOf } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -78,9 +79,9 @@ export function AttemptRows(properties: AttemptRowsProps): JSX.Element {
           {comparison.state !== "kept" &&
             (state === "completed" || state === "stopped" || changes !== undefined) &&
             may("session:archive") && (
-              <button type="button" class="button small" aria-label={`Keep ${name}`} onClick={() => onTask({ name: "keep", attempt })}>
+              <Button size="small" aria-label={`Keep ${name}`} onClick={() => onTask({ name: "keep", attempt })}>
                 Keep
-              </button>
+              </Button>
             )}
         </td>
       </tr>
@@ -157,9 +158,9 @@ function Findings({ comparison, attempt, width, onTask }: AttemptRowsProps): JSX
             onOpen={() => onTask({ name: "output", runs: failures })}
           />
           {comparison.state === "ready" && may("session:write") && (
-            <button type="button" class="button small" onClick={() => onTask({ name: "feedback", attempt })}>
+            <Button size="small" onClick={() => onTask({ name: "feedback", attempt })}>
               Send failures to {name}
-            </button>
+            </Button>
           )}
         </p>
       )}

@@ -76,24 +76,12 @@ export function ComparisonCard({ comparison, isBrief, onChange, children }: Comp
       </div>
       {task?.name === "output" && <OutputDialog comparison={comparison} runs={task.runs} onClose={close} />}
       {task?.name === "keep" && (
-        <ConfirmDialog
-          title={`Keep ${task.attempt.name}`}
-          action="Keep"
-          cancel="Cancel"
-          onConfirm={() => keep(task.attempt)}
-          onClose={close}
-        >
+        <ConfirmDialog title={`Keep ${task.attempt.name}`} action="Keep" onConfirm={() => keep(task.attempt)} onClose={close}>
           <p>This ends the comparison and archives the other attempts. You continue in the session of this one.</p>
         </ConfirmDialog>
       )}
       {task?.name === "feedback" && (
-        <ConfirmDialog
-          title={`Send failures to ${task.attempt.name}`}
-          action="Send"
-          cancel="Cancel"
-          onConfirm={() => send(task.attempt)}
-          onClose={close}
-        >
+        <ConfirmDialog title={`Send failures to ${task.attempt.name}`} action="Send" onConfirm={() => send(task.attempt)} onClose={close}>
           <p>It gets the failing tests and their output as its next prompt. After that turn, the attempts are compared again.</p>
         </ConfirmDialog>
       )}

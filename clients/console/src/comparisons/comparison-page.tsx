@@ -10,6 +10,7 @@ import { announce } from "../page/announce.ts";
 import { route } from "../page/router.ts";
 import { WaitingCard } from "../requests/waiting-card.tsx";
 import { PageFrame } from "../shell/page-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { later } from "../ui/later.tsx";
@@ -83,9 +84,9 @@ function Results({ comparison, onChange }: { comparison: Comparison; onChange: (
       <Problem message={problem} />
       <ComparisonCard comparison={comparison} isBrief={false} onChange={onChange}>
         {state !== "kept" && may("session:write") && (
-          <button type="button" class="button small" aria-disabled={isBusy} onClick={() => isBusy || request(next)}>
+          <Button size="small" aria-disabled={isBusy} onClick={() => isBusy || request(next)}>
             {next === "stop" ? "Stop all" : testCommand === undefined ? "Compare again" : "Test again"}
-          </button>
+          </Button>
         )}
       </ComparisonCard>
       {testCommand === undefined && state !== "kept" && (

@@ -4,6 +4,7 @@ import type { Repository } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { RegistrationDialog } from "../repositories/registration-dialog.tsx";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 
 /** Explains that nothing is tested, and opens the repository's form for people who may add a test command. */
@@ -23,13 +24,9 @@ export function TestCommandHint({ repositoryId, onSaved }: { repositoryId: strin
           : !may("integration:manage") && "An administrator can add one under Settings, Repositories."}
       </p>
       {repositoryId !== undefined && may("integration:manage") && (
-        <button
-          type="button"
-          class="button small"
-          onClick={() => run(async () => setEdited((await rest.repositories.read({ repositoryId })).body))}
-        >
+        <Button size="small" onClick={() => run(async () => setEdited((await rest.repositories.read({ repositoryId })).body))}>
           Add a test command
-        </button>
+        </Button>
       )}
       <Problem message={problem} />
       {edited !== null && <RegistrationDialog repository={edited} onDone={done} onClose={() => setEdited(null)} />}

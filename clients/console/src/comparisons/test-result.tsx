@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { ResultText } from "#sdk/view";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 
 /** A result, as a button that opens its output. Only verdicts have a tick or a cross. */
@@ -15,8 +16,8 @@ export function TestResult({ label: { text, tone }, onOpen }: { label: ResultTex
   return onOpen === undefined ? (
     <span class={className}>{content}</span>
   ) : (
-    <button type="button" class={className} aria-haspopup="dialog" onClick={onOpen}>
+    <Button variant="plain" class={className} aria-haspopup="dialog" onClick={onOpen}>
       {content}
-    </button>
+    </Button>
   );
 }

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { client, may } from "../gateway/client.ts";
+import { Button } from "../ui/button.tsx";
 
 /** In place of the text field of an archived session: the reason, and the way to continue it. */
 export function ArchivedNote({ sessionId }: { sessionId: string }): JSX.Element {
@@ -12,11 +13,7 @@ export function ArchivedNote({ sessionId }: { sessionId: string }): JSX.Element 
   return (
     <p class="soft closed">
       This session is archived. Unarchive it to continue.
-      {may("session:archive") && (
-        <button type="button" class="button" onClick={unarchive}>
-          Unarchive
-        </button>
-      )}
+      {may("session:archive") && <Button onClick={unarchive}>Unarchive</Button>}
       {problem !== null && (
         <span class="bad" role="alert">
           {problem}

@@ -5,6 +5,7 @@ import { attach, detach, filesOf } from "../gateway/attachments.ts";
 import { connection } from "../gateway/client.ts";
 import { messageOf } from "../page/drafts.ts";
 import { preferences } from "../page/preferences.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Key } from "../ui/key.tsx";
 import { Switch } from "../ui/switch.tsx";
@@ -153,9 +154,9 @@ export function Composer({
             currentTarget.value = "";
           }}
         />
-        <button type="button" class="icon-button" aria-label="Add files" title="Add files" onClick={() => picker.current?.click()}>
+        <Button variant="icon" aria-label="Add files" title="Add files" onClick={() => picker.current?.click()}>
           <Icon name="attach" size={18} />
-        </button>
+        </Button>
         {children}
         {isWorking && files.value.length > 0 && <span class="soft">Files go with the next task</span>}
         {isWorking && files.value.length === 0 && (
@@ -171,21 +172,22 @@ export function Composer({
         )}
         <span class="end">
           {isWorking && (
-            <button type="button" class="button stop" onClick={onStop}>
+            <Button class="stop" onClick={onStop}>
               <span class="square" aria-hidden="true" />
               <span class="word">Stop</span>
               {preferences.value.shortcuts && <Key name="Esc" />}
-            </button>
+            </Button>
           )}
-          <button
+          <Button
             type="submit"
-            class={action ? "button primary" : "send"}
+            variant={action ? "primary" : "plain"}
+            class={action ? undefined : "send"}
             aria-label={action ?? "Send"}
             title={action ?? "Send"}
             disabled={isEmpty || isSending}
           >
             {action ?? <Icon name="up" size={18} />}
-          </button>
+          </Button>
         </span>
       </div>
     </form>

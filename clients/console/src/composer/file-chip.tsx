@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { AttachedFile } from "../gateway/attachments.ts";
 import { bytes } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Dot } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -28,9 +29,9 @@ export function FileChip({ attached, isSending, onRemove }: FileChipProps): JSX.
           <span class="unseen">Uploading …</span>
         </>
       )}
-      <button type="button" aria-label={`Remove ${name}`} disabled={isSending} onClick={onRemove}>
+      <Button variant="plain" aria-label={`Remove ${name}`} disabled={isSending} onClick={onRemove}>
         <Icon name="close" size={14} />
-      </button>
+      </Button>
     </li>
   );
 }

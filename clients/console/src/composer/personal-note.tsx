@@ -3,6 +3,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
+import { Button } from "../ui/button.tsx";
 
 /** In place of the text field of another person's personal session: the reason, and the way to continue it. */
 export function PersonalNote({ sessionId, onStop }: { sessionId: string; onStop: (() => void) | undefined }): JSX.Element {
@@ -10,16 +11,8 @@ export function PersonalNote({ sessionId, onStop }: { sessionId: string; onStop:
   return (
     <p class="soft closed">
       This session uses a personal key or sign-in of its creator.
-      {may("session:create") && (
-        <button type="button" class="button" onClick={() => attempt(fork())}>
-          Continue in a fork
-        </button>
-      )}
-      {onStop !== undefined && (
-        <button type="button" class="button" onClick={onStop}>
-          Stop the turn
-        </button>
-      )}
+      {may("session:create") && <Button onClick={() => attempt(fork())}>Continue in a fork</Button>}
+      {onStop !== undefined && <Button onClick={onStop}>Stop the turn</Button>}
     </p>
   );
 }

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { showProblem } from "../page/problems.ts";
+import { Button, type ButtonLook } from "../ui/button.tsx";
 import { memo } from "../ui/memo.ts";
 import type { CodeNode } from "./highlight.ts";
 
@@ -77,10 +78,11 @@ function element(node: CodeNode): ComponentChildren {
 interface CopyButtonProps {
   readonly content: string;
   readonly label?: string;
-  readonly class?: string;
+  /** Default: `quiet`. */
+  readonly variant?: ButtonLook["variant"];
 }
 
-export function CopyButton({ content, label = "Copy", class: className = "quiet" }: CopyButtonProps): JSX.Element {
+export function CopyButton({ content, label = "Copy", variant = "quiet" }: CopyButtonProps): JSX.Element {
   const [isCopied, setCopied] = useState(false);
   const copy = async () => {
     if (!(await writeToClipboard(content))) return showProblem("This browser does not let the page copy. Select the text instead.");
@@ -88,9 +90,9 @@ export function CopyButton({ content, label = "Copy", class: className = "quiet"
     setTimeout(() => setCopied(false), 1500);
   };
   return (
-    <button type="button" class={className} onClick={() => void copy()}>
+    <Button variant={variant} onClick={() => void copy()}>
       {isCopied ? "Copied" : label}
-    </button>
+    </Button>
   );
 }
 

@@ -2,6 +2,7 @@ import { computed, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { preferences } from "../page/preferences.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { CopyButton } from "./code-block.tsx";
@@ -33,12 +34,12 @@ export function Diagram({ source }: { source: string }): JSX.Element {
         <span class="push">mermaid</span>
         {isDrawn && (
           <>
-            <button type="button" class="quiet" onClick={() => setShown("enlarged")}>
+            <Button variant="quiet" onClick={() => setShown("enlarged")}>
               Enlarge
-            </button>
-            <button type="button" class="quiet" onClick={() => setShown(shown === "source" ? "image" : "source")}>
+            </Button>
+            <Button variant="quiet" onClick={() => setShown(shown === "source" ? "image" : "source")}>
               {shown === "source" ? "Show diagram" : "Show source"}
-            </button>
+            </Button>
           </>
         )}
         <CopyButton content={source} />

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Counts } from "./counts.tsx";
@@ -64,9 +65,9 @@ function Part({ part, onQuote }: { part: DiffPart; onQuote: QuoteHandler }): JSX
   const [limit, setLimit] = useState(LINES_AT_ONCE);
   if (part.isHidden && !isOpen) {
     return (
-      <button type="button" class="gap" onClick={() => setOpen(true)}>
+      <Button variant="plain" class="gap" onClick={() => setOpen(true)}>
         {counted(part.lines.length, "unchanged line")}
-      </button>
+      </Button>
     );
   }
   return (
@@ -77,23 +78,23 @@ function Part({ part, onQuote }: { part: DiffPart; onQuote: QuoteHandler }): JSX
             (number === null ? (
               <span class="number" />
             ) : (
-              <button
-                type="button"
+              <Button
+                variant="plain"
                 class="number"
                 aria-label={`Line ${number}: write to the agent about it`}
                 onClick={() => onQuote(number, content)}
               >
                 {number}
-              </button>
+              </Button>
             ))}
           <span class="sign">{SIGNS[kind]}</span>
           <span class="text">{visibleText(content)}</span>
         </div>
       ))}
       {part.lines.length > limit && (
-        <button type="button" class="gap" onClick={() => setLimit(limit + LINES_AT_ONCE)}>
+        <Button variant="plain" class="gap" onClick={() => setLimit(limit + LINES_AT_ONCE)}>
           Show more of {counted(part.lines.length - limit, "further line")}
-        </button>
+        </Button>
       )}
     </>
   );

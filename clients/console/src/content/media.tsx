@@ -5,6 +5,7 @@ import { connection } from "../gateway/client.ts";
 import { IMAGE_TYPE, loadMedia } from "../gateway/media.ts";
 import { route } from "../page/router.ts";
 import { saveFrom } from "../page/save-file.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { sourceOf } from "./media-source.ts";
@@ -64,8 +65,8 @@ export function MediaView({ media, description }: { media: Media; description: s
     if (saved !== null) saveFrom(saved, title);
   };
   return (
-    <button type="button" class="file-chip" onClick={() => void save()} disabled={source === null}>
+    <Button variant="plain" class="file-chip" onClick={() => void save()} disabled={source === null}>
       {content}
-    </button>
+    </Button>
   );
 }

@@ -13,7 +13,7 @@ export function OneTimeText({ label, content, copy }: OneTimeTextProps): JSX.Ele
   return (
     <div class="one-time">
       <input class="input mono" aria-label={label} readOnly value={content} onFocus={({ currentTarget }) => currentTarget.select()} />
-      <CopyButton content={content} label={copy} class="button primary" />
+      <CopyButton content={content} label={copy} variant="primary" />
       <p class="soft">Copy it now. It is not shown again.</p>
     </div>
   );

@@ -6,6 +6,7 @@ import type { TerminalView } from "#sdk/view";
 import { bytes } from "../page/format.ts";
 import { showProblem } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
+import { Button } from "../ui/button.tsx";
 import { memo } from "../ui/memo.ts";
 import { endOf, screenLines } from "./terminal-lines.ts";
 import { visibleText } from "./visible-text.tsx";
@@ -56,9 +57,9 @@ function SaveOutput({ start, terminalId, size }: { start: TurnStarted; terminalI
     }
   };
   return (
-    <button type="button" class="quiet" disabled={isReading} onClick={save}>
+    <Button variant="quiet" disabled={isReading} onClick={save}>
       {isReading ? "Loading …" : `Save all output (${bytes(size)})`}
-    </button>
+    </Button>
   );
 }
 

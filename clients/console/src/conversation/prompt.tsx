@@ -7,6 +7,7 @@ import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { clockTime, counted } from "../page/format.ts";
 import { partsOfPrompt } from "../review/comment-prompt.ts";
+import { Button } from "../ui/button.tsx";
 import { foldedPrompt } from "./folded-prompt.ts";
 
 /** A prompt with its author and files. A long one is folded. */
@@ -40,9 +41,9 @@ export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
           </Fragment>
         ))}
         {folded !== null && (
-          <button type="button" class="quiet fold" aria-expanded={isOpen} onClick={toggle}>
+          <Button variant="quiet" class="fold" aria-expanded={isOpen} onClick={toggle}>
             {isOpen ? "Show less" : `Show all ${folded.lines > 1 ? counted(folded.lines, "line") : counted(prompt.length, "character")}`}
-          </button>
+          </Button>
         )}
         {attachments.length > 0 && (
           <div class="attached">

@@ -6,6 +6,7 @@ import { client, identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { draftOf } from "../page/drafts.ts";
 import { attempt, showProblem } from "../page/problems.ts";
+import { Button } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
 
@@ -84,8 +85,8 @@ interface ActionProps {
 
 function Action({ icon, label, description, onClick }: ActionProps): JSX.Element {
   return (
-    <button type="button" class="icon-button" title={label} aria-label={description} onClick={onClick}>
+    <Button variant="icon" title={label} aria-label={description} onClick={onClick}>
       <Icon name={icon} size={14} />
-    </button>
+    </Button>
   );
 }

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { messageOf } from "../page/drafts.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import type { ReadingPlace } from "./reading-place.ts";
 import { ScrollControl, type ScrollListeners } from "./scroll-control.ts";
@@ -55,9 +56,9 @@ export function Scroller(props: ScrollerProps): JSX.Element {
         <div class="column">{children}</div>
       </div>
       {isBehind && (
-        <button type="button" class="to-end" onClick={() => control.current?.toEnd()}>
+        <Button variant="plain" class="to-end" onClick={() => control.current?.toEnd()}>
           <Icon name="down" /> To the end
-        </button>
+        </Button>
       )}
     </div>
   );

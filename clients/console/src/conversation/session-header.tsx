@@ -11,11 +11,12 @@ import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
 import type { PaneState } from "../pane/use-pane.ts";
+import { Button } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { saveExport } from "./export.ts";
 import { hasRepository, RepositoryLine } from "./repository-parts.ts";
 import { Elapsed } from "./turn.tsx";
@@ -76,56 +77,37 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         </nav>
       )}
       <Menu label="More actions" icon="more">
-        {may("session:write") && (
-          <button type="button" onClick={() => setRenaming(true)}>
-            Rename
-          </button>
-        )}
-        <button type="button" onClick={() => setSharing(true)}>
-          Who can see it
-        </button>
-        {may("skill:read") && (
-          <button type="button" onClick={() => setShowingSkills(true)}>
-            Skills
-          </button>
-        )}
+        {may("session:write") && <MenuItem onClick={() => setRenaming(true)}>Rename</MenuItem>}
+        <MenuItem onClick={() => setSharing(true)}>Who can see it</MenuItem>
+        {may("skill:read") && <MenuItem onClick={() => setShowingSkills(true)}>Skills</MenuItem>}
         {!archived && may("session:write") && (
-          <button type="button" onClick={() => attempt(resetSettings(session))}>
-            Reset the agent's settings
-          </button>
+          <MenuItem onClick={() => attempt(resetSettings(session))}>Reset the agent's settings</MenuItem>
         )}
         {usesMcp(agents.value?.find((agent) => agent.agentType === agentType)) && (
-          <button type="button" onClick={() => setShowingMcp(true)}>
-            MCP servers
-          </button>
+          <MenuItem onClick={() => setShowingMcp(true)}>MCP servers</MenuItem>
         )}
-        <button type="button" onClick={() => attempt(saveExport(session))}>
-          Save as a file
-        </button>
+        <MenuItem onClick={() => attempt(saveExport(session))}>Save as a file</MenuItem>
         {may("session:archive") && (
-          <button
-            type="button"
-            onClick={() => attempt(archived ? client.unarchiveSession({ sessionId }) : client.archiveSession({ sessionId }))}
-          >
+          <MenuItem onClick={() => attempt(archived ? client.unarchiveSession({ sessionId }) : client.archiveSession({ sessionId }))}>
             {archived ? "Unarchive" : "Archive"}
-          </button>
+          </MenuItem>
         )}
         {(may("session:delete") || (may("session:delete_own") && session.createdBy === identity.value?.userId)) && (
-          <button type="button" class="bad" onClick={() => attempt(remove(session))}>
+          <MenuItem isDangerous onClick={() => attempt(remove(session))}>
             Delete
-          </button>
+          </MenuItem>
         )}
       </Menu>
-      <button
-        type="button"
-        class="icon-button panel-button"
+      <Button
+        variant="icon"
+        class="panel-button"
         aria-label="Workspace"
         title="Workspace"
         aria-expanded={pane.isOpen}
         onClick={pane.toggle}
       >
         <Icon name="panel" size={18} />
-      </button>
+      </Button>
       {isShowingSkills && <Later load={loadSkills} properties={{ sessionId, onClose: () => setShowingSkills(false) }} />}
       {isSharing && <Later load={loadSharing} properties={{ session, onClose: () => setSharing(false) }} />}
       {isShowingMcp && <Later load={loadMcp} properties={{ owner: { sessionId }, onClose: () => setShowingMcp(false) }} />}

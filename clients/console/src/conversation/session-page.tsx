@@ -28,6 +28,7 @@ import { Splitter } from "../pane/splitter.tsx";
 import { usePane } from "../pane/use-pane.ts";
 import { CommentChips } from "../review/comment-chips.tsx";
 import { pendingComments, sendWithComments } from "../review/line-comments.ts";
+import { Button } from "../ui/button.tsx";
 import { CANNOT_BE_SHOWN, ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { later } from "../ui/later.tsx";
@@ -163,9 +164,7 @@ function Replaced({ opened }: { opened: OpenSession }): JSX.Element {
   return (
     <p class="banner" role="status">
       The log of this session was replaced, for example from a backup. This is its current content.
-      <button type="button" class="button" onClick={close}>
-        Close
-      </button>
+      <Button onClick={close}>Close</Button>
     </p>
   );
 }

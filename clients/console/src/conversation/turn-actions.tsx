@@ -7,6 +7,7 @@ import { may } from "../gateway/client.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { attempt } from "../page/problems.ts";
 import { open, route } from "../page/router.ts";
+import { Button } from "../ui/button.tsx";
 import { Link } from "../ui/link.tsx";
 
 interface TurnActionsProps {
@@ -28,26 +29,20 @@ export function TurnActions({ turn, end, onRewind, children }: TurnActionsProps)
       )}
       {may("session:create") && <ForkButton end={end} />}
       {may("session:create") && may("session:write") && (
-        <button
-          type="button"
-          class="quiet"
+        <Button
+          variant="quiet"
           title="Gives the next prompt to several agents, each with the conversation and the files as they were after this turn"
           onClick={() => {
             comparedTurn.value = end;
           }}
         >
           Compare
-        </button>
+        </Button>
       )}
       {onRewind !== undefined && (
-        <button
-          type="button"
-          class="quiet"
-          title="Returns the conversation and the files to the time before this turn"
-          onClick={() => onRewind(turn)}
-        >
+        <Button variant="quiet" title="Returns the conversation and the files to the time before this turn" onClick={() => onRewind(turn)}>
           Rewind
-        </button>
+        </Button>
       )}
       {children}
     </span>
@@ -71,14 +66,13 @@ function ForkButton({ end: { sessionId, seq } }: { end: TurnEnding }): JSX.Eleme
     }
   };
   return (
-    <button
-      type="button"
-      class="quiet"
+    <Button
+      variant="quiet"
       title="Continues in a new session, with the conversation and the files as they were after this turn"
       disabled={isForking}
       onClick={() => attempt(fork())}
     >
       {isForking ? "Forking …" : "Fork"}
-    </button>
+    </Button>
   );
 }

@@ -14,6 +14,7 @@ import { now } from "../page/clock.ts";
 import { clockTime, counted, duration, number } from "../page/format.ts";
 import { GATEWAY } from "../requests/answer-of-others.ts";
 import { outcomeOf } from "../requests/outcome.ts";
+import { Button } from "../ui/button.tsx";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -81,9 +82,9 @@ function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
       {start !== undefined && start.startedBy === undefined && <Prompt start={start} />}
       {earlierText !== undefined && <Markdown text={earlierText} />}
       {first > 0 && (
-        <button type="button" class="button earlier-parts" onClick={() => setMore(more + 1)}>
+        <Button class="earlier-parts" onClick={() => setMore(more + 1)}>
           Show {counted(first, "earlier step")}
-        </button>
+        </Button>
       )}
       {drawAll(parts.slice(first), start)}
       {end === undefined && parts.length === 0 && starting !== undefined && (
@@ -240,9 +241,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
           )}
         </p>
         {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && (
-          <button type="button" class="button" onClick={() => onRepeat(start)}>
-            Run it again
-          </button>
+          <Button onClick={() => onRepeat(start)}>Run it again</Button>
         )}
         <TurnActions turn={turn} end={end} onRewind={onRewind} />
       </div>

@@ -93,7 +93,7 @@ export function DeleteCredentialDialog({
     onDone();
   };
   return (
-    <ConfirmDialog title={`Delete “${name}”?`} action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
+    <ConfirmDialog title={`Delete “${name}”?`} action="Delete" isDangerous onConfirm={remove} onClose={onClose}>
       <p>{effect}</p>
     </ConfirmDialog>
   );

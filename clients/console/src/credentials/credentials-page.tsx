@@ -6,9 +6,10 @@ import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { useCredentials } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
 import { usageOf } from "./credential-usage.ts";
@@ -45,9 +46,9 @@ function Credentials(): JSX.Element {
         matches={({ name, usedBy }, search) => containsWords(`${name} ${usedBy.join(" ")}`, search)}
         action={
           mayChange && (
-            <button type="button" class="button primary" onClick={() => setTask({ name: "write" })}>
+            <Button variant="primary" onClick={() => setTask({ name: "write" })}>
               Add a credential
-            </button>
+            </Button>
           )
         }
       >
@@ -59,12 +60,8 @@ function Credentials(): JSX.Element {
             </div>
             {mayChange && (
               <Menu label={`Actions for ${credential.name}`} icon="more">
-                <button type="button" onClick={() => setTask({ name: "write", credential })}>
-                  Replace the value
-                </button>
-                <button type="button" onClick={() => setTask({ name: "delete", credential })}>
-                  Delete
-                </button>
+                <MenuItem onClick={() => setTask({ name: "write", credential })}>Replace the value</MenuItem>
+                <MenuItem onClick={() => setTask({ name: "delete", credential })}>Delete</MenuItem>
               </Menu>
             )}
           </div>

@@ -7,6 +7,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { all, type Listed, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
@@ -53,19 +54,17 @@ function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
                 <p class="soft">{facts.join(" · ")}</p>
               </div>
               {may("session:create") && (
-                <button
-                  type="button"
-                  class="button"
+                <Button
                   aria-label={`${credential !== undefined ? "Replace" : "Add"} ${name}`}
                   onClick={() => setTask({ action: "write", name })}
                 >
                   {credential === undefined ? "Add" : "Replace"}
-                </button>
+                </Button>
               )}
               {credential !== undefined && (
-                <button type="button" class="button" aria-label={`Delete ${name}`} onClick={() => setTask({ action: "delete", name })}>
+                <Button aria-label={`Delete ${name}`} onClick={() => setTask({ action: "delete", name })}>
                   Delete
-                </button>
+                </Button>
               )}
             </div>
           );
@@ -124,9 +123,9 @@ function SignIns({ agents }: { agents: readonly Agent[] }): JSX.Element {
                 <p class="soft">{signedInAt === undefined ? "Not signed in" : `Signed in ${dateOf(signedInAt)}`}</p>
               </div>
               {(action === "out" || may("session:create")) && (
-                <button type="button" class="button" aria-label={label} onClick={() => setTask({ action, agent })}>
+                <Button aria-label={label} onClick={() => setTask({ action, agent })}>
                   {name}
-                </button>
+                </Button>
               )}
             </div>
           );

@@ -19,6 +19,7 @@ import { FileSection } from "../review/file-section.tsx";
 import { GitChanges } from "../review/git-changes.tsx";
 import { CloneNote } from "../review/repository-notes.tsx";
 import { originOf } from "../review/session-origin.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -86,9 +87,7 @@ function VersionChanges({ session, view, route, failure }: TabProps & { failure:
       ))}
       {changes.length > limit && (
         <div class="more-changes">
-          <button type="button" class="button" onClick={() => setLimit(limit + SHOWN)}>
-            Show {counted(changes.length - limit, "more file")}
-          </button>
+          <Button onClick={() => setLimit(limit + SHOWN)}>Show {counted(changes.length - limit, "more file")}</Button>
         </div>
       )}
     </ChangesFrame>
@@ -100,16 +99,14 @@ function ChosenTurn({ view, turn }: { view: SessionView; turn: TurnView }): JSX.
   return (
     <div class="last-turn">
       <span class="soft cut">{turn.start?.text}</span>
-      <button
-        type="button"
-        class="button"
+      <Button
         disabled={view.activeTurn !== null || view.queue.length > 0}
         onClick={() => {
           rewinding.value = turn;
         }}
       >
         Rewind this turn
-      </button>
+      </Button>
     </div>
   );
 }
@@ -124,9 +121,9 @@ function EarlierChanges({ sessionId }: { sessionId: string }): JSX.Element {
   return (
     <p class="soft earlier-changes">
       Earlier turns of this long session are not loaded yet. They may have changed more files.
-      <button type="button" class="button" disabled={isLoading} onClick={() => void session.loadEarlier()}>
+      <Button disabled={isLoading} onClick={() => void session.loadEarlier()}>
         {isLoading ? "Loading …" : "Load earlier turns"}
-      </button>
+      </Button>
     </p>
   );
 }

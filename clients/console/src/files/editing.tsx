@@ -4,6 +4,7 @@ import { Lines } from "../content/diff.tsx";
 import { diffOf } from "../content/diff-parts.ts";
 import { announce } from "../page/announce.ts";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { useAction } from "../ui/form.tsx";
 import { later } from "../ui/later.tsx";
@@ -48,18 +49,12 @@ export function Editing({ file, title, line, onClose }: EditingProps): JSX.Eleme
       <header class="file-bar">
         {title}
         <span class="soft edit-state">{isUnsaved ? "Not saved" : "Saved"}</span>
-        <button type="button" class="button small" onClick={isUnsaved ? () => setDiscarding(true) : onClose}>
+        <Button size="small" onClick={isUnsaved ? () => setDiscarding(true) : onClose}>
           {isUnsaved ? "Discard" : "Done"}
-        </button>
-        <button
-          type="button"
-          class="button small primary"
-          title="Save (Ctrl S)"
-          disabled={!isUnsaved || hasConflict || isBusy}
-          onClick={() => save()}
-        >
+        </Button>
+        <Button variant="primary" size="small" title="Save (Ctrl S)" disabled={!isUnsaved || hasConflict || isBusy} onClick={() => save()}>
           Save
-        </button>
+        </Button>
       </header>
       {hasConflict && <Conflict file={file} onMerge={() => setConflicts(file.merge())} onReplace={() => save(file.content.value)} />}
       {!hasConflict && isUnsaved && conflicts !== null && (
@@ -104,13 +99,13 @@ function Conflict({ file, onMerge, onReplace }: { file: WorkspaceFile; onMerge: 
           : "This file has changed in the workspace since you began to edit it."}
       </p>
       {diff !== null && (
-        <button type="button" class="button small primary" onClick={onMerge}>
+        <Button variant="primary" size="small" onClick={onMerge}>
           Merge both
-        </button>
+        </Button>
       )}
-      <button type="button" class="button small" title={isDeleted ? undefined : "The other text is kept in Versions"} onClick={onReplace}>
+      <Button size="small" title={isDeleted ? undefined : "The other text is kept in Versions"} onClick={onReplace}>
         {isDeleted ? "Create it again" : "Replace with mine"}
-      </button>
+      </Button>
       {diff !== null && (
         <details>
           <summary>Show what has changed</summary>

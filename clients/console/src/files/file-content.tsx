@@ -6,6 +6,7 @@ import { quote } from "../page/drafts.ts";
 import { bytes } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { PreviewFrame } from "../preview/preview-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { PART_BYTES, type PresentContent } from "./load-content.ts";
 import { SourceView } from "./source-view.tsx";
 import type { WorkspaceFile } from "./workspace-file.ts";
@@ -38,9 +39,9 @@ export function FileContent({ file: { sessionId, path }, content, isSource, line
     return (
       <div class="file-note">
         <p>This file cannot be shown here ({bytes(size)}).</p>
-        <button type="button" class="button primary" onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}>
+        <Button variant="primary" onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}>
           Download
-        </button>
+        </Button>
       </div>
     );
   }

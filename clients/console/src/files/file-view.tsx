@@ -7,6 +7,7 @@ import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import { NewTabButton } from "../preview/preview-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
@@ -77,9 +78,9 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
         />
         {isPage && <NewTabButton sessionId={sessionId} target={{ path }} />}
         {isEditable && (
-          <button type="button" class="icon-button" aria-label="Edit" title="Edit" onClick={edit}>
+          <Button variant="icon" aria-label="Edit" title="Edit" onClick={edit}>
             <Icon name="edit" size={15} />
-          </button>
+          </Button>
         )}
         {present !== null && <DownloadButton file={file} />}
       </header>
@@ -127,15 +128,8 @@ function DownloadButton({ file: { sessionId, path } }: { file: WorkspaceFile }):
     return saved;
   };
   return (
-    <button
-      type="button"
-      class="icon-button"
-      aria-label="Download"
-      title="Download"
-      aria-busy={isBusy}
-      onClick={() => isBusy || run(download)}
-    >
+    <Button variant="icon" aria-label="Download" title="Download" aria-busy={isBusy} onClick={() => isBusy || run(download)}>
       {isBusy ? <span class="dot working" /> : <Drawing node={Download} size={15} />}
-    </button>
+    </Button>
   );
 }

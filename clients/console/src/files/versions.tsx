@@ -11,6 +11,7 @@ import { loadVersion } from "../gateway/file-versions.ts";
 import { announce } from "../page/announce.ts";
 import { now } from "../page/clock.ts";
 import { ago, bytes } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -72,9 +73,9 @@ function RestoreButton({ isDisabled, onRestore }: { isDisabled: boolean; onResto
           {problem}
         </span>
       )}
-      <button type="button" class="button small" disabled={isDisabled} onClick={restore}>
+      <Button size="small" disabled={isDisabled} onClick={restore}>
         Restore this version
-      </button>
+      </Button>
     </>
   );
 }
@@ -91,12 +92,12 @@ function Version({
   const { iteration, timestamp, size } = version;
   return (
     <li>
-      <button type="button" aria-current={isShown ? "true" : undefined} onClick={() => onChoose(iteration)}>
+      <Button variant="plain" aria-current={isShown ? "true" : undefined} onClick={() => onChoose(iteration)}>
         <strong>v{iteration}</strong>
         <span class="soft">
           {ago(timestamp, now.value)} · {bytes(size)}
         </span>
-      </button>
+      </Button>
     </li>
   );
 }

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { GatewayClaim } from "#sdk";
 import { sessions } from "../gateway/sessions.ts";
+import { Button } from "../ui/button.tsx";
 import { Link } from "../ui/link.tsx";
 
 /** Names of one and of several claims, by their kinds. Other kinds are shown as they are. */
@@ -34,9 +35,7 @@ export function ClaimName({ claim: { kind, id, tenantId } }: { claim: Subject })
 export function MoreRow({ onClick }: { onClick: (() => void) | null }): JSX.Element | null {
   return onClick === null ? null : (
     <div class="setting">
-      <button type="button" class="button" onClick={onClick}>
-        Show more
-      </button>
+      <Button onClick={onClick}>Show more</Button>
     </div>
   );
 }

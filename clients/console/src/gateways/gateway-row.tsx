@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { ClaimCount, GatewayState, GatewayStatus } from "#sdk";
 import { clockTime, counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Dot } from "../ui/status.tsx";
 import { CLAIM_NAMES } from "./claim-parts.tsx";
 
@@ -38,9 +39,9 @@ export function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProp
         <p class="soft facts">{facts.join(" · ")}</p>
       </div>
       {state === "serving" && !isMute && (
-        <button type="button" class="button" aria-label={`Drain ${name}`} onClick={onDrain}>
+        <Button aria-label={`Drain ${name}`} onClick={onDrain}>
           Drain
-        </button>
+        </Button>
       )}
     </div>
   );

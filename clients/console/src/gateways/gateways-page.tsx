@@ -66,7 +66,6 @@ export function GatewaysPage(): JSX.Element {
         <ConfirmDialog
           title={`Drain ${drained.name}?`}
           action="Drain"
-          cancel="Cancel"
           isDangerous
           onConfirm={() => drain(drained.id)}
           onClose={() => setDrained(null)}

@@ -22,6 +22,7 @@ import { DecisionCard } from "../requests/decision-card.tsx";
 import { WaitingCard } from "../requests/waiting-card.tsx";
 import { SessionList } from "../shell/session-list.tsx";
 import { Brand, ConnectionState, PageLinks, SearchField, SettingsLink } from "../shell/sidebar.tsx";
+import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Later, later } from "../ui/later.tsx";
@@ -163,24 +164,24 @@ function NewTask(): JSX.Element {
           )}
           {chosen !== undefined && <TaskSettingsControls key={chosen.agentType} agent={chosen} />}
           {project !== null && (
-            <button type="button" class="agent-choice cut" title={`Not in ${project.name}`} onClick={leaveProject}>
+            <Button variant="plain" class="agent-choice cut" title={`Not in ${project.name}`} onClick={leaveProject}>
               {project.name} <Icon name="close" size={12} />
-            </button>
+            </Button>
           )}
-          <button
-            type="button"
-            class={isPrivate ? "agent-choice" : "icon-button"}
+          <Button
+            variant={isPrivate ? "plain" : "icon"}
+            class={isPrivate ? "agent-choice" : undefined}
             aria-label="Private session"
             title="Private session"
             aria-pressed={isPrivate}
             onClick={() => setPrivate(!isPrivate)}
           >
             <Drawing node={Lock} size={14} /> {isPrivate && "Private"}
-          </button>
+          </Button>
           <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
-          <button type="button" class="choice-chip" onClick={() => setComparing(true)}>
+          <Button variant="plain" class="choice-chip" onClick={() => setComparing(true)}>
             <Icon name="plus" size={14} /> Compare
-          </button>
+          </Button>
         </Composer>
       </div>
       {isComparing && chosen !== undefined && (
@@ -230,9 +231,9 @@ function Examples({ tasks }: { tasks: readonly string[] }): JSX.Element {
     <ul class="examples" aria-label="Tasks to try">
       {tasks.map((example) => (
         <li key={example}>
-          <button type="button" onClick={() => choose(example)}>
+          <Button variant="plain" onClick={() => choose(example)}>
             {example}
-          </button>
+          </Button>
         </li>
       ))}
     </ul>

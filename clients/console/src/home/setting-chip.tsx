@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { defaultLabel, type MainSetting, nameOfValue, valueIn, withValue } from "../composer/main-settings.ts";
 import { loadOffer, projectDefaults, taskSettings } from "../composer/task-choices.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { placeMenu } from "../ui/menu.tsx";
 
@@ -39,21 +40,21 @@ export function SettingChip({ agentType, setting, isListed }: SettingChipProps):
       menu.current?.hidePopover();
     };
     return (
-      <button key={value} type="button" aria-pressed={value === chosen} onClick={choose}>
+      <Button variant="plain" key={value} aria-pressed={value === chosen} onClick={choose}>
         <Icon name="check" size={14} />
         {name} {description !== undefined && <span class="soft">{description}</span>}
-      </button>
+      </Button>
     );
   };
   return (
     <>
-      <button ref={button} type="button" class="choice-chip" popovertarget={id}>
+      <Button variant="plain" class="choice-chip" ref={button} popovertarget={id}>
         <span>
           <span class={chosen === undefined && usual === undefined ? "soft" : "soft label"}>{label}</span>{" "}
           <span class={chosen === undefined && usual === undefined ? "label" : "cut"}>{nameOfValue(setting, chosen ?? usual)}</span>
         </span>
         <Icon name="open" size={14} />
-      </button>
+      </Button>
       <div ref={menu} id={id} class="menu chip-menu" popover="auto" onToggle={toggle}>
         {isOpen && (
           <>

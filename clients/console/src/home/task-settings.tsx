@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import type { Agent } from "#sdk";
 import { mainSettings, summaryOfOthers } from "../composer/main-settings.ts";
 import { offers, taskSettings } from "../composer/task-choices.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
 import { SettingChip } from "./setting-chip.tsx";
@@ -24,14 +25,14 @@ export function TaskSettingsControls({ agent }: { agent: Agent }): JSX.Element {
     <>
       <SettingChip agentType={agentType} setting={model} isListed={agent.models !== undefined} />
       <SettingChip agentType={agentType} setting={mode} isListed={false} />
-      <button
-        type="button"
-        class={summary === "" ? "icon-button" : "agent-choice cut"}
+      <Button
+        variant={summary === "" ? "icon" : "plain"}
+        class={summary === "" ? undefined : "agent-choice cut"}
         title="Mode, model and options"
         onClick={openDialog}
       >
         {summary === "" ? <Icon name="options" size={18} /> : summary}
-      </button>
+      </Button>
     </>
   );
 }

@@ -4,6 +4,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { bytes, clockTime, dateOf } from "../page/format.ts";
 import { Row, Section } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { download } from "../uploads/download.ts";
@@ -35,15 +36,9 @@ export function Exports(): JSX.Element {
     >
       {offered.map((what) => (
         <Row key={what} name={EXTENT_NAMES[what]} description={CONTENTS[what]}>
-          <button
-            type="button"
-            class="button"
-            aria-label={`Export: ${EXTENT_NAMES[what]}`}
-            disabled={isBusy}
-            onClick={() => run(() => start(what))}
-          >
+          <Button aria-label={`Export: ${EXTENT_NAMES[what]}`} disabled={isBusy} onClick={() => run(() => start(what))}>
             Export
-          </button>
+          </Button>
         </Row>
       ))}
       {problem !== null && (

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Import, ImportReport } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { Row, Section } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
@@ -50,9 +51,9 @@ export function Imports(): JSX.Element {
           name="An archive, or your conversations with ChatGPT or Claude"
           description="Drop the archive, conversations.json or a log here."
         >
-          <button type="button" class="button" disabled={isBusy} onClick={() => picker.current?.click()}>
+          <Button disabled={isBusy} onClick={() => picker.current?.click()}>
             Choose a file
-          </button>
+          </Button>
           <input
             ref={picker}
             type="file"
@@ -71,9 +72,9 @@ export function Imports(): JSX.Element {
               <bdi>Uploading {upload.name}</bdi>
               <progress max={1} value={upload.fraction} aria-label={`Uploading ${upload.name}`} />
             </div>
-            <button type="button" class="button" aria-label={`Cancel: ${upload.name}`} onClick={() => upload.stop.abort()}>
+            <Button aria-label={`Cancel: ${upload.name}`} onClick={() => upload.stop.abort()}>
               Cancel
-            </button>
+            </Button>
           </div>
         )}
         {problem !== null && (

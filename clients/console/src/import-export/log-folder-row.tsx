@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { Row } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { useAction } from "../ui/form.tsx";
 import { logArchive } from "./log-archive.ts";
 
@@ -23,9 +24,9 @@ export function LogFolderRow({ isBusy, onPacked }: { isBusy: boolean; onPacked: 
         name="Your history of Claude Code or Codex"
         description="Choose .claude or .codex, hidden in your home folder. Only the logs are uploaded, and the sessions are private."
       >
-        <button type="button" class="button" disabled={isBusy || isPacking} onClick={() => picker.current?.click()}>
+        <Button disabled={isBusy || isPacking} onClick={() => picker.current?.click()}>
           Choose a folder
-        </button>
+        </Button>
         <input ref={picker} type="file" hidden {...{ webkitdirectory: true }} onChange={choose} />
       </Row>
       {problem !== null && (

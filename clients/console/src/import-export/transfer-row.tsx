@@ -5,6 +5,7 @@ import { isOpen, positionOf, summaryOf } from "#sdk/view/transfer-text";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Dot } from "../ui/status.tsx";
 
@@ -52,15 +53,14 @@ export function TransferRow({ transfer, name, facts = [], action, onChanged, chi
         <Problem message={problem} />
       </div>
       {button !== undefined && (
-        <button
-          type="button"
-          class={`button ${button === action ? "primary" : ""}`}
+        <Button
+          variant={button === action ? "primary" : "normal"}
           aria-label={button.label}
           disabled={isBusy}
           onClick={() => run(button.run)}
         >
           {button.text}
-        </button>
+        </Button>
       )}
     </div>
   );
@@ -91,9 +91,9 @@ function Problems({ transfer, errors, warnings }: { transfer: Export | Import; e
       </ul>
       <Problem message={problem} />
       {read?.nextCursor && (
-        <button type="button" class="button small" disabled={isBusy} onClick={() => run(load)}>
+        <Button size="small" disabled={isBusy} onClick={() => run(load)}>
           Show more
-        </button>
+        </Button>
       )}
     </details>
   );

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { Integration } from "#sdk";
-import { Menu } from "../ui/menu.tsx";
+import { Button } from "../ui/button.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { serviceName } from "./service-dialog.tsx";
 
 const PURPOSES: Readonly<Record<string, string>> = {
@@ -28,18 +29,14 @@ export function IntegrationRow({ integration, canManage, onConnect, onDisconnect
         {failure !== undefined && <p class="bad">{failure.message}</p>}
       </div>
       {canManage && !connected && (
-        <button type="button" class="button" aria-label={`Connect ${title}`} onClick={onConnect}>
+        <Button aria-label={`Connect ${title}`} onClick={onConnect}>
           Connect
-        </button>
+        </Button>
       )}
       {canManage && connected && (
         <Menu label={`Actions for ${title}`} icon="more">
-          <button type="button" onClick={onConnect}>
-            Change
-          </button>
-          <button type="button" onClick={onDisconnect}>
-            Disconnect
-          </button>
+          <MenuItem onClick={onConnect}>Change</MenuItem>
+          <MenuItem onClick={onDisconnect}>Disconnect</MenuItem>
         </Menu>
       )}
     </div>

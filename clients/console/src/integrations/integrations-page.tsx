@@ -79,14 +79,7 @@ function DisconnectDialog({ integration: { name }, onDone, onClose }: Integratio
     onDone();
   };
   return (
-    <ConfirmDialog
-      title={`Disconnect ${serviceName(name)}?`}
-      action="Disconnect"
-      cancel="Cancel"
-      isDangerous
-      onConfirm={disconnect}
-      onClose={onClose}
-    >
+    <ConfirmDialog title={`Disconnect ${serviceName(name)}?`} action="Disconnect" isDangerous onConfirm={disconnect} onClose={onClose}>
       <p>Its tokens and keys are deleted. Sessions stay, but no longer receive messages from the service.</p>
     </ConfirmDialog>
   );

@@ -22,7 +22,7 @@ export function LinearDialog(properties: IntegrationDialogProps): JSX.Element {
       <li>
         Under “API”, create a webhook for issues and comments with this URL, and copy its signing secret.
         <div class="list-actions">
-          <CopyButton content={url} label="Copy the URL" class="button" />
+          <CopyButton content={url} label="Copy the URL" variant="normal" />
         </div>
       </li>
       <li>Afterwards, assign an issue to the user, or give it the label.</li>

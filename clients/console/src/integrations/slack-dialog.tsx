@@ -15,7 +15,7 @@ export function SlackDialog(properties: IntegrationDialogProps): JSX.Element {
       <li>
         Open your Slack apps, choose “Create New App” and “From a manifest”, and paste the manifest.
         <div class="list-actions">
-          <CopyButton content={SLACK_MANIFEST} label="Copy the manifest" class="button" />
+          <CopyButton content={SLACK_MANIFEST} label="Copy the manifest" variant="normal" />
           <a class="button" href="https://api.slack.com/apps" target="_blank" rel="noreferrer">
             Slack apps
           </a>

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { Job, JobState } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { clockTime, number } from "../page/format.ts";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { Dot } from "../ui/status.tsx";
 
 /** Names of the states of a job. */
@@ -51,16 +51,8 @@ export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Elemen
       </div>
       {may("automation:write") && (canRun || canCancel) && (
         <Menu label={`Actions for ${name}`} icon="more">
-          {canRun && (
-            <button type="button" onClick={onRun}>
-              {state === "queued" || state === "failed" ? "Run now" : "Run again"}
-            </button>
-          )}
-          {canCancel && (
-            <button type="button" onClick={onCancel}>
-              Cancel the job
-            </button>
-          )}
+          {canRun && <MenuItem onClick={onRun}>{state === "queued" || state === "failed" ? "Run now" : "Run again"}</MenuItem>}
+          {canCancel && <MenuItem onClick={onCancel}>Cancel the job</MenuItem>}
         </Menu>
       )}
     </div>

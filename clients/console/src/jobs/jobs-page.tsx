@@ -7,6 +7,7 @@ import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { counted } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
@@ -41,9 +42,9 @@ function Jobs(): JSX.Element {
         <h2>Jobs</h2>
         <div class="list-actions">
           {deadTypes.size > 0 && may("automation:write") && (
-            <button type="button" class="button" disabled={isBusy} onClick={() => change(runAll)}>
+            <Button disabled={isBusy} onClick={() => change(runAll)}>
               Run all again
-            </button>
+            </Button>
           )}
           <select
             class="input job-filter"
@@ -79,9 +80,9 @@ function Jobs(): JSX.Element {
         </div>
       )}
       {hasMore && (
-        <button type="button" class="button job-earlier" onClick={loadMore}>
+        <Button class="job-earlier" onClick={loadMore}>
           Show earlier jobs
-        </button>
+        </Button>
       )}
     </section>
   );

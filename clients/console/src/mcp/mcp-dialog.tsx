@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { McpServer, McpServerConfig } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -52,15 +53,13 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
                 <p class="soft">{factsOf(server).join(" · ")}</p>
               </div>
               {server.source === changeable && (
-                <button
-                  type="button"
-                  class="button"
+                <Button
                   aria-label={`Remove ${server.name}`}
                   disabled={removal.isBusy}
                   onClick={() => removal.run(() => requested(() => remove(server.name)).then(reload))}
                 >
                   Remove
-                </button>
+                </Button>
               )}
             </div>
           ))}
@@ -69,13 +68,13 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
       <Problem message={removal.problem} />
       {changeable !== null && (
         <div class="dialog-actions">
-          <button type="button" class={isNewSession ? "button" : "button primary"} onClick={() => setAdding(true)}>
+          <Button variant={isNewSession ? "normal" : "primary"} onClick={() => setAdding(true)}>
             Add a server
-          </button>
+          </Button>
           {isNewSession && (
-            <button type="button" class="button primary" onClick={onClose}>
+            <Button variant="primary" onClick={onClose}>
               Done
-            </button>
+            </Button>
           )}
         </div>
       )}

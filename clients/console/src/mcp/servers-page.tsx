@@ -4,6 +4,7 @@ import type { McpServerConfig, TenantMcpServer } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -36,9 +37,9 @@ export function ServersPage(): JSX.Element {
         empty="There are no MCP servers yet."
         action={
           mayManage && (
-            <button type="button" class="button primary" onClick={() => setEdited("new")}>
+            <Button variant="primary" onClick={() => setEdited("new")}>
               Add a server
-            </button>
+            </Button>
           )
         }
       >
@@ -50,12 +51,12 @@ export function ServersPage(): JSX.Element {
             </div>
             {mayManage && (
               <>
-                <button type="button" class="button" aria-label={`Edit ${server.name}`} onClick={() => setEdited(server)}>
+                <Button aria-label={`Edit ${server.name}`} onClick={() => setEdited(server)}>
                   Edit
-                </button>
-                <button type="button" class="button" aria-label={`Delete ${server.name}`} onClick={() => setDeleted(server.name)}>
+                </Button>
+                <Button aria-label={`Delete ${server.name}`} onClick={() => setDeleted(server.name)}>
                   Delete
-                </button>
+                </Button>
               </>
             )}
           </div>
@@ -70,7 +71,6 @@ export function ServersPage(): JSX.Element {
         <ConfirmDialog
           title={`Delete “${deleted}”?`}
           action="Delete"
-          cancel="Cancel"
           isDangerous
           onConfirm={() => requested(() => rest.mcpServers.delete({ name: deleted })).then(list.reload)}
           onClose={() => setDeleted(null)}

@@ -7,6 +7,7 @@ import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { counted } from "../page/format.ts";
 import { Row, Section } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -23,9 +24,8 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
   const { run, isBusy, problem } = useAction();
   const isLocked = isBusy || value === null || !may("config:write");
   const test = (channel: NotificationChannel) => (
-    <button
-      type="button"
-      class="button small"
+    <Button
+      size="small"
       disabled={isLocked}
       aria-label={`Test: ${CHANNEL_NAMES[channel]}`}
       onClick={() =>
@@ -36,7 +36,7 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
       }
     >
       Test
-    </button>
+    </Button>
   );
   // The switch shows at once what the person wants, although the browser asks for its permission first.
   const [wantsPush, setWantsPush] = useState<boolean | null>(null);

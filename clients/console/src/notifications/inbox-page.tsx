@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { unread } from "../gateway/inbox.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
@@ -29,18 +30,11 @@ export function InboxPage(): JSX.Element {
         <div class="column settings inbox">
           <div class="list-actions">
             {unread.value > 0 && !isArchive && (
-              <button
-                type="button"
-                class="button"
-                disabled={isBusy}
-                onClick={() => change(() => rest.inbox.readAll(), "All notifications are read.")}
-              >
+              <Button disabled={isBusy} onClick={() => change(() => rest.inbox.readAll(), "All notifications are read.")}>
                 Mark all as read
-              </button>
+              </Button>
             )}
-            <button type="button" class="button" onClick={() => setArchive(!isArchive)}>
-              {isArchive ? "Back to the inbox" : "Show archived notifications"}
-            </button>
+            <Button onClick={() => setArchive(!isArchive)}>{isArchive ? "Back to the inbox" : "Show archived notifications"}</Button>
           </div>
           <Problem message={problem} />
           {failure !== null && <Failure message={failure.message} onRetry={reload} />}
@@ -65,9 +59,9 @@ export function InboxPage(): JSX.Element {
             </div>
           )}
           {hasMore && (
-            <button type="button" class="button inbox-earlier" onClick={loadMore}>
+            <Button class="inbox-earlier" onClick={loadMore}>
               Show earlier notifications
-            </button>
+            </Button>
           )}
         </div>
       </div>

@@ -9,6 +9,7 @@ import { ago } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { routeAbout } from "../page/subjects.ts";
 import { WaitingCard } from "../requests/waiting-card.tsx";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 
@@ -50,9 +51,9 @@ export function InboxRow({ item, onArchive }: { item: InboxEntry; onArchive: () 
         )}
       </div>
       {archivedAt === null && (
-        <button type="button" class="icon-button" aria-label={`Archive ${title}`} title={`Archive ${title}`} onClick={onArchive}>
+        <Button variant="icon" aria-label={`Archive ${title}`} title={`Archive ${title}`} onClick={onArchive}>
           <Icon name="check" />
-        </button>
+        </Button>
       )}
     </article>
   );

@@ -11,6 +11,7 @@ import { open } from "../page/router.ts";
 import { stored } from "../page/stored.ts";
 import type { PaneRoute } from "../page/tab-props.ts";
 import { pendingComments } from "../review/line-comments.ts";
+import { Button } from "../ui/button.tsx";
 import { CANNOT_BE_SHOWN, ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -88,9 +89,9 @@ export function Pane({ session, view, pane: { isOpen, isCovering, visited }, cha
 function DockButton({ name, isDocked, onClick }: { name: string; isDocked: boolean; onClick: () => void }): JSX.Element {
   const label = isDocked ? `Show ${name} in full height` : `Show ${name} below`;
   return (
-    <button type="button" class="icon-button dock-button" aria-label={label} title={label} onClick={onClick}>
+    <Button variant="icon" class="dock-button" aria-label={label} title={label} onClick={onClick}>
       <Drawing node={isDocked ? Maximize : PanelBottom} size={15} />
-    </button>
+    </Button>
   );
 }
 

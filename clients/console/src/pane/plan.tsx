@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { PlanEntry } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 
 const PROGRESS_NAMES = { pending: "to do", in_progress: "running", completed: "done" };
@@ -37,7 +38,7 @@ export function PlanStrip({ entries, onOpen }: { entries: readonly PlanEntry[]; 
   if (running === undefined) return null;
   const done = doneOf(entries);
   return (
-    <button type="button" class="plan-strip" onClick={onOpen}>
+    <Button variant="plain" class="plan-strip" onClick={onOpen}>
       <Icon name="plan" />
       <span class="cut">{running.content}</span>
       <span class="push" />
@@ -45,7 +46,7 @@ export function PlanStrip({ entries, onOpen }: { entries: readonly PlanEntry[]; 
         {done} of {entries.length}
       </span>
       <progress value={done} max={entries.length} aria-hidden="true" />
-    </button>
+    </Button>
   );
 }
 

@@ -1,3 +1,4 @@
+import { Button } from "../ui/button.tsx";
 import "../styles/preview.css";
 import ExternalLink from "lucide/dist/esm/icons/external-link.mjs";
 import type { JSX } from "preact";
@@ -39,8 +40,8 @@ export function PreviewFrame({ title, revision, ...preview }: PreviewProps & { t
 export function NewTabButton(preview: PreviewProps): JSX.Element {
   const openTab = async () => void window.open(await linkTo(preview), "_blank", "noreferrer");
   return (
-    <button type="button" class="icon-button" aria-label="Open in a new tab" title="Open in a new tab" onClick={() => attempt(openTab())}>
+    <Button variant="icon" aria-label="Open in a new tab" title="Open in a new tab" onClick={() => attempt(openTab())}>
       <Drawing node={ExternalLink} size={15} />
-    </button>
+    </Button>
   );
 }

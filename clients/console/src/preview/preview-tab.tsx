@@ -6,6 +6,7 @@ import { addressOf, open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { ProcessNotices } from "../terminal/process-notices.tsx";
 import { useProcesses } from "../terminal/use-processes.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -31,15 +32,9 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
   return (
     <section class="preview" aria-label="Preview">
       <div class="preview-bar">
-        <button
-          type="button"
-          class="icon-button"
-          aria-label="Reload the preview"
-          title="Reload the preview"
-          onClick={() => setReloads(reloads + 1)}
-        >
+        <Button variant="icon" aria-label="Reload the preview" title="Reload the preview" onClick={() => setReloads(reloads + 1)}>
           <Drawing node={RotateCw} size={14} />
-        </button>
+        </Button>
         <Address place={place} ports={ports} onGo={go} />
         {place !== null && <NewTabButton sessionId={sessionId} target={place} />}
       </div>

@@ -4,6 +4,7 @@ import type { SessionProcess } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { readWorkspaceFile } from "../gateway/workspace-files.ts";
 import { askAgent } from "../review/ask-agent.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -44,19 +45,15 @@ export function StartOffer({ sessionId, processes, revision }: StartOfferProps):
       </p>
       <div>
         {command !== null && !isRunning && (
-          <button type="button" class="button primary" disabled={isBusy} onClick={() => run(() => start(command))}>
+          <Button variant="primary" disabled={isBusy} onClick={() => run(() => start(command))}>
             <Drawing node={Play} size={14} />
             Start with {command}
-          </button>
+          </Button>
         )}
         {!isRunning && (
-          <button
-            type="button"
-            class="button"
-            onClick={() => askAgent(sessionId, "Start the development server in the background, and tell me its address.")}
-          >
+          <Button onClick={() => askAgent(sessionId, "Start the development server in the background, and tell me its address.")}>
             Ask the agent
-          </button>
+          </Button>
         )}
         {last !== undefined && (
           <Link to={{ page: "terminal", sessionId }} class="button">

@@ -9,6 +9,7 @@ import { prefer } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import { choose, chooseRepository } from "../repositories/source-choice.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
@@ -43,9 +44,9 @@ export function ProjectsPage(): JSX.Element {
         matches={({ name, description }, search) => containsWords(`${name} ${description}`, search)}
         action={
           may("project:write") && (
-            <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
+            <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
               Create a project
-            </button>
+            </Button>
           )
         }
       >
@@ -64,7 +65,6 @@ export function ProjectsPage(): JSX.Element {
         <ConfirmDialog
           title={`Delete ${task.project.name}?`}
           action="Delete"
-          cancel="Cancel"
           isDangerous
           onConfirm={() => remove(task.project.id)}
           onClose={close}
@@ -115,19 +115,19 @@ function ProjectRow({ project, sourceName, onEdit, onDelete }: ProjectRowProps):
       </div>
       <p class="actions">
         {may("session:create") && (
-          <button type="button" class="button small" aria-label={`New task in ${name}`} onClick={() => beginIn(project)}>
+          <Button size="small" aria-label={`New task in ${name}`} onClick={() => beginIn(project)}>
             New task
-          </button>
+          </Button>
         )}
         {may("project:write") && (
-          <button type="button" class="button small" aria-label={`Edit ${name}`} onClick={onEdit}>
+          <Button size="small" aria-label={`Edit ${name}`} onClick={onEdit}>
             Edit
-          </button>
+          </Button>
         )}
         {may("project:manage") && (
-          <button type="button" class="button small danger" aria-label={`Delete ${name}`} onClick={onDelete}>
+          <Button variant="danger" size="small" aria-label={`Delete ${name}`} onClick={onDelete}>
             Delete
-          </button>
+          </Button>
         )}
       </p>
     </div>

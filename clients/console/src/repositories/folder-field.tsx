@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { Folder } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/fields.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { all, PAGE } from "../ui/use-lists.ts";
@@ -39,9 +40,9 @@ export function FolderField({ name }: { name: string }): JSX.Element {
         {opened !== undefined && (
           <header>
             <span class="cut mono push">{opened}</span>
-            <button type="button" class="button small" onClick={() => move(trail.slice(0, -1))}>
+            <Button size="small" onClick={() => move(trail.slice(0, -1))}>
               Parent folder
-            </button>
+            </Button>
           </header>
         )}
         {problem !== null && <p class="bad padded">{problem.message}</p>}
@@ -56,10 +57,10 @@ export function FolderField({ name }: { name: string }): JSX.Element {
         <ul class="choices">
           {folders?.map((folder) => (
             <li key={folder.path}>
-              <button type="button" aria-pressed={folder.isRepository ? folder.path === path : undefined} onClick={() => choose(folder)}>
+              <Button variant="plain" aria-pressed={folder.isRepository ? folder.path === path : undefined} onClick={() => choose(folder)}>
                 <span class="cut">{opened === undefined ? folder.path : folder.path.split("/").at(-1)}</span>
                 {folder.isRepository && <span class="soft">git repository</span>}
-              </button>
+              </Button>
             </li>
           ))}
         </ul>

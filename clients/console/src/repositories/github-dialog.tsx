@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { GithubIssue, GithubRepository } from "#sdk";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -43,16 +44,14 @@ export function GithubDialog({ onIssue, onClose }: GithubDialogProps): JSX.Eleme
       <Repositories search={search.trim()} onChoose={choose} />
       {chosenRepository.value !== null && (
         <div class="dialog-actions">
-          <button
-            type="button"
-            class="button"
+          <Button
             onClick={() => {
               chosenRepository.value = null;
               onClose();
             }}
           >
             Without a repository
-          </button>
+          </Button>
         </div>
       )}
     </Dialog>
@@ -71,12 +70,12 @@ function Repositories({ search, onChoose }: { search: string; onChoose: (reposit
     <ul class="choices" aria-label="Repositories">
       {recentFirst(value, recentRepositories()).map((repository) => (
         <li key={repository.url}>
-          <button type="button" onClick={() => onChoose(repository)}>
+          <Button variant="plain" onClick={() => onChoose(repository)}>
             <span class="cut">
               {repository.owner}/<strong>{repository.name}</strong>
             </span>
             <span class="soft cut">{repository.description}</span>
-          </button>
+          </Button>
         </li>
       ))}
     </ul>
@@ -114,12 +113,10 @@ function Details({ repository, onIssue, onBack, onClose }: DetailsProps): JSX.El
       </label>
       {problem !== null && <p class="bad">{problem.message}</p>}
       <div class="dialog-actions">
-        <button type="button" class="button" onClick={onBack}>
-          Choose another
-        </button>
-        <button type="button" class="button primary" onClick={() => choose()}>
+        <Button onClick={onBack}>Choose another</Button>
+        <Button variant="primary" onClick={() => choose()}>
           Use this repository
-        </button>
+        </Button>
       </div>
       {(issues.value ?? []).length > 0 && (
         <>
@@ -127,12 +124,12 @@ function Details({ repository, onIssue, onBack, onClose }: DetailsProps): JSX.El
           <ul class="choices">
             {issues.value?.map((issue) => (
               <li key={issue.number}>
-                <button type="button" onClick={() => choose(issue)}>
+                <Button variant="plain" onClick={() => choose(issue)}>
                   <span class="cut" dir="auto">
                     {issue.title}
                   </span>
                   <span class="soft">#{issue.number}</span>
-                </button>
+                </Button>
               </li>
             ))}
           </ul>

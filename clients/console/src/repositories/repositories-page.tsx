@@ -5,6 +5,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
@@ -42,9 +43,9 @@ export function RepositoriesPage(): JSX.Element {
         matches={({ name, location }, search) => containsWords(`${name} ${location}`, search)}
         action={
           may("integration:manage") && (
-            <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
+            <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
               Add a repository
-            </button>
+            </Button>
           )
         }
       >
@@ -55,7 +56,6 @@ export function RepositoriesPage(): JSX.Element {
         <ConfirmDialog
           title={`Remove ${task.repository.name}?`}
           action="Remove"
-          cancel="Cancel"
           isDangerous
           onConfirm={() => remove(task.repository.id)}
           onClose={close}
@@ -92,23 +92,18 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
       </div>
       <p class="list-actions">
         {may("session:create") && (
-          <button type="button" class="button small" aria-label={`New task in ${name}`} onClick={begin}>
+          <Button size="small" aria-label={`New task in ${name}`} onClick={begin}>
             New task
-          </button>
+          </Button>
         )}
         {may("integration:manage") && (
           <>
-            <button type="button" class="button small" aria-label={`Edit ${name}`} onClick={() => onTask({ name: "edit", repository })}>
+            <Button size="small" aria-label={`Edit ${name}`} onClick={() => onTask({ name: "edit", repository })}>
               Edit
-            </button>
-            <button
-              type="button"
-              class="button small danger"
-              aria-label={`Remove ${name}`}
-              onClick={() => onTask({ name: "remove", repository })}
-            >
+            </Button>
+            <Button variant="danger" size="small" aria-label={`Remove ${name}`} onClick={() => onTask({ name: "remove", repository })}>
               Remove
-            </button>
+            </Button>
           </>
         )}
       </p>

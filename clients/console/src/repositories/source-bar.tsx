@@ -10,6 +10,7 @@ import { chosenRepository, hasGithub, repositoryName } from "../gateway/reposito
 import { rest } from "../gateway/rest.ts";
 import { messageOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { later } from "../ui/later.tsx";
@@ -80,15 +81,15 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
       )}
       {repository !== undefined && <Details key={repository.id} repository={repository} />}
       {repository === undefined && hasGithub.value && (
-        <button type="button" class="agent-choice cut" title="Repository" onClick={() => setDialog("github")}>
+        <Button variant="plain" class="agent-choice cut" title="Repository" onClick={() => setDialog("github")}>
           {atGithub !== null ? repositoryName(atGithub) : repositories.length > 0 ? "Browse GitHub" : "No repository"}
-        </button>
+        </Button>
       )}
       {offered.value !== null && repository === undefined && atGithub === null && mayAdd && (
-        <button type="button" class="quiet" onClick={() => setDialog("registration")}>
+        <Button variant="quiet" onClick={() => setDialog("registration")}>
           <Icon name="plus" size={14} />
           Add a repository
-        </button>
+        </Button>
       )}
       {offered.value?.length === 0 && !hasGithub.value && !mayAdd && <span class="soft">No repository</span>}
       {isWaiting && (

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { PendingRequest } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { Key } from "../ui/key.tsx";
 import type { Answering } from "./answering.ts";
 
@@ -20,10 +21,9 @@ export function Options({
   return (
     <div class="options">
       {options.map((option, index) => (
-        <button
+        <Button
+          variant={index === first ? "primary" : "normal"}
           key={option.optionId}
-          type="button"
-          class={`button ${index === first ? "primary" : ""}`}
           disabled={isSending}
           aria-keyshortcuts={hasKeys && index < 9 ? String(index + 1) : undefined}
           title={"description" in option ? option.description : undefined}
@@ -31,7 +31,7 @@ export function Options({
         >
           {option.name}
           {hasKeys && index < 9 && <Key name={String(index + 1)} />}
-        </button>
+        </Button>
       ))}
     </div>
   );

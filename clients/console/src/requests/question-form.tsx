@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { QuestionRequested } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import type { Answering } from "./answering.ts";
 import { type FormField, formFields, readForm } from "./form-fields.ts";
 import { SchemaField } from "./schema-field.tsx";
@@ -46,12 +47,12 @@ export function QuestionForm({ request, answering }: { request: QuestionRequeste
       ))}
       {problem !== null && <p class="bad">{problem}</p>}
       <div class="options">
-        <button type="submit" class="button primary" disabled={answering.isSending}>
+        <Button type="submit" variant="primary" disabled={answering.isSending}>
           Answer
-        </button>
-        <button type="button" class="button" disabled={answering.isSending} onClick={() => answering.answer({ dismissed: true })}>
+        </Button>
+        <Button disabled={answering.isSending} onClick={() => answering.answer({ dismissed: true })}>
           Skip
-        </button>
+        </Button>
       </div>
     </form>
   );

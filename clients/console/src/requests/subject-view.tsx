@@ -4,6 +4,7 @@ import type { PermissionRequested, ToolContent } from "#sdk";
 import { LaterFileDiff } from "../content/later-diff.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { excerptOf } from "./excerpt.ts";
 import { commandOf, subjectOf } from "./subject.ts";
 
@@ -48,9 +49,9 @@ function LongText({ content }: { content: string }): JSX.Element {
     <>
       <pre class="subject">{visibleText(shown)}</pre>
       {rest > 0 && (
-        <button type="button" class="button more-follows" onClick={() => setOpen(true)}>
+        <Button class="more-follows" onClick={() => setOpen(true)}>
           More follows: show {counted(rest, "further character")}
-        </button>
+        </Button>
       )}
     </>
   );

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import type { ChangedFilePage, CommitSummary } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { shortHash } from "./session-origin.ts";
 
 interface AlsoPublishedProps {
@@ -30,9 +31,9 @@ export function AlsoPublished({ changes: { committedPersonal, unpushed }, onShow
             </p>
           )}
           {onShow !== undefined && (
-            <button type="button" class="button small" onClick={onShow}>
+            <Button size="small" onClick={onShow}>
               Show with these changes
-            </button>
+            </Button>
           )}
         </div>
       )}

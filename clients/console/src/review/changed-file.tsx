@@ -3,6 +3,7 @@ import type { ChangedFile } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { imageTypeOf } from "../gateway/workspace-files.ts";
 import { number } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
@@ -80,9 +81,9 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange, com
       {isHeldBack ? (
         <p class="soft padded long-diff">
           This diff is long. Showing it may slow the page down.
-          <button type="button" class="button small" onClick={() => setAskedFor(true)}>
+          <Button size="small" onClick={() => setAskedFor(true)}>
             Show {number(additions + deletions)} changed lines
-          </button>
+          </Button>
         </p>
       ) : imageType !== null && range !== null ? (
         <ChangedImage sessionId={sessionId} path={path} type={imageType} tree={range.to} />

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { visibleText } from "../content/visible-text.tsx";
+import { Button } from "../ui/button.tsx";
 import type { LineComment } from "./comment-prompt.ts";
 import { editedComment, removeComment, shownComments, writeComment } from "./line-comments.ts";
 
@@ -62,23 +63,22 @@ export function CommentCard({ sessionId, comment, isDetached = false }: CommentC
       )}
       <div class="comment-actions">
         <span class="soft push">Goes with the next message</span>
-        <button type="button" class="quiet" aria-label={`Delete the comment on ${place}`} onClick={remove}>
+        <Button variant="quiet" aria-label={`Delete the comment on ${place}`} onClick={remove}>
           Delete
-        </button>
+        </Button>
         {isEdited ? (
-          <button type="button" class="button small primary" onClick={finish}>
+          <Button variant="primary" size="small" onClick={finish}>
             Done
-          </button>
+          </Button>
         ) : (
-          <button
-            type="button"
-            class="quiet"
+          <Button
+            variant="quiet"
             onClick={() => {
               editedComment.value = id;
             }}
           >
             Edit
-          </button>
+          </Button>
         )}
       </div>
     </div>

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { open, route } from "../page/router.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { editedComment, pendingComments, removeComment } from "./line-comments.ts";
 
@@ -15,15 +16,15 @@ export function CommentChips({ sessionId }: { sessionId: string }): JSX.Element 
     <ul class="comment-chips" aria-label="Comments that go with the next message">
       {comments.map(({ id, path, line, text: content }) => (
         <li key={id}>
-          <button type="button" title={content} aria-label={`Edit the comment on ${path}:${line}`} onClick={() => edit(id)}>
+          <Button variant="plain" title={content} aria-label={`Edit the comment on ${path}:${line}`} onClick={() => edit(id)}>
             <Icon name="message" size={13} />
             <code class="cut">
               {path.slice(path.lastIndexOf("/") + 1)}:{line}
             </code>
-          </button>
-          <button type="button" aria-label={`Delete the comment on ${path}:${line}`} onClick={() => removeComment(sessionId, id)}>
+          </Button>
+          <Button variant="plain" aria-label={`Delete the comment on ${path}:${line}`} onClick={() => removeComment(sessionId, id)}>
             <Icon name="close" size={13} />
-          </button>
+          </Button>
         </li>
       ))}
     </ul>

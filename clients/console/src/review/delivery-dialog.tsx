@@ -4,6 +4,7 @@ import { type ChangedFilePage, type CommitDelivered, GatewayError, type Session 
 import { CopyButton } from "../content/code-block.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { AlsoPublished } from "./also-published.tsx";
@@ -98,23 +99,16 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
       {outcome === null && replacement.isNeeded && <ReplaceWarning />}
       <Problem message={problem} />
       <div class="dialog-actions">
-        <button type="button" class="button" onClick={onClose}>
-          {outcome === null ? "Cancel" : "Done"}
-        </button>
+        <Button onClick={onClose}>{outcome === null ? "Cancel" : "Done"}</Button>
         {needsMerge && (
-          <button type="button" class="button primary" onClick={() => run(askToMerge)}>
+          <Button variant="primary" onClick={() => run(askToMerge)}>
             Ask the agent to merge
-          </button>
+          </Button>
         )}
         {outcome === null && !needsMerge && (
-          <button
-            type="button"
-            class={`button ${replacement.isNeeded ? "danger" : "primary"}`}
-            disabled={isBusy}
-            onClick={() => run(deliver)}
-          >
+          <Button variant={replacement.isNeeded ? "danger" : "primary"} disabled={isBusy} onClick={() => run(deliver)}>
             {replacement.isNeeded ? "Replace the branch" : WAY_NAMES[how]}
-          </button>
+          </Button>
         )}
       </div>
     </Dialog>
@@ -145,9 +139,9 @@ export function LeftOut({ reviewed, onCommit }: { reviewed: ChangedFilePage; onC
   return (
     <p class="warning">
       Uncommitted changes are left out.{" "}
-      <button type="button" class="button small" onClick={onCommit}>
+      <Button size="small" onClick={onCommit}>
         Commit them first
-      </button>
+      </Button>
     </p>
   );
 }

@@ -4,6 +4,7 @@ import ChevronsUpDown from "lucide/dist/esm/icons/chevrons-up-down.mjs";
 import type { ComponentChildren, JSX } from "preact";
 import { visibleText } from "../content/visible-text.tsx";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { CommentCard } from "./comment-card.tsx";
@@ -55,15 +56,15 @@ export const Row = memo(({ sessionId, line, right, partner, isSplit, colours, is
     return (
       <div class={`diff-cell ${kind} ${side} ${comments === undefined ? "" : "has-comment"}`}>
         {isCommentable ? (
-          <button
-            type="button"
+          <Button
+            variant="plain"
             class="gutter"
             tabIndex={isTabStop && shown === (right ?? line) ? 0 : -1}
             aria-label={`${kind === "removed" ? "Removed line" : "Line"} ${shown[own]}: comment`}
             onClick={() => onComment(shown)}
           >
             {numbers}
-          </button>
+          </Button>
         ) : (
           <span class="gutter">{numbers}</span>
         )}
@@ -118,15 +119,15 @@ export function GapRow({ hidden, onReveal }: { hidden: readonly DiffLine[]; onRe
   ];
   return (
     <div class="diff-gap">
-      <button type="button" class="push" onClick={() => onReveal(hidden)}>
+      <Button variant="plain" class="push" onClick={() => onReveal(hidden)}>
         <Drawing node={ChevronsUpDown} size={14} />
         {counted(hidden.length, "unchanged line")}
-      </button>
+      </Button>
       {hidden.length > 2 * STEP &&
         ends.map(({ name, icon, lines }) => (
-          <button key={name} type="button" aria-label={name} title={name} onClick={() => onReveal(lines)}>
+          <Button variant="plain" key={name} aria-label={name} title={name} onClick={() => onReveal(lines)}>
             <Drawing node={icon} size={14} />
-          </button>
+          </Button>
         ))}
     </div>
   );

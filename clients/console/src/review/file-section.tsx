@@ -8,6 +8,7 @@ import { counted } from "../page/format.ts";
 import { isPhone } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
 import { stored } from "../page/stored.ts";
+import { Button } from "../ui/button.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { isSplit } from "./changes-frame.tsx";
@@ -74,13 +75,13 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
     <section ref={element} class="changed-file">
       <header>
         <h3>
-          <button type="button" aria-expanded={isOpen} onClick={toggle}>
+          <Button variant="plain" aria-expanded={isOpen} onClick={toggle}>
             <Icon name="open" size={14} />
             <span class="file-facts">
               <code>{visibleText(path)}</code> <Counts added={shown.added} removed={shown.removed} />{" "}
               <span class="soft">{visibleText(remarks.join(" · "))}</span>
             </span>
-          </button>
+          </Button>
         </h3>
         {shown.actions}
         {isFile && mayChange && hasLines && (
@@ -89,15 +90,14 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
           </Link>
         )}
         {isFile && (
-          <button
-            type="button"
-            class="icon-button"
+          <Button
+            variant="icon"
             aria-label={`Download ${path}`}
             title={`Download ${path}`}
             onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}
           >
             <Drawing node={Download} size={14} />
-          </button>
+          </Button>
         )}
         <label class="check">
           <input type="checkbox" aria-label={`Viewed ${path}`} checked={isViewed} disabled={fingerprint === null} onChange={toggleViewed} />

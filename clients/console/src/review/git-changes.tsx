@@ -9,6 +9,7 @@ import { rewinding } from "../gateway/rewinding.ts";
 import { counted } from "../page/format.ts";
 import { open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -75,20 +76,19 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           {shown !== null && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
           <span class="push" />
           {turn !== undefined && mayChange(session) && (
-            <button
-              type="button"
-              class="button small"
+            <Button
+              size="small"
               disabled={!isIdle}
               onClick={() => {
                 rewinding.value = turn;
               }}
             >
               Rewind this turn
-            </button>
+            </Button>
           )}
-          <button type="button" class="icon-button" aria-label="Refresh" title="Refresh" onClick={reload}>
+          <Button variant="icon" aria-label="Refresh" title="Refresh" onClick={reload}>
             <Drawing node={RotateCw} size={14} />
-          </button>
+          </Button>
           {value !== null && (
             <WayBack
               session={session}
@@ -125,9 +125,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       ))}
       {shown !== null && shown.nextCursor !== null && (
         <div class="more-changes">
-          <button type="button" class="button" onClick={() => setCount(count + PAGE)}>
-            Show {counted(shown.totals.files - shown.items.length, "more file")}
-          </button>
+          <Button onClick={() => setCount(count + PAGE)}>Show {counted(shown.totals.files - shown.items.length, "more file")}</Button>
         </div>
       )}
     </ChangesFrame>

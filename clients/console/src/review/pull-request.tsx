@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import type { PullRequestCheck, Session, SessionPullRequest } from "#sdk";
 import { mayChange } from "../gateway/may-change.ts";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { askAgent } from "./ask-agent.ts";
 import { GitIcon } from "./git-icons.tsx";
 
@@ -46,9 +47,9 @@ export function PullRequestCard({ session, pullRequest }: { session: Session; pu
           {title}
         </span>
         {state === "open" && failed.length > 0 && mayChange(session) && (
-          <button type="button" class="button small" onClick={() => askAgent(session.id, fixPrompt(pullRequest, failed))}>
+          <Button size="small" onClick={() => askAgent(session.id, fixPrompt(pullRequest, failed))}>
             Ask the agent to fix it
-          </button>
+          </Button>
         )}
       </header>
       {state === "open" && checks.length > 0 && (

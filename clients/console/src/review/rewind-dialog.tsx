@@ -4,6 +4,7 @@ import type { SessionView, TurnView } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { counted } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -42,17 +43,14 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
       {preview !== null && <Effects preview={preview} isInPlace={session.inPlace === true} />}
       <Problem message={problem ?? unknown?.message ?? null} />
       <div class="dialog-actions">
-        <button type="button" class="button" onClick={onClose}>
-          Cancel
-        </button>
-        <button
-          type="button"
+        <Button onClick={onClose}>Cancel</Button>
+        <Button
           class={`button ${changesFiles ? "danger" : "primary"}`}
           disabled={isBusy || preview === null}
           onClick={() => run(() => rewindTurn(sessionId, turn).then(onClose))}
         >
           Rewind
-        </button>
+        </Button>
       </div>
     </Dialog>
   );

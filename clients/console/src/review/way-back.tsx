@@ -10,7 +10,8 @@ import { attempt } from "../page/problems.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { open } from "../page/router.ts";
 import { saveFile } from "../page/save-file.ts";
-import { Menu } from "../ui/menu.tsx";
+import { Button } from "../ui/button.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { CommitDialog, HookDialog } from "./commit-dialog.tsx";
 import { DeliveryDialog, DeliveryOutcome } from "./delivery-dialog.tsx";
 import { GitIcon } from "./git-icons.tsx";
@@ -83,23 +84,22 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
         {others.length > 0 && (
           <Menu label="Deliver" icon="open" isLabelled>
             {others.map((way) => (
-              <button key={way} type="button" onClick={() => begin(way)}>
+              <MenuItem key={way} onClick={() => begin(way)}>
                 {nameOf(way)}
-              </button>
+              </MenuItem>
             ))}
           </Menu>
         )}
         {next !== undefined && (
-          <button
-            type="button"
-            class="button primary"
+          <Button
+            variant="primary"
             disabled={mustWait || (next === "commit" && isBehind)}
             title={mustWait ? "You can commit when the turn has ended." : undefined}
             onClick={() => begin(next)}
           >
             <GitIcon name={next === "commit" || next === "pullRequest" ? next : "branch"} />
             {nameOf(next)}
-          </button>
+          </Button>
         )}
       </span>
       {task === null ? null : task.way === "hook" ? (

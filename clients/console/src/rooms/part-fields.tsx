@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { may } from "../gateway/client.ts";
+import { Button } from "../ui/button.tsx";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { useAgents } from "../ui/use-lists.ts";
@@ -144,18 +145,18 @@ function Parts<Part>({ title, why, noun, add, added, parts, onChange, children }
           <fieldset key={name} class="card" aria-label={name}>
             <div class="part-header">
               <strong>{name}</strong>
-              <button type="button" class="icon-button" aria-label={`Remove ${name}`} onClick={() => onChange(parts.toSpliced(index, 1))}>
+              <Button variant="icon" aria-label={`Remove ${name}`} onClick={() => onChange(parts.toSpliced(index, 1))}>
                 <Icon name="close" />
-              </button>
+              </Button>
             </div>
             {children(part, (changes) => onChange(parts.with(index, { ...part, ...changes })))}
           </fieldset>
         );
       })}
       {added !== null && (
-        <button type="button" class="button room-add" onClick={() => onChange([...parts, added])}>
+        <Button class="room-add" onClick={() => onChange([...parts, added])}>
           <Icon name="plus" /> {add}
-        </button>
+        </Button>
       )}
     </section>
   );

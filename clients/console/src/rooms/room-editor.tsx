@@ -6,6 +6,7 @@ import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -64,12 +65,10 @@ function Editor({ room }: { room: Room | null }): JSX.Element {
         <JoiningFields draft={draft} onChange={change} />
         <Problem message={problem} />
         <footer>
-          <button type="submit" class="button primary" disabled={isBusy}>
+          <Button type="submit" variant="primary" disabled={isBusy}>
             {room === null ? "Create the room" : "Save"}
-          </button>
-          <button type="button" class="button" onClick={() => open(back)}>
-            Cancel
-          </button>
+          </Button>
+          <Button onClick={() => open(back)}>Cancel</Button>
         </footer>
       </form>
     </PageFrame>

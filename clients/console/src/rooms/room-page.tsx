@@ -13,7 +13,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -145,19 +145,12 @@ function Actions({ room }: { room: Pick<RoomSummary, "id" | "name" | "predefined
         Edit
       </Link>
       <Menu label="More actions" icon="more">
-        <button type="button" class="bad" onClick={() => setDeleting(true)}>
+        <MenuItem isDangerous onClick={() => setDeleting(true)}>
           Delete
-        </button>
+        </MenuItem>
       </Menu>
       {isDeleting && (
-        <ConfirmDialog
-          title={`Delete ${name}?`}
-          action="Delete"
-          cancel="Cancel"
-          isDangerous
-          onConfirm={remove}
-          onClose={() => setDeleting(false)}
-        >
+        <ConfirmDialog title={`Delete ${name}?`} action="Delete" isDangerous onConfirm={remove} onClose={() => setDeleting(false)}>
           <p>Its events are deleted, and everybody who is in it has to leave. This cannot be undone.</p>
         </ConfirmDialog>
       )}

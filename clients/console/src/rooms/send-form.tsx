@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { JoinedRoom } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
@@ -37,9 +38,9 @@ export function SendForm({ room }: { room: JoinedRoom }): JSX.Element {
         onChange={setTyped}
         input={{ required: false, placeholder: 'Text, or JSON such as {"x": 1}', autocomplete: "off", dir: "auto" }}
       />
-      <button type="submit" class="button primary">
+      <Button type="submit" variant="primary">
         Send
-      </button>
+      </Button>
     </form>
   );
 }

@@ -12,6 +12,7 @@ import { FACETS, type Facet, MAX_QUERY_LENGTH, queryOf, readFilters, requestOf, 
 import { Hit, ICONS, keyOf, routeOf, TYPE_NAMES } from "../results/hit.tsx";
 import { type Search, useSearch } from "../results/use-search.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
@@ -70,9 +71,7 @@ function Searching(): JSX.Element {
         <Results search={search} />
       )}
       {isFiltered && search.page?.total === 0 && (
-        <button type="button" class="button" onClick={() => change({ ...readFilters(""), q: filters.q })}>
-          Remove the filters
-        </button>
+        <Button onClick={() => change({ ...readFilters(""), q: filters.q })}>Remove the filters</Button>
       )}
     </section>
   );
@@ -145,11 +144,7 @@ function Results({ search: { page, problem, isOutdated, retry, loadMore } }: { s
           ))}
         </ul>
       )}
-      {page.nextCursor !== null && (
-        <button type="button" class="button" onClick={() => attempt(loadMore())}>
-          Show more
-        </button>
-      )}
+      {page.nextCursor !== null && <Button onClick={() => attempt(loadMore())}>Show more</Button>}
     </>
   );
 }

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
@@ -51,9 +52,7 @@ export function Configuration(): JSX.Element {
       {last !== null && (
         <p class="setting undo" role="status">
           <span class="cut">{last.key in settings ? `${last.key} is saved.` : `${last.key} is deleted.`}</span>
-          <button type="button" class="button" onClick={() => void change(last.key, last.before, NEW)}>
-            Undo
-          </button>
+          <Button onClick={() => void change(last.key, last.before, NEW)}>Undo</Button>
         </p>
       )}
       {mayChange ? (
@@ -100,9 +99,9 @@ function Setting({ name, value, rejection, onChange }: SettingProps): JSX.Elemen
           else if (currentTarget.value !== written) onChange(readValue(currentTarget.value));
         }}
       />
-      <button type="button" class="icon-button" aria-label={`Delete ${name}`} title="Delete" onClick={() => onChange(null)}>
+      <Button variant="icon" aria-label={`Delete ${name}`} title="Delete" onClick={() => onChange(null)}>
         <Icon name="close" />
-      </button>
+      </Button>
       <RowProblem rejection={rejection} row={name} />
     </div>
   );
@@ -141,9 +140,7 @@ function NewSetting({ rejection, onAdd }: NewSettingProps): JSX.Element {
         required
         onInput={({ currentTarget }) => setValue(currentTarget.value)}
       />
-      <button type="submit" class="button">
-        Add
-      </button>
+      <Button type="submit">Add</Button>
       <RowProblem rejection={rejection} row={NEW} />
     </form>
   );

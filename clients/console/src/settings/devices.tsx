@@ -5,6 +5,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -35,15 +36,9 @@ export function Devices(): JSX.Element | null {
             <p class="soft cut">{[device.platform, ago(Date.parse(device.updatedAt), now.value)].filter(Boolean).join(" · ")}</p>
           </div>
           {may("config:write") && (
-            <button
-              type="button"
-              class="icon-button"
-              aria-label={`Remove ${device.name}`}
-              title="Remove"
-              onClick={() => void remove(device)}
-            >
+            <Button variant="icon" aria-label={`Remove ${device.name}`} title="Remove" onClick={() => void remove(device)}>
               <Icon name="close" />
-            </button>
+            </Button>
           )}
           <RowProblem rejection={rejection} row={device.id} />
         </div>

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { useMaySee } from "../gateway/use-may-see.ts";
 import { menuPages, route } from "../page/router.ts";
 import { SETTINGS_GROUPS } from "../page-declaration.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 
@@ -15,10 +16,10 @@ export function SettingsMenu(): JSX.Element {
   const pages = all.filter((page) => maySee(page) || page === current);
   return (
     <nav class={`settings-menu ${isOpen ? "open" : ""}`} aria-label="Settings">
-      <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <Button variant="plain" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         <span class="soft">{current?.group}</span> {current?.titleInGroup ?? current?.title}
         <Icon name="open" />
-      </button>
+      </Button>
       {SETTINGS_GROUPS.map((group) => {
         const members = pages.filter((page) => page.group === group);
         return (

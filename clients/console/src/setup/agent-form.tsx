@@ -7,6 +7,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { prefer } from "../page/preferences.ts";
 import { open, route } from "../page/router.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
@@ -123,9 +124,9 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
               : before === undefined && "The test sends one short prompt."}
           </p>
           {before !== undefined && problem !== null && alternative}
-          <button type="submit" class="button primary" disabled={isBusy}>
+          <Button type="submit" variant="primary" disabled={isBusy}>
             {before?.action ?? (stored === undefined ? "Test and start" : "Save and test")}
-          </button>
+          </Button>
         </footer>
       </form>
     </div>

@@ -4,6 +4,7 @@ import type { ListedModel, NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
 import { withRecentSignIn } from "../gateway/step-up.ts";
+import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/fields.tsx";
 import { AgentForm, KeyField, PLAIN_INPUT, type Target } from "./agent-form.tsx";
 import { baseUrlOf, titleOfServer, withModel } from "./definitions.ts";
@@ -51,11 +52,7 @@ export function ModelForm({ target, provider }: { target: Target; provider: Prov
       heading={provider.needsUrl ? "Connect a server" : `Connect ${provider.name}`}
       definitionOf={definitionOf}
       before={listed === null ? { action: "Show models", busy: "Asking for the models…", run: () => withRecentSignIn(list) } : undefined}
-      alternative={
-        <button type="button" class="button" onClick={() => setListed([])}>
-          Type a model instead
-        </button>
-      }
+      alternative={<Button onClick={() => setListed([])}>Type a model instead</Button>}
     >
       {provider.exampleUrl !== undefined && (
         <TextField

@@ -10,6 +10,7 @@ import { ago, number } from "../page/format.ts";
 import { open } from "../page/router.ts";
 import { Section } from "../settings/row.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -95,20 +96,12 @@ function PrivateSessions(): JSX.Element {
                 </p>
               )}
             </div>
-            <button type="button" class="button" onClick={() => choose(session)}>
-              Open
-            </button>
+            <Button onClick={() => choose(session)}>Open</Button>
           </div>
         )}
       </ListSection>
       {asked !== undefined && (
-        <ConfirmDialog
-          title="Open a private session"
-          action="Open"
-          cancel="Cancel"
-          onConfirm={() => join(asked)}
-          onClose={() => setAskedId(null)}
-        >
+        <ConfirmDialog title="Open a private session" action="Open" onConfirm={() => join(asked)} onClose={() => setAskedId(null)}>
           <p>This is recorded in the audit log, and {displayName(asked.createdBy)} will see you among the people of the session.</p>
         </ConfirmDialog>
       )}

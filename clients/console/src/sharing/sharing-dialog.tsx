@@ -4,6 +4,7 @@ import type { Session } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { put } from "../gateway/sessions.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
@@ -56,9 +57,9 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
             <div key={userId} class="setting">
               <Person userId={userId} addresses={addresses} />
               {(mayShare || userId === me) && (
-                <button type="button" class="button" disabled={isBusy} onClick={() => remove(userId)}>
+                <Button disabled={isBusy} onClick={() => remove(userId)}>
                   {userId === me ? "Leave" : "Remove"}
-                </button>
+                </Button>
               )}
             </div>
           ))}

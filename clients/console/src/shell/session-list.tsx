@@ -7,6 +7,7 @@ import type { RepositoryGroup } from "../gateway/session-groups.ts";
 import type { SessionPages } from "../gateway/session-pages.ts";
 import { addSessions, archived, groups, isFull, older, sessions } from "../gateway/sessions.ts";
 import { unreadSessions } from "../gateway/unread-sessions.ts";
+import { Button } from "../ui/button.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -82,7 +83,7 @@ function Repository({ group }: { group: RepositoryGroup }): JSX.Element {
   return (
     <section class="group">
       <h2>
-        <button type="button" aria-expanded={isOpen} title={name} onClick={() => folded.set(foldKeyOf(group), isOpen || undefined)}>
+        <Button variant="plain" aria-expanded={isOpen} title={name} onClick={() => folded.set(foldKeyOf(group), isOpen || undefined)}>
           {place?.isFolder ? <Drawing node={Folder} size={14} /> : <Icon name={place === null ? "message" : "fetch"} size={14} />}
           <span class="cut" dir="auto">
             {name}
@@ -92,7 +93,7 @@ function Repository({ group }: { group: RepositoryGroup }): JSX.Element {
           </span>
           {hidesUnread && <span class="dot unread" role="img" aria-label="Unread" />}
           <span> {entries.length}</span>
-        </button>
+        </Button>
       </h2>
       <Rows entries={shownEntries(group)} hasPlaces={false} />
     </section>
@@ -134,9 +135,9 @@ function Archived(): JSX.Element | null {
   if (!isShown && archived.isOver.value) {
     if (entries.length === 0) return null;
     return (
-      <button type="button" class="quiet more" onClick={() => setWanted(true)}>
+      <Button variant="quiet" class="more" onClick={() => setWanted(true)}>
         Show archived sessions
-      </button>
+      </Button>
     );
   }
   return (
@@ -161,9 +162,9 @@ function More({ pages, label, onLoad }: { pages: SessionPages; label: string; on
   };
   return (
     <>
-      <button type="button" class="quiet more" onClick={() => void load().catch((error: Error) => setProblem(error.message))}>
+      <Button variant="quiet" class="more" onClick={() => void load().catch((error: Error) => setProblem(error.message))}>
         {label}
-      </button>
+      </Button>
       {problem !== null && (
         <p class="bad none" role="alert">
           {problem}

@@ -4,6 +4,7 @@ import { type Grant, grantOf, issuers, leaveToSignIn } from "../gateway/authoriz
 import { enter, isInvited } from "../gateway/enter.ts";
 import { signInRequest } from "../gateway/token.ts";
 import { type Issuer, ROOT } from "../page/root.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 
 /** Asks for a sign-in over the page, which keeps its drafts. */
@@ -44,9 +45,9 @@ function SignInWays({ onIssuer, onToken }: SignInWaysProps): JSX.Element {
   return (
     <>
       {issuers.map((issuer) => (
-        <button key={issuer.name} type="button" class="button primary wide" onClick={() => onIssuer(issuer)}>
+        <Button variant="primary" size="wide" key={issuer.name} onClick={() => onIssuer(issuer)}>
           {issuers.length === 1 ? "Sign in" : `Sign in with ${issuer.name}`}
-        </button>
+        </Button>
       ))}
       <details>
         <summary>Use an access token</summary>
@@ -78,9 +79,9 @@ function TokenForm({ onToken }: Pick<SignInWaysProps, "onToken">): JSX.Element {
         />
       </label>
       <p class="soft">It stays in the memory of this page, and is gone when you reload it.</p>
-      <button type="submit" class="button primary">
+      <Button type="submit" variant="primary">
         Continue
-      </button>
+      </Button>
     </form>
   );
 }

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { Section } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -44,19 +45,14 @@ export function ConnectionSection({ provider, mayChange, onChanged }: Connection
             <Problem message={problem} />
           </div>
           {mayChange && (
-            <button
-              type="button"
-              class="button"
-              disabled={isBusy}
-              onClick={() => (directory.hasScimToken ? setAsked("replace") : run(create))}
-            >
+            <Button disabled={isBusy} onClick={() => (directory.hasScimToken ? setAsked("replace") : run(create))}>
               {directory.hasScimToken ? "Replace" : "Create a token"}
-            </button>
+            </Button>
           )}
           {mayChange && directory.hasScimToken && (
-            <button type="button" class="button danger" onClick={() => setAsked("delete")}>
+            <Button variant="danger" onClick={() => setAsked("delete")}>
               Delete
-            </button>
+            </Button>
           )}
         </div>
       </Section>
@@ -81,9 +77,7 @@ function TokenDialog({ url, token, onClose }: { url: string; token: string; onCl
       <OneTimeText label="SCIM token" content={token} copy="Copy the token" />
       <UrlRow name="SCIM URL" url={url} />
       <div class="dialog-actions">
-        <button type="button" class="button" onClick={onClose}>
-          Done
-        </button>
+        <Button onClick={onClose}>Done</Button>
       </div>
     </Dialog>
   );

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { GroupRole, RoleDefinition } from "#sdk";
 import { roleName } from "../access/role-name.ts";
+import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { FIELD_NAMES, GROUP_ROLES_HINT } from "./providers.ts";
 
@@ -39,29 +40,23 @@ export function GroupFields({ rules, roles, onChange }: GroupFieldsProps): JSX.E
               </option>
             ))}
           </select>
-          <button
-            type="button"
-            class="icon-button"
+          <Button
+            variant="icon"
             aria-label={`Move group ${index + 1} up`}
             disabled={index === 0}
             onClick={() => onChange(rules.toSpliced(index, 1).toSpliced(index - 1, 0, rule))}
           >
             <Icon name="up" />
-          </button>
-          <button
-            type="button"
-            class="icon-button"
-            aria-label={`Remove group ${index + 1}`}
-            onClick={() => onChange(rules.toSpliced(index, 1))}
-          >
+          </Button>
+          <Button variant="icon" aria-label={`Remove group ${index + 1}`} onClick={() => onChange(rules.toSpliced(index, 1))}>
             <Icon name="close" />
-          </button>
+          </Button>
         </div>
       ))}
-      <button type="button" class="button small" onClick={() => onChange([...rules, { group: "", role: "member" }])}>
+      <Button size="small" onClick={() => onChange([...rules, { group: "", role: "member" }])}>
         <Icon name="plus" size={14} />
         Add a group
-      </button>
+      </Button>
     </fieldset>
   );
 }

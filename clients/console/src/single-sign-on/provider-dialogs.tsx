@@ -89,7 +89,7 @@ export function ProviderDialog({ provider, tenantId, roles, onClose }: ProviderD
 export function DeleteProviderDialog({ provider, onClose }: { provider: Provider; onClose: () => void }): JSX.Element {
   const remove = () => changeProvider(() => rest.signInProviders.delete({ name: provider.name }));
   return (
-    <ConfirmDialog title={`Delete ${provider.company}?`} action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
+    <ConfirmDialog title={`Delete ${provider.company}?`} action="Delete" isDangerous onConfirm={remove} onClose={onClose}>
       <ul class="effects">
         {DELETE_EFFECTS.map((effect) => (
           <li key={effect}>{effect}</li>

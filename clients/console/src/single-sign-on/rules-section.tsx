@@ -4,6 +4,7 @@ import { isOwner, successorsOf } from "../access/member-rules.ts";
 import { roleName } from "../access/role-name.ts";
 import { number } from "../page/format.ts";
 import { Row } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { memberLabel } from "../ui/use-lists.ts";
 import type { Provider } from "./providers.ts";
 import { EMERGENCY_OWNER_HINT, FIELD_NAMES, GROUP_ROLES_HINT, SUCCESSOR_HINT } from "./providers.ts";
@@ -29,11 +30,7 @@ export function RulesSection({ provider, members, roles, mayChange, onEdit }: Ru
     <section>
       <header class="list-header">
         <h2 class="breakable">Directory of {provider.company}</h2>
-        {mayChange && (
-          <button type="button" class="button" onClick={onEdit}>
-            Edit rules
-          </button>
-        )}
+        {mayChange && <Button onClick={onEdit}>Edit rules</Button>}
       </header>
       <p class="soft">
         {mayChange ? "Changes apply at once, also to people who are signed in." : "Only an owner can change the directory."}

@@ -1,3 +1,4 @@
+import { Button } from "../ui/button.tsx";
 import "../styles/single-sign-on.css";
 import { Fragment, type JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -9,7 +10,7 @@ import { identity } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { ListSection } from "../ui/list-section.tsx";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { useMembers, useRoles } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { ConnectionSection } from "./connection-section.tsx";
@@ -49,9 +50,9 @@ function Providers({ person }: { person: Identity }): JSX.Element {
         empty={hasAccounts ? "No provider is set up." : "Single sign-on needs built-in accounts, which this gateway does not use."}
         action={
           hasAccounts && (
-            <button type="button" class="button primary" disabled={providers.value === null} onClick={() => setTask({ name: "edit" })}>
+            <Button variant="primary" disabled={providers.value === null} onClick={() => setTask({ name: "edit" })}>
               Add a provider
-            </button>
+            </Button>
           )
         }
       >
@@ -99,12 +100,8 @@ function ProviderRow({ provider, tenantId, onTask }: { provider: Provider; tenan
         )}
       </div>
       <Menu label={`Actions for ${company}`} icon="more">
-        <button type="button" onClick={() => onTask({ name: "edit", provider })}>
-          Edit
-        </button>
-        <button type="button" onClick={() => onTask({ name: "delete", provider })}>
-          Delete
-        </button>
+        <MenuItem onClick={() => onTask({ name: "edit", provider })}>Edit</MenuItem>
+        <MenuItem onClick={() => onTask({ name: "delete", provider })}>Delete</MenuItem>
       </Menu>
     </div>
   );

@@ -9,7 +9,7 @@ export function UrlRow({ name, url }: { name: string; url: string }): JSX.Elemen
         <span>{name}</span>
         <code class="soft">{url}</code>
       </div>
-      <CopyButton content={url} class="button" />
+      <CopyButton content={url} variant="normal" />
     </fieldset>
   );
 }

@@ -1,18 +1,17 @@
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
+import { Button, type ButtonLook } from "../ui/button.tsx";
 import { formOf } from "./skill-form.ts";
 
-interface FolderButtonProps {
+interface FolderButtonProps extends ButtonLook {
   readonly label: string;
   /** Whether the person chooses a ZIP archive. Otherwise they choose a folder. */
   readonly isArchive?: boolean;
-  /** Further classes of the button. */
-  readonly class?: string;
   readonly onChosen: (form: FormData) => void;
 }
 
 /** A button that lets the person choose the folder of a skill, or an archive of it. */
-export function FolderButton({ label, isArchive = false, class: className = "", onChosen }: FolderButtonProps): JSX.Element {
+export function FolderButton({ label, isArchive = false, onChosen, ...look }: FolderButtonProps): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   const choose = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
     const { files } = currentTarget;
@@ -23,9 +22,9 @@ export function FolderButton({ label, isArchive = false, class: className = "", 
   const kind = isArchive ? { accept: ".zip,.skill,application/zip" } : { webkitdirectory: true };
   return (
     <>
-      <button type="button" class={`button ${className}`} onClick={() => input.current?.click()}>
+      <Button {...look} onClick={() => input.current?.click()}>
         {label}
-      </button>
+      </Button>
       <input ref={input} type="file" hidden aria-label={label} {...kind} onChange={choose} />
     </>
   );

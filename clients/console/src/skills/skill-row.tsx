@@ -6,6 +6,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { counted } from "../page/format.ts";
 import { saveFile } from "../page/save-file.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -42,11 +43,11 @@ export function SkillRow({ skill, scope, onChanged, onReplace, onDelete }: Skill
         {isOpen && (
           <p class="actions">
             <DownloadButton skill={skill} />
-            {may("skill:write") && <FolderButton label="Replace the files" class="small" onChosen={onReplace} />}
+            {may("skill:write") && <FolderButton label="Replace the files" size="small" onChosen={onReplace} />}
             {may("skill:manage") && (
-              <button type="button" class="button small danger" onClick={onDelete}>
+              <Button variant="danger" size="small" onClick={onDelete}>
                 Delete
-              </button>
+              </Button>
             )}
           </p>
         )}
@@ -88,9 +89,9 @@ function DownloadButton({ skill: { id: skillId, name } }: { skill: Skill }): JSX
   const save = async () => saveFile(await (await rest.skills.content({ skillId })).body.blob(), `${name}.zip`);
   return (
     <>
-      <button type="button" class="button small" disabled={isBusy} onClick={() => run(save)}>
+      <Button size="small" disabled={isBusy} onClick={() => run(save)}>
         Download
-      </button>
+      </Button>
       <Problem message={problem} />
     </>
   );

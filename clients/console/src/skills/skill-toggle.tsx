@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Skill, SkillScope } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
@@ -37,15 +38,9 @@ export function SkillToggle({ skill, scope, onChanged }: SkillToggleProps): JSX.
     <div class="skill-toggle">
       {own !== "tenant" && <span class="soft">{isOwn ? "set here" : INHERITED_FROM[skill.enabledBy]}</span>}
       {isOwn && mayChange && (
-        <button
-          type="button"
-          class="button small"
-          aria-label={`Undo the setting for ${skill.name}`}
-          disabled={isBusy}
-          onClick={() => change("reset")}
-        >
+        <Button size="small" aria-label={`Undo the setting for ${skill.name}`} disabled={isBusy} onClick={() => change("reset")}>
           Undo
-        </button>
+        </Button>
       )}
       <input
         type="checkbox"

@@ -79,7 +79,7 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
           mayWrite && (
             <div class="list-actions" aria-busy={isBusy}>
               <FolderButton label="Upload a ZIP archive" isArchive onChosen={upload} />
-              <FolderButton label="Upload a folder" class="primary" onChosen={upload} />
+              <FolderButton label="Upload a folder" variant="primary" onChosen={upload} />
             </div>
           )
         }
@@ -100,7 +100,6 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
         <ConfirmDialog
           title={`Delete “${deleted.name}”?`}
           action="Delete"
-          cancel="Cancel"
           isDangerous
           onConfirm={async () => {
             await requested(() => rest.skills.delete({ skillId: deleted.id }));

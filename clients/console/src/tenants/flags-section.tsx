@@ -2,12 +2,13 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Flag } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { ListSection } from "../ui/list-section.tsx";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { useListed } from "../ui/use-lists.ts";
 
@@ -40,11 +41,7 @@ export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Elem
         empty="There are no flags yet."
         searchLabel="Find a flag"
         matches={({ name, description = "" }, search) => containsWords(`${name} ${description}`, search)}
-        action={
-          <button type="button" class="button" onClick={() => setTask({ name: "edit" })}>
-            Add a flag
-          </button>
-        }
+        action={<Button onClick={() => setTask({ name: "edit" })}>Add a flag</Button>}
       >
         {(flag) => <FlagRow key={flag.name} flag={flag} onTask={setTask} />}
       </ListSection>
@@ -53,7 +50,6 @@ export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Elem
         <ConfirmDialog
           title={`Delete ${task.flag.name}?`}
           action="Delete"
-          cancel="Cancel"
           isDangerous
           onConfirm={() => replace(task.flag, undefined)}
           onClose={close}
@@ -82,12 +78,8 @@ function FlagRow({ flag, onTask }: { flag: Flag; onTask: (task: Task) => void })
         <p class="soft facts">{facts.filter((fact) => fact !== undefined).join(" · ")}</p>
       </div>
       <Menu label={`Actions for ${name}`} icon="more">
-        <button type="button" onClick={() => onTask({ name: "edit", flag })}>
-          Edit
-        </button>
-        <button type="button" onClick={() => onTask({ name: "delete", flag })}>
-          Delete
-        </button>
+        <MenuItem onClick={() => onTask({ name: "edit", flag })}>Edit</MenuItem>
+        <MenuItem onClick={() => onTask({ name: "delete", flag })}>Delete</MenuItem>
       </Menu>
     </div>
   );

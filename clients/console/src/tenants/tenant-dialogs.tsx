@@ -5,6 +5,7 @@ import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -69,7 +70,7 @@ export function StopDialog({ action, tenant, onDone, onClose }: TenantDialogProp
   };
   const verb = action === "suspend" ? "Suspend" : "Archive";
   return (
-    <ConfirmDialog title={`${verb} ${tenant.name}?`} action={verb} cancel="Cancel" isDangerous onConfirm={stop} onClose={onClose}>
+    <ConfirmDialog title={`${verb} ${tenant.name}?`} action={verb} isDangerous onConfirm={stop} onClose={onClose}>
       <p>
         {action === "suspend"
           ? "Its people are disconnected, and running turns stop. Queued turns, jobs and automations wait until you resume it."
@@ -90,7 +91,7 @@ export function PurgeDialog({ tenant, onDone, onClose }: TenantDialogProps): JSX
     onDone();
   };
   return (
-    <ConfirmDialog title={`Purge ${name}?`} action="Purge permanently" cancel="Cancel" isDangerous onConfirm={purge} onClose={onClose}>
+    <ConfirmDialog title={`Purge ${name}?`} action="Purge permanently" isDangerous onConfirm={purge} onClose={onClose}>
       <p>This permanently removes its sessions, files, settings and members. Only a backup can bring them back.</p>
       {totals !== undefined && <p class="soft">{totalsText(totals)}</p>}
       <Field
@@ -111,9 +112,7 @@ export function LinkDialog({ invitation, onClose }: { invitation: OwnerInvitatio
       <p>Whoever opens this link first becomes the owner of the tenant. It works until {dateOf(invitation.expiresAt)}.</p>
       <OneTimeText label="Link for the first owner" content={invitation.link} copy="Copy the link" />
       <div class="dialog-actions">
-        <button type="button" class="button" onClick={onClose}>
-          Done
-        </button>
+        <Button onClick={onClose}>Done</Button>
       </div>
     </Dialog>
   );

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { Tenant, TenantState, TenantTotals } from "#sdk";
 import { bytes, counted, dateOf } from "../page/format.ts";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { Dot } from "../ui/status.tsx";
 
 /** Names of the states of a tenant. */
@@ -66,9 +66,9 @@ export function TenantRow({ tenant, onAction }: { tenant: Tenant; onAction: (act
       {isKept && (
         <Menu label={`Actions for ${name}`} icon="more">
           {actions.map((action) => (
-            <button key={action} type="button" onClick={() => onAction(action)}>
+            <MenuItem key={action} onClick={() => onAction(action)}>
               {LABELS[action]}
-            </button>
+            </MenuItem>
           ))}
         </Menu>
       )}

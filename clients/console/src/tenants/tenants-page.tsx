@@ -4,6 +4,7 @@ import type { OwnerInvitation, Tenant } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
@@ -57,9 +58,9 @@ export function TenantsPage(): JSX.Element {
         matches={({ id, name, note, state }, search) => containsWords(`${id} ${name} ${note} ${STATE_NAMES[state]}`, search)}
         action={
           tenants.value !== null && (
-            <button type="button" class="button primary" onClick={() => setTask({ name: "add" })}>
+            <Button variant="primary" onClick={() => setTask({ name: "add" })}>
               Add a tenant
-            </button>
+            </Button>
           )
         }
       >

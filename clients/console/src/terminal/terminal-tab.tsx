@@ -1,3 +1,4 @@
+import { Button } from "../ui/button.tsx";
 import "@xterm/xterm/css/xterm.css";
 import "../styles/terminal.css";
 import type { JSX } from "preact";
@@ -70,33 +71,28 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
           <ul>
             {processes?.map((process) => (
               <li key={process.id}>
-                <button
-                  type="button"
+                <Button
+                  variant="plain"
                   aria-current={process === shown || undefined}
                   title={process.command}
                   onClick={() => choose(process.id)}
                 >
                   {process.command !== undefined && process.exitCode === undefined && <span class="dot done" />}
                   <span>{nameOf(process)}</span>
-                </button>
-                <button type="button" aria-label={`Close ${nameOf(process)}`} onClick={() => close(process)}>
+                </Button>
+                <Button variant="plain" aria-label={`Close ${nameOf(process)}`} onClick={() => close(process)}>
                   <Icon name="close" size={13} />
-                </button>
+                </Button>
               </li>
             ))}
           </ul>
         )}
-        <button type="button" class="icon-button terminal-add" aria-label="New terminal" title="New terminal" onClick={open}>
+        <Button variant="icon" class="terminal-add" aria-label="New terminal" title="New terminal" onClick={open}>
           <Icon name="plus" />
-        </button>
-        <button
-          type="button"
-          class="button small terminal-reader"
-          aria-pressed={forScreenReader}
-          onClick={() => setForScreenReader(!forScreenReader)}
-        >
+        </Button>
+        <Button size="small" class="terminal-reader" aria-pressed={forScreenReader} onClick={() => setForScreenReader(!forScreenReader)}>
           Screen reader mode
-        </button>
+        </Button>
         <span class="terminal-hint soft" aria-hidden="true">
           <kbd class="key">F6</kbd> leaves the terminal
         </span>
@@ -109,11 +105,7 @@ function Terminals({ sessionId }: { sessionId: string }): JSX.Element {
           <p class="soft" role="status">
             {opening ? "Opening a terminal…" : "Run commands in the workspace of this session. They continue when you leave the page."}
           </p>
-          {!opening && (
-            <button type="button" class="button" onClick={open}>
-              Open a terminal
-            </button>
-          )}
+          {!opening && <Button onClick={open}>Open a terminal</Button>}
         </div>
       )}
       {processes?.map((process) => (

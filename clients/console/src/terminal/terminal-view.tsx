@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { SessionProcess } from "#sdk";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { AttachedTerminal } from "./attached-terminal.ts";
 import { TOUCH_KEYS } from "./keys.ts";
@@ -72,16 +73,16 @@ export function TerminalView({
       </p>
       <fieldset class="terminal-keys" aria-label="Keys">
         {(Object.keys(TOUCH_KEYS) as (keyof typeof TOUCH_KEYS)[]).map((key) => (
-          <button
+          <Button
+            variant="plain"
             key={key}
-            type="button"
             aria-label={KEY_LABELS[key]}
             // The keyboard stays open.
             onMouseDown={(event) => event.preventDefault()}
             onClick={() => press(TOUCH_KEYS[key])}
           >
             {KEY_NAMES[key]}
-          </button>
+          </Button>
         ))}
       </fieldset>
     </div>

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
+import { Button } from "./button.tsx";
 import { Dialog } from "./dialog.tsx";
 import { Problem, useAction } from "./form.tsx";
 
@@ -25,17 +26,10 @@ export function ConfirmDialog(properties: ConfirmDialogProps): JSX.Element {
       {children}
       <Problem message={problem} />
       <div class="dialog-actions">
-        <button type="button" class="button" onClick={onClose}>
-          {cancel}
-        </button>
-        <button
-          type="button"
-          class={`button ${isDangerous ? "danger" : "primary"}`}
-          disabled={isBusy}
-          onClick={() => run(() => onConfirm().then(onClose))}
-        >
+        <Button onClick={onClose}>{cancel}</Button>
+        <Button variant={isDangerous ? "danger" : "primary"} disabled={isBusy} onClick={() => run(() => onConfirm().then(onClose))}>
           {action}
-        </button>
+        </Button>
       </div>
     </Dialog>
   );

@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
+import { Button } from "./button.tsx";
 import { Icon } from "./icon.tsx";
 
 interface DialogProps {
@@ -40,9 +41,9 @@ export function Dialog({ title, onClose, isForm = false, class: className = "", 
         <header>
           <h2 id={id}>{title}</h2>
           {onClose !== undefined && (
-            <button type="button" class="icon-button" aria-label="Close" onClick={onClose}>
+            <Button variant="icon" aria-label="Close" onClick={onClose}>
               <Icon name="close" size={18} />
-            </button>
+            </Button>
           )}
         </header>
         {children}

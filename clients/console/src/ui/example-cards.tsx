@@ -1,4 +1,5 @@
 import type { JSX } from "preact";
+import { Button } from "./button.tsx";
 
 interface ExampleCardsProps<Example> {
   readonly label: string;
@@ -15,10 +16,10 @@ export function ExampleCards<Example extends { readonly title: string; readonly 
     <ul class="example-cards" aria-label={label}>
       {examples.map((example) => (
         <li key={example.title}>
-          <button type="button" class="card" onClick={() => onChoose(example)}>
+          <Button variant="plain" class="card" onClick={() => onChoose(example)}>
             <strong>{example.title}</strong>
             <span class="soft">{example.description}</span>
-          </button>
+          </Button>
         </li>
       ))}
     </ul>

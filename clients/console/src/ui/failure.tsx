@@ -1,4 +1,5 @@
 import type { JSX } from "preact";
+import { Button } from "./button.tsx";
 
 interface FailureProps {
   readonly message: string;
@@ -11,9 +12,7 @@ export function Failure({ message, onRetry }: FailureProps): JSX.Element {
   return (
     <p class="banner bad" role="alert">
       {message}
-      <button type="button" class="button" onClick={onRetry}>
-        Try again
-      </button>
+      <Button onClick={onRetry}>Try again</Button>
     </p>
   );
 }

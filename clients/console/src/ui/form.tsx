@@ -1,5 +1,6 @@
 import type { ComponentChildren, InputHTMLAttributes, JSX } from "preact";
 import { useId, useState } from "preact/hooks";
+import { Button } from "./button.tsx";
 
 interface FormProps {
   /** Text of the button. */
@@ -21,9 +22,9 @@ export function Form({ action, onSubmit, children }: FormProps): JSX.Element {
     <form onSubmit={submit}>
       {children}
       <Problem message={problem} />
-      <button type="submit" class="button primary wide" disabled={isBusy}>
+      <Button type="submit" variant="primary" size="wide" disabled={isBusy}>
         {action}
-      </button>
+      </Button>
     </form>
   );
 }

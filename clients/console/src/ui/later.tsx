@@ -1,5 +1,6 @@
 import type { FunctionComponent, JSX } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "./button.tsx";
 import { Skeleton } from "./status.tsx";
 import { useLoaded } from "./use-loaded.ts";
 
@@ -19,9 +20,9 @@ export function Later<Properties extends object>({ load, properties, isQuiet }: 
   return (
     <div class="missing">
       <h1>The console was updated</h1>
-      <button type="button" class="button primary" onClick={() => location.reload()}>
+      <Button variant="primary" onClick={() => location.reload()}>
         Reload
-      </button>
+      </Button>
     </div>
   );
 }

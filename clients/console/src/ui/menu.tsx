@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useId, useRef } from "preact/hooks";
+import { Button } from "./button.tsx";
 import { Icon, type IconName } from "./icon.tsx";
 
 /** Distance between a menu and the edges of the page, in pixels. */
@@ -20,7 +21,7 @@ interface MenuProps {
 }
 
 /** A button that opens a list of actions below it, or above it at the end of the page. */
-export function Menu({ label, icon, isForm = false, isLabelled = false, class: className = "", children }: MenuProps): JSX.Element {
+export function Menu({ label, icon, isForm = false, isLabelled = false, class: className, children }: MenuProps): JSX.Element {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const place = ({ currentTarget, newState }: ToggleEvent & { currentTarget: HTMLElement }) => {
@@ -31,17 +32,10 @@ export function Menu({ label, icon, isForm = false, isLabelled = false, class: c
   };
   return (
     <>
-      <button
-        ref={button}
-        type="button"
-        class={`${isLabelled ? "button" : "icon-button"} ${className}`}
-        popovertarget={id}
-        aria-label={label}
-        title={label}
-      >
+      <Button variant={isLabelled ? "normal" : "icon"} class={className} ref={button} popovertarget={id} aria-label={label} title={label}>
         {isLabelled && label}
         <Icon name={icon} size={isLabelled ? 14 : 18} />
-      </button>
+      </Button>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: only the click on an action is handled, which closes the menu */}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: keys that press a button send a click, too */}
       <div id={id} class="menu" popover="auto" onToggle={place} onClick={click}>
@@ -49,6 +43,19 @@ export function Menu({ label, icon, isForm = false, isLabelled = false, class: c
       </div>
     </>
   );
+}
+
+interface MenuItemProps {
+  /** Whether the action deletes something. */
+  readonly isDangerous?: boolean;
+  readonly disabled?: boolean;
+  readonly onClick: () => void;
+  readonly children: ComponentChildren;
+}
+
+/** An action in a `Menu`. */
+export function MenuItem({ isDangerous, ...attributes }: MenuItemProps): JSX.Element {
+  return <Button variant="plain" class={isDangerous ? "bad" : undefined} {...attributes} />;
 }
 
 /** Moves an open menu to its button. */

@@ -8,10 +8,11 @@ import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { dateOf } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { download } from "./download.ts";
 import { LinkDialog } from "./link-dialog.tsx";
@@ -44,9 +45,7 @@ export function FileList({ deleted, action }: { deleted: boolean; action?: Compo
         footer={
           value?.hasMore && (
             <div class="setting">
-              <button type="button" class="button" onClick={() => setWanted(wanted + PAGE)}>
-                Show older files
-              </button>
+              <Button onClick={() => setWanted(wanted + PAGE)}>Show older files</Button>
             </div>
           )
         }
@@ -58,7 +57,6 @@ export function FileList({ deleted, action }: { deleted: boolean; action?: Compo
         <ConfirmDialog
           title={`Delete ${task.file.name} permanently?`}
           action="Delete permanently"
-          cancel="Cancel"
           isDangerous
           onConfirm={() => changed(rest.files.delete({ fileId: task.file.id, permanent: true }), `Deleted ${task.file.name}`)}
           onClose={close}
@@ -104,9 +102,9 @@ function FileRow({ file, creator, onTask }: FileRowProps): JSX.Element {
         {actions.map(
           (action) =>
             action && (
-              <button key={action[0]} type="button" onClick={action[1]}>
+              <MenuItem key={action[0]} onClick={action[1]}>
                 {action[0]}
-              </button>
+              </MenuItem>
             ),
         )}
       </Menu>

@@ -4,6 +4,7 @@ import { sizeText } from "#sdk/view/size-text";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Section } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -56,11 +57,7 @@ export function StorageCard(): JSX.Element {
             />
             {parts.length > 0 && <p class="soft">{parts.join(" · ")}</p>}
           </div>
-          {may("config:manage") && (
-            <button type="button" class="button" onClick={() => setChanging(true)}>
-              Change the quota
-            </button>
-          )}
+          {may("config:manage") && <Button onClick={() => setChanging(true)}>Change the quota</Button>}
         </div>
       </Section>
       {isChanging && (

@@ -6,6 +6,7 @@ import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { Section } from "../settings/row.tsx";
+import { Button } from "../ui/button.tsx";
 import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { endTransfer, fileChanges, startTransfers, type Transfer, transfers } from "./transfers.ts";
@@ -66,11 +67,7 @@ function TransferRow({ transfer }: { transfer: Transfer }): JSX.Element {
           </p>
         )}
       </div>
-      {problem !== null && (
-        <button type="button" class="button" onClick={retry}>
-          Retry
-        </button>
-      )}
+      {problem !== null && <Button onClick={retry}>Retry</Button>}
       <CancelButton name={file.name} onClick={() => endTransfer(transfer)} />
     </div>
   );
@@ -78,8 +75,8 @@ function TransferRow({ transfer }: { transfer: Transfer }): JSX.Element {
 
 function CancelButton({ name, onClick }: { name: string; onClick: () => void }): JSX.Element {
   return (
-    <button type="button" class="button" aria-label={`Cancel the upload of ${name}`} onClick={onClick}>
+    <Button aria-label={`Cancel the upload of ${name}`} onClick={onClick}>
       Cancel
-    </button>
+    </Button>
   );
 }

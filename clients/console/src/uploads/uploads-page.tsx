@@ -2,6 +2,7 @@ import type { JSX, TargetedEvent } from "preact";
 import { useRef } from "preact/hooks";
 import { identity, may } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { DropArea } from "../ui/drop-area.tsx";
 import { FileList } from "./file-list.tsx";
 import { StorageCard } from "./storage-card.tsx";
@@ -36,9 +37,9 @@ function UploadButton(): JSX.Element {
   };
   return (
     <>
-      <button type="button" class="button primary" onClick={() => input.current?.click()}>
+      <Button variant="primary" onClick={() => input.current?.click()}>
         Upload files
-      </button>
+      </Button>
       <input ref={input} type="file" multiple hidden onChange={chosen} />
     </>
   );

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { CreditBalance } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 
@@ -26,11 +27,7 @@ export function Balance({ balance, onGranted }: { balance: CreditBalance; onGran
           <p class="soft">Turns are not charged, because no credits were granted yet.</p>
         )}
       </div>
-      {balance.mayGrant && (
-        <button type="button" class="button" onClick={() => setGranting(true)}>
-          Grant credits
-        </button>
-      )}
+      {balance.mayGrant && <Button onClick={() => setGranting(true)}>Grant credits</Button>}
       {isGranting && (
         <Dialog title="Grant credits" onClose={() => setGranting(false)} isForm>
           <Form action="Grant credits" onSubmit={grant}>

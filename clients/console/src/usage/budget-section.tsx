@@ -5,6 +5,7 @@ import { enteredAmount } from "../../../shared/price-amounts.ts";
 import { may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Form, Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
@@ -146,9 +147,7 @@ function AddMember({ onAdd }: { onAdd: (userId: string) => void }): JSX.Element 
             />
           ))}
         </datalist>
-        <button type="submit" class="button">
-          Limits for one member
-        </button>
+        <Button type="submit">Limits for one member</Button>
       </form>
       <Problem message={problem} />
     </>

@@ -6,6 +6,7 @@ import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -135,9 +136,9 @@ function GroupSection({ by, from, isOwn, isCharged }: GroupSectionProps): JSX.El
         )}
       </div>
       {value !== null && value.length > SHOWN && !isWhole && (
-        <button type="button" class="button small" onClick={() => setWhole(true)}>
+        <Button size="small" onClick={() => setWhole(true)}>
           Show all
-        </button>
+        </Button>
       )}
     </section>
   );
@@ -155,9 +156,9 @@ function LedgerExport(): JSX.Element {
   };
   return (
     <div>
-      <button type="button" class="button" disabled={isBusy} onClick={() => attempt(save())}>
+      <Button disabled={isBusy} onClick={() => attempt(save())}>
         {isBusy ? "Exporting …" : "Export the ledger"}
-      </button>
+      </Button>
     </div>
   );
 }

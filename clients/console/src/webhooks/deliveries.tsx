@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { WebhookDelivery, WebhookDeliveryState } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
@@ -48,9 +49,9 @@ export function Deliveries({ webhookId }: { webhookId: string }): JSX.Element {
       </ul>
       {value.nextCursor !== null && limit < MAX_SHOWN && (
         <p>
-          <button type="button" class="button small" onClick={() => setLimit(MAX_SHOWN)}>
+          <Button size="small" onClick={() => setLimit(MAX_SHOWN)}>
             Show more
-          </button>
+          </Button>
         </p>
       )}
     </>
@@ -85,9 +86,9 @@ function Delivery({ webhookId, delivery, onSent }: DeliveryProps): JSX.Element {
         )}
         <Problem message={problem} />
       </div>
-      <button type="button" class="button small" aria-label={`Send again: ${type}, ${time}`} disabled={isBusy} onClick={() => run(send)}>
+      <Button size="small" aria-label={`Send again: ${type}, ${time}`} disabled={isBusy} onClick={() => run(send)}>
         Send again
-      </button>
+      </Button>
     </li>
   );
 }

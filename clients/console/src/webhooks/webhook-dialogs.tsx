@@ -95,7 +95,7 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Elem
 export function RotateSecretDialog({ webhook, onDone, onClose }: WebhookDialogProps): JSX.Element {
   const rotate = async () => onDone((await requested(() => rest.webhooks.rotateSecret({ webhookId: webhook.id }))).body);
   return (
-    <ConfirmDialog title="Create a new secret?" action="New secret" cancel="Cancel" onConfirm={rotate} onClose={onClose}>
+    <ConfirmDialog title="Create a new secret?" action="New secret" onConfirm={rotate} onClose={onClose}>
       <p>For 24 hours, requests are signed with both secrets, so that you can replace it in the receiver.</p>
     </ConfirmDialog>
   );
@@ -107,7 +107,7 @@ export function DeleteWebhookDialog({ webhook, onDone, onClose }: WebhookDialogP
     onDone();
   };
   return (
-    <ConfirmDialog title="Delete the webhook?" action="Delete" cancel="Cancel" isDangerous onConfirm={remove} onClose={onClose}>
+    <ConfirmDialog title="Delete the webhook?" action="Delete" isDangerous onConfirm={remove} onClose={onClose}>
       <p class="mono breakable">{webhook.url}</p>
       <p>Requests that are still waiting are not sent.</p>
     </ConfirmDialog>

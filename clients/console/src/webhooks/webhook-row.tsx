@@ -4,7 +4,7 @@ import type { Webhook } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
-import { Menu } from "../ui/menu.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Deliveries } from "./deliveries.tsx";
 import { KIND_NAMES } from "./webhook-dialogs.tsx";
@@ -49,21 +49,11 @@ export function WebhookRow({ webhook, onChanged, onEdit, onRotate, onDelete }: W
         {isOpen && <Deliveries key={tests} webhookId={webhookId} />}
       </details>
       <Menu label={`Actions for ${name}`} icon="more">
-        <button type="button" onClick={() => attempt(test())}>
-          Send a test
-        </button>
-        <button type="button" onClick={onEdit}>
-          Edit
-        </button>
-        <button type="button" onClick={onRotate}>
-          New secret
-        </button>
-        <button type="button" onClick={() => attempt(toggle())}>
-          {enabled ? "Disable" : "Enable"}
-        </button>
-        <button type="button" onClick={onDelete}>
-          Delete
-        </button>
+        <MenuItem onClick={() => attempt(test())}>Send a test</MenuItem>
+        <MenuItem onClick={onEdit}>Edit</MenuItem>
+        <MenuItem onClick={onRotate}>New secret</MenuItem>
+        <MenuItem onClick={() => attempt(toggle())}>{enabled ? "Disable" : "Enable"}</MenuItem>
+        <MenuItem onClick={onDelete}>Delete</MenuItem>
       </Menu>
     </div>
   );

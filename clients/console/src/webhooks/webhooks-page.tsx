@@ -5,6 +5,7 @@ import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -40,9 +41,9 @@ function Webhooks(): JSX.Element {
         searchLabel="Find a webhook"
         matches={({ url, description = "" }, search) => containsWords(`${url} ${description}`, search)}
         action={
-          <button type="button" class="button primary" onClick={() => setTask({ name: "edit" })}>
+          <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
             Add a webhook
-          </button>
+          </Button>
         }
       >
         {(webhook) => (
@@ -64,9 +65,7 @@ function Webhooks(): JSX.Element {
           <p>The receiver verifies requests with this secret.</p>
           <OneTimeText label="Signing secret" content={created.secret} copy="Copy the secret" />
           <div class="dialog-actions">
-            <button type="button" class="button" onClick={() => setCreated(null)}>
-              Done
-            </button>
+            <Button onClick={() => setCreated(null)}>Done</Button>
           </div>
         </Dialog>
       )}
