@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ApiKey, ApiKeyWithSecret, Identity } from "#sdk";
-import { OneTimeText } from "../content/one-time-text.tsx";
+import { OneTimeDialog, OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
-import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useApiKeys } from "../ui/use-lists.ts";
 import { DeleteKeyDialog, KeyDialog, RotateKeyDialog } from "./key-dialogs.tsx";
 import { KeyRow } from "./key-row.tsx";
@@ -24,13 +24,11 @@ export function KeysPage(): JSX.Element {
 
 function Keys({ person }: { person: Identity }): JSX.Element {
   const keys = useApiKeys();
-  const [task, setTask] = useState<Task | null>(null);
+  const { task, show, close, done } = useDialog<Task>(keys.reload);
   const [created, setCreated] = useState<ApiKeyWithSecret | null>(null);
-  const close = () => setTask(null);
-  const done = (withSecret?: ApiKeyWithSecret) => {
-    close();
+  const saved = (withSecret?: ApiKeyWithSecret) => {
     if (withSecret !== undefined) setCreated(withSecret);
-    keys.reload();
+    done();
   };
   const ownerOf = ({ createdBy }: ApiKey) => (createdBy === person.userId ? null : displayName(createdBy));
   return (
@@ -43,7 +41,7 @@ function Keys({ person }: { person: Identity }): JSX.Element {
         searchLabel="Find an API key"
         matches={(key, search) => containsWords(`${key.name} dim_${key.id} ${ownerOf(key) ?? ""}`, search)}
         action={
-          <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
+          <Button variant="primary" onClick={() => show({ name: "edit" })}>
             Create a key
           </Button>
         }
@@ -53,23 +51,20 @@ function Keys({ person }: { person: Identity }): JSX.Element {
             key={apiKey.id}
             apiKey={apiKey}
             owner={ownerOf(apiKey)}
-            onEdit={() => setTask({ name: "edit", apiKey })}
-            onRotate={() => setTask({ name: "rotate", apiKey })}
-            onDelete={() => setTask({ name: "delete", apiKey })}
+            onEdit={() => show({ name: "edit", apiKey })}
+            onRotate={() => show({ name: "rotate", apiKey })}
+            onDelete={() => show({ name: "delete", apiKey })}
           />
         )}
       </ListSection>
-      {task?.name === "edit" && <KeyDialog apiKey={task.apiKey} offered={person.permissions} onDone={done} onClose={close} />}
-      {task?.name === "rotate" && <RotateKeyDialog apiKey={task.apiKey} onDone={done} onClose={close} />}
-      {task?.name === "delete" && <DeleteKeyDialog apiKey={task.apiKey} onDone={done} onClose={close} />}
+      {task?.name === "edit" && <KeyDialog apiKey={task.apiKey} offered={person.permissions} onDone={saved} onClose={close} />}
+      {task?.name === "rotate" && <RotateKeyDialog apiKey={task.apiKey} onDone={saved} onClose={close} />}
+      {task?.name === "delete" && <DeleteKeyDialog apiKey={task.apiKey} onDone={saved} onClose={close} />}
       {created !== null && (
-        <Dialog title="API key" isForm onClose={() => setCreated(null)}>
+        <OneTimeDialog title="API key" onClose={() => setCreated(null)}>
           <p>“{created.name}” is ready. Store the key where your program reads it.</p>
           <OneTimeText label="API key" content={created.key} copy="Copy key" />
-          <div class="dialog-actions">
-            <Button onClick={() => setCreated(null)}>Done</Button>
-          </div>
-        </Dialog>
+        </OneTimeDialog>
       )}
     </>
   );

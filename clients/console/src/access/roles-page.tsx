@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Identity, RoleDefinition } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useMembers, useRoles } from "../ui/use-lists.ts";
 import { ApproversSection } from "./approvers-section.tsx";
 import { DeleteRoleDialog, RoleDialog } from "./role-dialogs.tsx";
@@ -26,12 +26,7 @@ export function RolesPage(): JSX.Element {
 function Roles({ person }: { person: Identity }): JSX.Element {
   const roles = useRoles();
   const members = useMembers();
-  const [task, setTask] = useState<Task | null>(null);
-  const close = () => setTask(null);
-  const done = () => {
-    close();
-    roles.reload();
-  };
+  const { task, show, close, done } = useDialog<Task>(roles.reload);
   return (
     <>
       <ListSection
@@ -40,7 +35,7 @@ function Roles({ person }: { person: Identity }): JSX.Element {
         list={roles}
         action={
           may("member:write") && (
-            <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
+            <Button variant="primary" onClick={() => show({ name: "edit" })}>
               Create a role
             </Button>
           )
@@ -52,8 +47,8 @@ function Roles({ person }: { person: Identity }): JSX.Element {
             role={role}
             members={(members.value ?? []).filter((member) => (member.customRole ?? member.role) === role.name)}
             person={person}
-            onEdit={() => setTask({ name: "edit", role })}
-            onDelete={() => setTask({ name: "delete", role })}
+            onEdit={() => show({ name: "edit", role })}
+            onDelete={() => show({ name: "delete", role })}
           />
         )}
       </ListSection>

@@ -1,6 +1,6 @@
+import { useDialog } from "../ui/use-dialog.ts";
 import "../styles/comparisons.css";
 import type { ComponentChildren, JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Attempt, Comparison } from "#sdk";
 import { hasFailed, isActive } from "../gateway/open-comparisons.ts";
 import { rest } from "../gateway/rest.ts";
@@ -24,8 +24,7 @@ interface ComparisonCardProps {
 /** The table of the attempts of a comparison. */
 export function ComparisonCard({ comparison, isBrief, onChange, children }: ComparisonCardProps): JSX.Element {
   const { id: comparisonId, name, state, round, attempts, testCommand } = comparison;
-  const [task, setTask] = useState<AttemptTask | null>(null);
-  const close = () => setTask(null);
+  const { task, show, close } = useDialog<AttemptTask>();
   const keep = async ({ sessionId }: Attempt) => {
     await rest.comparisons.keep({ comparisonId, body: { sessionId } });
     open({ page: "conversation", sessionId });
@@ -70,7 +69,7 @@ export function ComparisonCard({ comparison, isBrief, onChange, children }: Comp
             </tr>
           </thead>
           {attempts.map((attempt) => (
-            <AttemptRows key={attempt.sessionId} comparison={comparison} attempt={attempt} width={columns.length} onTask={setTask} />
+            <AttemptRows key={attempt.sessionId} comparison={comparison} attempt={attempt} width={columns.length} onTask={show} />
           ))}
         </table>
       </div>

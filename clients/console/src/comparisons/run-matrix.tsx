@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Comparison, TestRun } from "#sdk";
 import { describeTestRun } from "#sdk/view";
+import { useDialog } from "../ui/use-dialog.ts";
 import { OutputDialog } from "./output-dialog.tsx";
 import { TestResult } from "./test-result.tsx";
 
 /** The result of each combination of code and tests. */
 export function RunMatrix({ comparison }: { comparison: Comparison }): JSX.Element {
-  const [opened, setOpened] = useState<TestRun | null>(null);
+  const { task: opened, show, close } = useDialog<TestRun>();
   const { base, attempts } = comparison;
   const sides = [{ ...base, sessionId: "base", name: "Before the change" }, ...attempts];
   return (
@@ -34,9 +34,7 @@ export function RunMatrix({ comparison }: { comparison: Comparison }): JSX.Eleme
                 {sides.map(({ sessionId: side }) => {
                   const run = tests.find(({ of }) => of === side);
                   return (
-                    <td key={side}>
-                      {run === undefined ? "–" : <TestResult label={describeTestRun(run)} onOpen={() => setOpened(run)} />}
-                    </td>
+                    <td key={side}>{run === undefined ? "–" : <TestResult label={describeTestRun(run)} onOpen={() => show(run)} />}</td>
                   );
                 })}
               </tr>
@@ -44,7 +42,7 @@ export function RunMatrix({ comparison }: { comparison: Comparison }): JSX.Eleme
           </tbody>
         </table>
       </div>
-      {opened !== null && <OutputDialog comparison={comparison} runs={[opened]} onClose={() => setOpened(null)} />}
+      {opened !== null && <OutputDialog comparison={comparison} runs={[opened]} onClose={close} />}
     </section>
   );
 }

@@ -1,20 +1,16 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Repository } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { RegistrationDialog } from "../repositories/registration-dialog.tsx";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 
 /** Explains that nothing is tested, and opens the repository's form for people who may add a test command. */
 export function TestCommandHint({ repositoryId, onSaved }: { repositoryId: string | undefined; onSaved: () => void }): JSX.Element {
-  const [edited, setEdited] = useState<Repository | null>(null);
+  const { task: edited, show, close, done } = useDialog<Repository>(onSaved);
   const { run, problem } = useAction();
-  const done = () => {
-    setEdited(null);
-    onSaved();
-  };
   return (
     <div class="comparison-note">
       <p>
@@ -24,12 +20,12 @@ export function TestCommandHint({ repositoryId, onSaved }: { repositoryId: strin
           : !may("integration:manage") && "An administrator can add one under Settings, Repositories."}
       </p>
       {repositoryId !== undefined && may("integration:manage") && (
-        <Button size="small" onClick={() => run(async () => setEdited((await rest.repositories.read({ repositoryId })).body))}>
+        <Button size="small" onClick={() => run(async () => show((await rest.repositories.read({ repositoryId })).body))}>
           Add a test command
         </Button>
       )}
       <Problem message={problem} />
-      {edited !== null && <RegistrationDialog repository={edited} onDone={done} onClose={() => setEdited(null)} />}
+      {edited !== null && <RegistrationDialog repository={edited} onDone={done} onClose={close} />}
     </div>
   );
 }

@@ -1,5 +1,7 @@
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { CopyButton } from "../content/code-block.tsx";
+import { Button } from "../ui/button.tsx";
+import { Dialog } from "../ui/dialog.tsx";
 
 interface OneTimeTextProps {
   readonly label: string;
@@ -16,5 +18,23 @@ export function OneTimeText({ label, content, copy }: OneTimeTextProps): JSX.Ele
       <CopyButton content={content} label={copy} variant="primary" />
       <p class="soft">Copy it now. It is not shown again.</p>
     </div>
+  );
+}
+
+interface OneTimeDialogProps {
+  readonly title: string;
+  readonly onClose: () => void;
+  readonly children: ComponentChildren;
+}
+
+/** A dialog around a `OneTimeText`. A click beside it does not close it. */
+export function OneTimeDialog({ title, onClose, children }: OneTimeDialogProps): JSX.Element {
+  return (
+    <Dialog title={title} isForm onClose={onClose}>
+      {children}
+      <div class="dialog-actions">
+        <Button onClick={onClose}>Done</Button>
+      </div>
+    </Dialog>
   );
 }

@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Credential } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
@@ -10,6 +9,7 @@ import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useCredentials } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
 import { usageOf } from "./credential-usage.ts";
@@ -28,12 +28,7 @@ export function CredentialsPage(): JSX.Element {
 
 function Credentials(): JSX.Element {
   const credentials = useCredentials();
-  const [task, setTask] = useState<Task | null>(null);
-  const close = () => setTask(null);
-  const done = () => {
-    close();
-    credentials.reload();
-  };
+  const { task, show, close, done } = useDialog<Task>(credentials.reload);
   const mayChange = may("credential:manage");
   return (
     <>
@@ -46,7 +41,7 @@ function Credentials(): JSX.Element {
         matches={({ name, usedBy }, search) => containsWords(`${name} ${usedBy.join(" ")}`, search)}
         action={
           mayChange && (
-            <Button variant="primary" onClick={() => setTask({ name: "write" })}>
+            <Button variant="primary" onClick={() => show({ name: "write" })}>
               Add a credential
             </Button>
           )
@@ -60,8 +55,8 @@ function Credentials(): JSX.Element {
             </div>
             {mayChange && (
               <Menu label={`Actions for ${credential.name}`} icon="more">
-                <MenuItem onClick={() => setTask({ name: "write", credential })}>Replace the value</MenuItem>
-                <MenuItem onClick={() => setTask({ name: "delete", credential })}>Delete</MenuItem>
+                <MenuItem onClick={() => show({ name: "write", credential })}>Replace the value</MenuItem>
+                <MenuItem onClick={() => show({ name: "delete", credential })}>Delete</MenuItem>
               </Menu>
             )}
           </div>

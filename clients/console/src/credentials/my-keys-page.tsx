@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Agent } from "#sdk";
 import { SignInDialog } from "../agents/sign-in-dialog.tsx";
 import { SignOutDialog } from "../agents/sign-out-dialog.tsx";
@@ -9,6 +8,7 @@ import { dateOf } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { all, type Listed, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
 import { usageOf } from "./credential-usage.ts";
@@ -31,12 +31,7 @@ export function MyKeysPage(): JSX.Element {
 /** Lists the stored keys, and those that agents would use. */
 function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
   const stored = useListed(() => all(rest.personalCredentials.list({ limit: PAGE })));
-  const [task, setTask] = useState<{ readonly action: "write" | "delete"; readonly name: string } | null>(null);
-  const close = () => setTask(null);
-  const done = () => {
-    close();
-    stored.reload();
-  };
+  const { task, show, close, done } = useDialog<{ readonly action: "write" | "delete"; readonly name: string }>(stored.reload);
   const offered = agents.flatMap(({ personalCredentials = [] }) => personalCredentials);
   const names = withOffered(stored, ({ name }) => name, offered);
   const usersOf = (name: string) =>
@@ -56,13 +51,13 @@ function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
               {may("session:create") && (
                 <Button
                   aria-label={`${credential !== undefined ? "Replace" : "Add"} ${name}`}
-                  onClick={() => setTask({ action: "write", name })}
+                  onClick={() => show({ action: "write", name })}
                 >
                   {credential === undefined ? "Add" : "Replace"}
                 </Button>
               )}
               {credential !== undefined && (
-                <Button aria-label={`Delete ${name}`} onClick={() => setTask({ action: "delete", name })}>
+                <Button aria-label={`Delete ${name}`} onClick={() => show({ action: "delete", name })}>
                   Delete
                 </Button>
               )}
@@ -95,11 +90,9 @@ function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
 /** Lists the agent programs, and whether the person has signed in to each. */
 function SignIns({ agents }: { agents: readonly Agent[] }): JSX.Element {
   const stored = useListed(() => all(rest.personalSignedInAgents.list({ limit: PAGE })));
-  const [task, setTask] = useState<{ readonly action: "in" | "out"; readonly agent: Pick<Agent, "agentType" | "title"> } | null>(null);
-  const close = () => {
-    setTask(null);
-    stored.reload();
-  };
+  const { task, show, done } = useDialog<{ readonly action: "in" | "out"; readonly agent: Pick<Agent, "agentType" | "title"> }>(
+    stored.reload,
+  );
   const programs = agents.flatMap(({ agentType, kind }) => (kind === "acp" ? agentType : []));
   return (
     <>
@@ -123,7 +116,7 @@ function SignIns({ agents }: { agents: readonly Agent[] }): JSX.Element {
                 <p class="soft">{signedInAt === undefined ? "Not signed in" : `Signed in ${dateOf(signedInAt)}`}</p>
               </div>
               {(action === "out" || may("session:create")) && (
-                <Button aria-label={label} onClick={() => setTask({ action, agent })}>
+                <Button aria-label={label} onClick={() => show({ action, agent })}>
                   {name}
                 </Button>
               )}
@@ -131,8 +124,8 @@ function SignIns({ agents }: { agents: readonly Agent[] }): JSX.Element {
           );
         }}
       </ListSection>
-      {task?.action === "in" && <SignInDialog agent={task.agent} isPersonal onClose={close} />}
-      {task?.action === "out" && <SignOutDialog agent={task.agent} isPersonal onClose={close} />}
+      {task?.action === "in" && <SignInDialog agent={task.agent} isPersonal onClose={done} />}
+      {task?.action === "out" && <SignOutDialog agent={task.agent} isPersonal onClose={done} />}
     </>
   );
 }

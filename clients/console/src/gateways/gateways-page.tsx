@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { GatewayStatus } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
@@ -7,6 +6,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import { MoreRow } from "./claim-parts.tsx";
 import { ClaimsSection } from "./claims-section.tsx";
 import { GatewayRow, STATE_NAMES } from "./gateway-row.tsx";
@@ -20,7 +20,7 @@ const GATEWAYS = 50;
 /** The gateways, their takeovers and what they own, for operators. Updates itself. */
 export function GatewaysPage(): JSX.Element {
   const list = useWatched((page) => rest.gateways.list(page), GATEWAYS);
-  const [drained, setDrained] = useState<GatewayStatus | null>(null);
+  const { task: drained, show, close } = useDialog<GatewayStatus>();
   const gateways = list.value ?? [];
   const isCluster = gateways.some(({ address }) => address !== null);
   const isAlone = gateways.length > 0 && !isCluster;
@@ -50,9 +50,7 @@ export function GatewaysPage(): JSX.Element {
         isPartial={list.showMore !== null}
         footer={<MoreRow onClick={list.showMore} />}
       >
-        {(gateway) => (
-          <GatewayRow key={gateway.id} gateway={gateway} latestHeartbeat={latestHeartbeat} onDrain={() => setDrained(gateway)} />
-        )}
+        {(gateway) => <GatewayRow key={gateway.id} gateway={gateway} latestHeartbeat={latestHeartbeat} onDrain={() => show(gateway)} />}
       </ListSection>
       {isAlone && (
         <p class="soft">
@@ -63,13 +61,7 @@ export function GatewaysPage(): JSX.Element {
       {isCluster && <TakeoversSection />}
       {isCluster && <ClaimsSection gateways={gateways} />}
       {drained !== null && (
-        <ConfirmDialog
-          title={`Drain ${drained.name}?`}
-          action="Drain"
-          isDangerous
-          onConfirm={() => drain(drained.id)}
-          onClose={() => setDrained(null)}
-        >
+        <ConfirmDialog title={`Drain ${drained.name}?`} action="Drain" isDangerous onConfirm={() => drain(drained.id)} onClose={close}>
           <p>It starts no further turn, and exits when its running turns have ended. This cannot be cancelled.</p>
           <p>
             {gateways.some(({ id, state }) => id !== drained.id && state === "serving")

@@ -1,5 +1,4 @@
 import type { FunctionComponent, JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Integration } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { loadGithub } from "../gateway/repositories.ts";
@@ -9,6 +8,7 @@ import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useIntegrations } from "../ui/use-lists.ts";
 import { GithubDialog } from "./github-dialog.tsx";
 import { IntegrationRow } from "./integration-row.tsx";
@@ -36,14 +36,11 @@ export function IntegrationsPage(): JSX.Element {
 
 function Integrations(): JSX.Element {
   const integrations = useIntegrations();
-  const [task, setTask] = useState<Task | null>(null);
-  const close = () => setTask(null);
-  const done = () => {
-    close();
+  const { task, show, close, done } = useDialog<Task>(() => {
     integrations.reload();
     // The field for new tasks offers repositories once GitHub is connected.
     attempt(loadGithub());
-  };
+  });
   const Connect = task?.name === "connect" ? DIALOGS[task.integration.name] : undefined;
   const canManage = may("integration:manage");
   return (
@@ -62,8 +59,8 @@ function Integrations(): JSX.Element {
             key={integration.name}
             integration={integration}
             canManage={canManage}
-            onConnect={() => setTask({ name: "connect", integration })}
-            onDisconnect={() => setTask({ name: "disconnect", integration })}
+            onConnect={() => show({ name: "connect", integration })}
+            onDisconnect={() => show({ name: "disconnect", integration })}
           />
         )}
       </ListSection>

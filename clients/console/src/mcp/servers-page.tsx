@@ -9,6 +9,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import { ServerForm } from "./server-form.tsx";
 import { useTenantServers } from "./tenant-servers.tsx";
 
@@ -17,7 +18,7 @@ const DESCRIPTION = "Tools for agents. Choose them for a task with the MCP butto
 /** The MCP servers that the tenant's tasks can choose. */
 export function ServersPage(): JSX.Element {
   const list = useTenantServers();
-  const [edited, setEdited] = useState<TenantMcpServer | "new" | null>(null);
+  const { task: edited, show, close, done } = useDialog<TenantMcpServer | "new">(list.reload);
   const [deleted, setDeleted] = useState<string | null>(null);
   const mayManage = may("credential:manage");
   const stored = edited === "new" || edited === null ? undefined : edited;
@@ -25,8 +26,7 @@ export function ServersPage(): JSX.Element {
     // The credentials were given for this program or host.
     const isSame = stored !== undefined && (config.command ?? URL.parse(config.url ?? "")?.origin) === (stored.command ?? stored.origin);
     await requested(() => rest.mcpServers.write({ name, body: { ...config, ...(isSame ? { credentials: stored.credentials } : {}) } }));
-    setEdited(null);
-    list.reload();
+    done();
   };
   return (
     <SettingsFrame>
@@ -37,7 +37,7 @@ export function ServersPage(): JSX.Element {
         empty="There are no MCP servers yet."
         action={
           mayManage && (
-            <Button variant="primary" onClick={() => setEdited("new")}>
+            <Button variant="primary" onClick={() => show("new")}>
               Add a server
             </Button>
           )
@@ -51,7 +51,7 @@ export function ServersPage(): JSX.Element {
             </div>
             {mayManage && (
               <>
-                <Button aria-label={`Edit ${server.name}`} onClick={() => setEdited(server)}>
+                <Button aria-label={`Edit ${server.name}`} onClick={() => show(server)}>
                   Edit
                 </Button>
                 <Button aria-label={`Delete ${server.name}`} onClick={() => setDeleted(server.name)}>
@@ -63,7 +63,7 @@ export function ServersPage(): JSX.Element {
         )}
       </ListSection>
       {edited !== null && (
-        <Dialog title={stored === undefined ? "Add a server" : `Edit ${stored.name}`} isForm onClose={() => setEdited(null)}>
+        <Dialog title={stored === undefined ? "Add a server" : `Edit ${stored.name}`} isForm onClose={close}>
           <ServerForm stored={stored} onSave={save} />
         </Dialog>
       )}

@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Project } from "#sdk";
 import { agentTitle } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
@@ -14,6 +13,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useProjects, useRepositories } from "../ui/use-lists.ts";
 import { ProjectDialog } from "./project-dialog.tsx";
 
@@ -23,12 +23,7 @@ type Task = { readonly name: "edit"; readonly project?: Project } | { readonly n
 export function ProjectsPage(): JSX.Element {
   const projects = useProjects();
   const repositories = useRepositories().value;
-  const [task, setTask] = useState<Task | null>(null);
-  const close = () => setTask(null);
-  const done = () => {
-    close();
-    projects.reload();
-  };
+  const { task, show, close, done } = useDialog<Task>(projects.reload);
   const remove = async (projectId: string) => {
     await requested(() => rest.projects.delete({ projectId }));
     projects.reload();
@@ -44,7 +39,7 @@ export function ProjectsPage(): JSX.Element {
         matches={({ name, description }, search) => containsWords(`${name} ${description}`, search)}
         action={
           may("project:write") && (
-            <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
+            <Button variant="primary" onClick={() => show({ name: "edit" })}>
               Create a project
             </Button>
           )
@@ -55,8 +50,8 @@ export function ProjectsPage(): JSX.Element {
             key={project.id}
             project={project}
             sourceName={repositories?.find(({ id }) => id === project.source?.repositoryId)?.name}
-            onEdit={() => setTask({ name: "edit", project })}
-            onDelete={() => setTask({ name: "delete", project })}
+            onEdit={() => show({ name: "edit", project })}
+            onDelete={() => show({ name: "delete", project })}
           />
         )}
       </ListSection>

@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Repository } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -10,6 +9,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useRepositories } from "../ui/use-lists.ts";
 import { MirrorState } from "./mirror-state.tsx";
 import { RegistrationDialog } from "./registration-dialog.tsx";
@@ -22,12 +22,7 @@ type Task = { readonly name: "edit"; readonly repository?: Repository } | { read
 export function RepositoriesPage(): JSX.Element {
   const repositories = useRepositories();
   useMirroring(repositories.value, repositories.reload);
-  const [task, setTask] = useState<Task | null>(null);
-  const close = () => setTask(null);
-  const done = () => {
-    close();
-    repositories.reload();
-  };
+  const { task, show, close, done } = useDialog<Task>(repositories.reload);
   const remove = async (repositoryId: string) => {
     await requested(() => rest.repositories.delete({ repositoryId }));
     repositories.reload();
@@ -43,13 +38,13 @@ export function RepositoriesPage(): JSX.Element {
         matches={({ name, location }, search) => containsWords(`${name} ${location}`, search)}
         action={
           may("integration:manage") && (
-            <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
+            <Button variant="primary" onClick={() => show({ name: "edit" })}>
               Add a repository
             </Button>
           )
         }
       >
-        {(repository) => <Row key={repository.id} repository={repository} onTask={setTask} />}
+        {(repository) => <Row key={repository.id} repository={repository} onTask={show} />}
       </ListSection>
       {task?.name === "edit" && <RegistrationDialog repository={task.repository} onDone={done} onClose={close} />}
       {task?.name === "remove" && (

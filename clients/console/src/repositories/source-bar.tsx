@@ -2,7 +2,7 @@ import Folder from "lucide/dist/esm/icons/folder.mjs";
 import GitBranch from "lucide/dist/esm/icons/git-branch.mjs";
 import ShieldCheck from "lucide/dist/esm/icons/shield-check.mjs";
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { Repository } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
@@ -14,6 +14,7 @@ import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { later } from "../ui/later.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { MirrorState } from "./mirror-state.tsx";
@@ -37,7 +38,7 @@ interface SourceBarProps {
 
 /** The repository and the branch that a new task begins with. */
 export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
-  const [dialog, setDialog] = useState<"github" | "registration" | null>(null);
+  const { task: dialog, show, close } = useDialog<"github" | "registration">();
   useEffect(() => {
     const reload = () => void reloadOffered();
     reload();
@@ -53,7 +54,6 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   const isWaiting = repository !== undefined && repository.state !== "ready" && messageOf(draft).sending.value !== null;
   const none = atGithub === null ? "No repository" : "GitHub";
   const mayAdd = may("integration:manage");
-  const close = () => setDialog(null);
   const added = ({ id }: Repository) => {
     chooseRepository(id);
     close();
@@ -81,12 +81,12 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
       )}
       {repository !== undefined && <Details key={repository.id} repository={repository} />}
       {repository === undefined && hasGithub.value && (
-        <Button variant="plain" class="agent-choice cut" title="Repository" onClick={() => setDialog("github")}>
+        <Button variant="plain" class="agent-choice cut" title="Repository" onClick={() => show("github")}>
           {atGithub !== null ? repositoryName(atGithub) : repositories.length > 0 ? "Browse GitHub" : "No repository"}
         </Button>
       )}
       {offered.value !== null && repository === undefined && atGithub === null && mayAdd && (
-        <Button variant="quiet" onClick={() => setDialog("registration")}>
+        <Button variant="quiet" onClick={() => show("registration")}>
           <Icon name="plus" size={14} />
           Add a repository
         </Button>

@@ -4,9 +4,8 @@ import type { SessionView, TurnView } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { counted } from "../page/format.ts";
-import { Button } from "../ui/button.tsx";
-import { Dialog } from "../ui/dialog.tsx";
-import { Problem, useAction } from "../ui/form.tsx";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { Problem } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { rewindTurn } from "./rewind-turn.ts";
@@ -27,11 +26,18 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
     async () => (await rest.sessionRewinds.preview({ sessionId, turnId: turn.id })).body,
     [],
   );
-  const { run, isBusy, problem } = useAction();
   const later = view.turns.length - 1 - view.turns.findIndex(({ id }) => id === turn.id);
   const changesFiles = preview !== null && preview.deleted.count + preview.restored.count + preview.commits.length > 0;
   return (
-    <Dialog title={`Rewind this turn${later === 0 ? "" : ` and ${counted(later, "later one")}`}?`} class="review-dialog" onClose={onClose}>
+    <ConfirmDialog
+      title={`Rewind this turn${later === 0 ? "" : ` and ${counted(later, "later one")}`}?`}
+      class="review-dialog"
+      action="Rewind"
+      isDangerous={changesFiles}
+      isDisabled={preview === null}
+      onConfirm={() => rewindTurn(sessionId, turn)}
+      onClose={onClose}
+    >
       <p>
         The conversation and the files return to the time before it. The prompt returns to the text field. Terminals close, and the commands
         in them end.
@@ -41,18 +47,8 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
         <p class="warning">This changes the files in your own folder {session.cwd}, including your edits since then.</p>
       )}
       {preview !== null && <Effects preview={preview} isInPlace={session.inPlace === true} />}
-      <Problem message={problem ?? unknown?.message ?? null} />
-      <div class="dialog-actions">
-        <Button onClick={onClose}>Cancel</Button>
-        <Button
-          class={`button ${changesFiles ? "danger" : "primary"}`}
-          disabled={isBusy || preview === null}
-          onClick={() => run(() => rewindTurn(sessionId, turn).then(onClose))}
-        >
-          Rewind
-        </Button>
-      </div>
-    </Dialog>
+      <Problem message={unknown?.message ?? null} />
+    </ConfirmDialog>
   );
 }
 

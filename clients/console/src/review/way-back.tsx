@@ -12,6 +12,7 @@ import { open } from "../page/router.ts";
 import { saveFile } from "../page/save-file.ts";
 import { Button } from "../ui/button.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { CommitDialog, HookDialog } from "./commit-dialog.tsx";
 import { DeliveryDialog, DeliveryOutcome } from "./delivery-dialog.tsx";
 import { GitIcon } from "./git-icons.tsx";
@@ -43,7 +44,7 @@ type Task =
 
 /** The next step for the changes of a session as a button, and the other ones in a menu. */
 export function WayBack({ session, view, shown, reviewed, branch, isBehind, isInHeader, onChange }: WayBackProps): JSX.Element {
-  const [task, setTask] = useState<Task | null>(null);
+  const { task, show, close } = useDialog<Task>();
   const [isOutdated, setOutdated] = useState(false);
   const { id: sessionId, pullRequest } = session;
   const delivery = view.workspaceEvents
@@ -61,12 +62,12 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
   const begin = (way: Way) => {
     setOutdated(false);
     if (way === "patch") attempt(savePatch(session, shown));
-    else setTask({ way, reviewed });
+    else show({ way, reviewed });
   };
-  const close = () => setTask(null);
   const committed = ({ commit, tree, expectedTree }: CommitReceipt) => {
     announce(`You committed ${shortHash(commit)}`);
-    setTask(expectedTree === undefined ? null : { way: "hook", from: expectedTree, to: tree });
+    if (expectedTree === undefined) close();
+    else show({ way: "hook", from: expectedTree, to: tree });
     onChange();
   };
   const outdated = () => {

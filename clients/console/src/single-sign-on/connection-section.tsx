@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { OneTimeText } from "../content/one-time-text.tsx";
+import { OneTimeDialog, OneTimeText } from "../content/one-time-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
-import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import type { Provider } from "./providers.ts";
 import { UrlRow } from "./url-row.tsx";
 
@@ -21,14 +21,14 @@ interface ConnectionSectionProps {
 export function ConnectionSection({ provider, mayChange, onChanged }: ConnectionSectionProps): JSX.Element {
   const { name, company, redirectUrl, directory } = provider;
   const { run, isBusy, problem } = useAction();
-  const [asked, setAsked] = useState<"replace" | "delete" | null>(null);
+  const { task: asked, show, close } = useDialog<"replace" | "delete">();
   const [token, setToken] = useState<string | null>(null);
   const create = async () => {
     setToken((await requested(() => rest.directories.createToken({ name }))).body.token);
     onChanged();
   };
   const remove = () => requested(() => rest.directories.deleteToken({ name })).then(onChanged);
-  const confirmation = { cancel: "Cancel", isDangerous: true, onClose: () => setAsked(null) };
+  const confirmation = { isDangerous: true, onClose: close };
   return (
     <>
       <Section
@@ -45,12 +45,12 @@ export function ConnectionSection({ provider, mayChange, onChanged }: Connection
             <Problem message={problem} />
           </div>
           {mayChange && (
-            <Button disabled={isBusy} onClick={() => (directory.hasScimToken ? setAsked("replace") : run(create))}>
+            <Button disabled={isBusy} onClick={() => (directory.hasScimToken ? show("replace") : run(create))}>
               {directory.hasScimToken ? "Replace" : "Create a token"}
             </Button>
           )}
           {mayChange && directory.hasScimToken && (
-            <Button variant="danger" onClick={() => setAsked("delete")}>
+            <Button variant="danger" onClick={() => show("delete")}>
               Delete
             </Button>
           )}
@@ -73,12 +73,9 @@ export function ConnectionSection({ provider, mayChange, onChanged }: Connection
 
 function TokenDialog({ url, token, onClose }: { url: string; token: string; onClose: () => void }): JSX.Element {
   return (
-    <Dialog title="SCIM token" isForm onClose={onClose}>
+    <OneTimeDialog title="SCIM token" onClose={onClose}>
       <OneTimeText label="SCIM token" content={token} copy="Copy the token" />
       <UrlRow name="SCIM URL" url={url} />
-      <div class="dialog-actions">
-        <Button onClick={onClose}>Done</Button>
-      </div>
-    </Dialog>
+    </OneTimeDialog>
   );
 }

@@ -1,4 +1,5 @@
 import { Button } from "../ui/button.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import "../styles/single-sign-on.css";
 import { Fragment, type JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -34,11 +35,7 @@ function Providers({ person }: { person: Identity }): JSX.Element {
   const providers = { ...useLoaded(loadProviders, [changes]), reload: () => setChanges((count) => count + 1) };
   const members = useMembers();
   const roles = useRoles();
-  const [task, setTask] = useState<Task | null>(null);
-  const close = () => {
-    setTask(null);
-    providers.reload();
-  };
+  const { task, show, done } = useDialog<Task>(providers.reload);
   const failed = [members, roles].find(({ problem }) => problem !== null);
   return (
     <>
@@ -50,13 +47,13 @@ function Providers({ person }: { person: Identity }): JSX.Element {
         empty={hasAccounts ? "No provider is set up." : "Single sign-on needs built-in accounts, which this gateway does not use."}
         action={
           hasAccounts && (
-            <Button variant="primary" disabled={providers.value === null} onClick={() => setTask({ name: "edit" })}>
+            <Button variant="primary" disabled={providers.value === null} onClick={() => show({ name: "edit" })}>
               Add a provider
             </Button>
           )
         }
       >
-        {(provider) => <ProviderRow key={provider.name} provider={provider} tenantId={person.tenantId} onTask={setTask} />}
+        {(provider) => <ProviderRow key={provider.name} provider={provider} tenantId={person.tenantId} onTask={show} />}
       </ListSection>
       {providers.value?.map((provider) => (
         <Fragment key={provider.name}>
@@ -65,18 +62,18 @@ function Providers({ person }: { person: Identity }): JSX.Element {
             members={members.value ?? []}
             roles={roles.value ?? []}
             mayChange={isOwner(person)}
-            onEdit={() => setTask({ name: "rules", provider })}
+            onEdit={() => show({ name: "rules", provider })}
           />
           <ConnectionSection provider={provider} mayChange={isOwner(person)} onChanged={providers.reload} />
         </Fragment>
       ))}
       {task?.name === "edit" && roles.value !== null && (
-        <ProviderDialog provider={task.provider} tenantId={person.tenantId} roles={invitableRoles(person, roles.value)} onClose={close} />
+        <ProviderDialog provider={task.provider} tenantId={person.tenantId} roles={invitableRoles(person, roles.value)} onClose={done} />
       )}
       {task?.name === "rules" && members.value !== null && roles.value !== null && (
-        <RulesDialog provider={task.provider} person={person} members={members.value} roles={roles.value} onClose={close} />
+        <RulesDialog provider={task.provider} person={person} members={members.value} roles={roles.value} onClose={done} />
       )}
-      {task?.name === "delete" && <DeleteProviderDialog provider={task.provider} onClose={close} />}
+      {task?.name === "delete" && <DeleteProviderDialog provider={task.provider} onClose={done} />}
     </>
   );
 }

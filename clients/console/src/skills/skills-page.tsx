@@ -11,6 +11,7 @@ import { DropArea } from "../ui/drop-area.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useProjects } from "../ui/use-lists.ts";
 import { FolderButton } from "./folder-button.tsx";
 import { droppedForm } from "./skill-form.ts";
@@ -47,7 +48,7 @@ function Skills(): JSX.Element {
 
 function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
   const skills = useSkills(scope);
-  const [deleted, setDeleted] = useState<Skill | null>(null);
+  const { task: deleted, show, close } = useDialog<Skill>();
   const { run, isBusy, problem } = useAction();
   const mayWrite = may("skill:write");
   const upload = (form: FormData | Promise<FormData>, replaced?: Skill) =>
@@ -91,7 +92,7 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
             scope={scope}
             onChanged={skills.reload}
             onReplace={(form) => upload(form, skill)}
-            onDelete={() => setDeleted(skill)}
+            onDelete={() => show(skill)}
           />
         )}
       </ListSection>
@@ -105,7 +106,7 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
             await requested(() => rest.skills.delete({ skillId: deleted.id }));
             skills.reload();
           }}
-          onClose={() => setDeleted(null)}
+          onClose={close}
         >
           <p>Agents no longer get it when they start the next time. This cannot be undone.</p>
         </ConfirmDialog>

@@ -1,5 +1,4 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { Flag } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
@@ -10,6 +9,7 @@ import { Field, Form } from "../ui/form.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useListed } from "../ui/use-lists.ts";
 
 /** Dialog that is open. Editing without a flag adds one. */
@@ -18,8 +18,7 @@ type Task = { readonly name: "edit"; readonly flag?: Flag } | { readonly name: "
 /** The flags of the gateway. */
 export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Element {
   const flags = useListed(async () => (await rest.flags.read()).body.flags);
-  const [task, setTask] = useState<Task | null>(null);
-  const close = () => setTask(null);
+  const { task, show, close, done } = useDialog<Task>(flags.reload);
   /** Replaces one flag, and keeps what other operators have done to the others. */
   const replace = async (before: Flag | undefined, after: Flag | undefined) => {
     await requested(async () => {
@@ -28,8 +27,7 @@ export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Elem
       if (others.some(({ name }) => name === after?.name)) throw new Error("A flag has this name already.");
       await rest.flags.write({ ifMatch: etag ?? "*", body: { flags: after === undefined ? others : [after, ...others] } });
     });
-    close();
-    flags.reload();
+    done();
     onChanged();
   };
   return (
@@ -41,9 +39,9 @@ export function FlagsSection({ onChanged }: { onChanged: () => void }): JSX.Elem
         empty="There are no flags yet."
         searchLabel="Find a flag"
         matches={({ name, description = "" }, search) => containsWords(`${name} ${description}`, search)}
-        action={<Button onClick={() => setTask({ name: "edit" })}>Add a flag</Button>}
+        action={<Button onClick={() => show({ name: "edit" })}>Add a flag</Button>}
       >
-        {(flag) => <FlagRow key={flag.name} flag={flag} onTask={setTask} />}
+        {(flag) => <FlagRow key={flag.name} flag={flag} onTask={show} />}
       </ListSection>
       {task?.name === "edit" && <FlagDialog flag={task.flag} onSave={(flag) => replace(task.flag, flag)} onClose={close} />}
       {task?.name === "delete" && (

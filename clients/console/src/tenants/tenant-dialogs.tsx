@@ -1,11 +1,10 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { OwnerInvitation, Tenant } from "#sdk";
-import { OneTimeText } from "../content/one-time-text.tsx";
+import { OneTimeDialog, OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { dateOf } from "../page/format.ts";
-import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -108,12 +107,9 @@ export function PurgeDialog({ tenant, onDone, onClose }: TenantDialogProps): JSX
 /** Shows the link for the first owner of a tenant. */
 export function LinkDialog({ invitation, onClose }: { invitation: OwnerInvitation; onClose: () => void }): JSX.Element {
   return (
-    <Dialog title="Invite the first owner" isForm onClose={onClose}>
+    <OneTimeDialog title="Invite the first owner" onClose={onClose}>
       <p>Whoever opens this link first becomes the owner of the tenant. It works until {dateOf(invitation.expiresAt)}.</p>
       <OneTimeText label="Link for the first owner" content={invitation.link} copy="Copy the link" />
-      <div class="dialog-actions">
-        <Button onClick={onClose}>Done</Button>
-      </div>
-    </Dialog>
+    </OneTimeDialog>
   );
 }

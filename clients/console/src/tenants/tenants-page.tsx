@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { OwnerInvitation, Tenant } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
@@ -8,6 +8,7 @@ import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
+import { useDialog } from "../ui/use-dialog.ts";
 import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { FlagsSection } from "./flags-section.tsx";
 import { LinkDialog, PurgeDialog, StopDialog, TenantDialog } from "./tenant-dialogs.tsx";
@@ -25,23 +26,18 @@ const PURGING_MS = 1000;
 /** Tenants and flags, for operators. Needs no connection, so that operators can resume their own tenant. */
 export function TenantsPage(): JSX.Element {
   const tenants = useListed(() => all(rest.tenants.list({ limit: PAGE })));
-  const [task, setTask] = useState<Task | null>(null);
-  const close = () => setTask(null);
+  const { task, show, close, done } = useDialog<Task>(tenants.reload);
   useEffect(() => {
     const timer = tenants.value?.some(({ state }) => state === "purging") ? setTimeout(tenants.reload, PURGING_MS) : undefined;
     return () => clearTimeout(timer);
   }, [tenants.value]);
-  const done = () => {
-    close();
-    tenants.reload();
-  };
   const invite = async (tenantId: string) => {
-    setTask({ name: "link", invitation: (await requested(() => rest.tenants.invite({ tenantId }))).body });
+    show({ name: "link", invitation: (await requested(() => rest.tenants.invite({ tenantId }))).body });
   };
   const act = (name: TenantAction, tenant: Tenant) => {
     if (name === "invite") attempt(invite(tenant.id));
     else if (name === "resume") attempt(requested(() => rest.tenants.resume({ tenantId: tenant.id })).finally(tenants.reload));
-    else setTask({ name, tenant });
+    else show({ name, tenant });
   };
   const saved = (created?: Tenant) => {
     done();
@@ -58,7 +54,7 @@ export function TenantsPage(): JSX.Element {
         matches={({ id, name, note, state }, search) => containsWords(`${id} ${name} ${note} ${STATE_NAMES[state]}`, search)}
         action={
           tenants.value !== null && (
-            <Button variant="primary" onClick={() => setTask({ name: "add" })}>
+            <Button variant="primary" onClick={() => show({ name: "add" })}>
               Add a tenant
             </Button>
           )

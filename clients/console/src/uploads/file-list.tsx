@@ -13,6 +13,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { download } from "./download.ts";
 import { LinkDialog } from "./link-dialog.tsx";
@@ -25,8 +26,7 @@ const PAGE = 200;
 export function FileList({ deleted, action }: { deleted: boolean; action?: ComponentChildren }): JSX.Element | null {
   const [wanted, setWanted] = useState(PAGE);
   const { value, problem } = useLoaded(() => newestFiles(deleted, wanted), [fileChanges.value, wanted]);
-  const [task, setTask] = useState<{ name: "link" | "purge"; file: UploadedFile } | null>(null);
-  const close = () => setTask(null);
+  const { task, show, close } = useDialog<{ name: "link" | "purge"; file: UploadedFile }>();
   if (deleted && problem === null && !value?.files.length) return null;
   return (
     <>
@@ -50,7 +50,7 @@ export function FileList({ deleted, action }: { deleted: boolean; action?: Compo
           )
         }
       >
-        {(file) => <FileRow key={file.id} file={file} creator={displayName(file.createdBy)} onTask={(name) => setTask({ name, file })} />}
+        {(file) => <FileRow key={file.id} file={file} creator={displayName(file.createdBy)} onTask={(name) => show({ name, file })} />}
       </ListSection>
       {task?.name === "link" && <LinkDialog file={task.file} onClose={close} />}
       {task?.name === "purge" && (

@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Webhook, WebhookWithSecret } from "#sdk";
-import { OneTimeText } from "../content/one-time-text.tsx";
+import { OneTimeDialog, OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
-import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
 import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { DeleteWebhookDialog, RotateSecretDialog, WebhookDialog } from "./webhook-dialogs.tsx";
 import { WebhookRow } from "./webhook-row.tsx";
@@ -23,13 +23,11 @@ export function WebhooksPage(): JSX.Element {
 
 function Webhooks(): JSX.Element {
   const webhooks = useListed(() => all(rest.webhooks.list({ limit: PAGE })));
-  const [task, setTask] = useState<Task | null>(null);
+  const { task, show, close, done } = useDialog<Task>(webhooks.reload);
   const [created, setCreated] = useState<WebhookWithSecret | null>(null);
-  const close = () => setTask(null);
-  const done = (withSecret?: WebhookWithSecret) => {
-    close();
+  const saved = (withSecret?: WebhookWithSecret) => {
     if (withSecret !== undefined) setCreated(withSecret);
-    webhooks.reload();
+    done();
   };
   return (
     <>
@@ -41,7 +39,7 @@ function Webhooks(): JSX.Element {
         searchLabel="Find a webhook"
         matches={({ url, description = "" }, search) => containsWords(`${url} ${description}`, search)}
         action={
-          <Button variant="primary" onClick={() => setTask({ name: "edit" })}>
+          <Button variant="primary" onClick={() => show({ name: "edit" })}>
             Add a webhook
           </Button>
         }
@@ -51,23 +49,20 @@ function Webhooks(): JSX.Element {
             key={webhook.id}
             webhook={webhook}
             onChanged={webhooks.reload}
-            onEdit={() => setTask({ name: "edit", webhook })}
-            onRotate={() => setTask({ name: "rotate", webhook })}
-            onDelete={() => setTask({ name: "delete", webhook })}
+            onEdit={() => show({ name: "edit", webhook })}
+            onRotate={() => show({ name: "rotate", webhook })}
+            onDelete={() => show({ name: "delete", webhook })}
           />
         )}
       </ListSection>
-      {task?.name === "edit" && <WebhookDialog webhook={task.webhook} onDone={done} onClose={close} />}
-      {task?.name === "rotate" && <RotateSecretDialog webhook={task.webhook} onDone={done} onClose={close} />}
-      {task?.name === "delete" && <DeleteWebhookDialog webhook={task.webhook} onDone={done} onClose={close} />}
+      {task?.name === "edit" && <WebhookDialog webhook={task.webhook} onDone={saved} onClose={close} />}
+      {task?.name === "rotate" && <RotateSecretDialog webhook={task.webhook} onDone={saved} onClose={close} />}
+      {task?.name === "delete" && <DeleteWebhookDialog webhook={task.webhook} onDone={saved} onClose={close} />}
       {created !== null && (
-        <Dialog title="Signing secret" isForm onClose={() => setCreated(null)}>
+        <OneTimeDialog title="Signing secret" onClose={() => setCreated(null)}>
           <p>The receiver verifies requests with this secret.</p>
           <OneTimeText label="Signing secret" content={created.secret} copy="Copy the secret" />
-          <div class="dialog-actions">
-            <Button onClick={() => setCreated(null)}>Done</Button>
-          </div>
-        </Dialog>
+        </OneTimeDialog>
       )}
     </>
   );
