@@ -7,8 +7,10 @@ import { isEntering, signInRequest } from "./gateway/token.ts";
 import { Home } from "./home/home.tsx";
 import { announcements } from "./page/announce.ts";
 import { attempt, problem } from "./page/problems.ts";
-import { open, pages, route } from "./page/router.ts";
+import { open, route } from "./page/router.ts";
+import { PAGES } from "./page/routes.ts";
 import { suspendShortcuts, useShortcuts } from "./page/shortcuts.ts";
+import { PAGE_COMPONENTS } from "./page-components.ts";
 import type { DialogName } from "./shell/dialogs.tsx";
 import { shownEntries } from "./shell/folded-groups.ts";
 import { dialogs, loadDialogs } from "./shell/later-dialogs.ts";
@@ -94,8 +96,7 @@ function Page(): JSX.Element {
   const { value } = route;
   if (value.page === "home") return <Home />;
   if ("sessionId" in value) return <LaterSessionPage route={value} />;
-  const load = pages[value.page]?.load;
-  if (load !== undefined) return <Later key={value.page} load={load} properties={{}} />;
+  if (value.page !== "unknown") return <Later key={value.page} load={PAGE_COMPONENTS[value.page]} properties={{}} />;
   return (
     <div class="missing">
       <h1>There is no such page</h1>
@@ -119,7 +120,7 @@ function moveTo(step: 1 | -1): void {
 /** Sets the title of the window: the number of waiting sessions, and the name of the session or page. */
 function useTitle(): void {
   const { value } = route;
-  const name = "sessionId" in value ? sessions.value?.get(value.sessionId)?.session.name : pages[value.page]?.title;
+  const name = "sessionId" in value ? sessions.value?.get(value.sessionId)?.session.name : PAGES[value.page]?.title;
   const waiting = groups.value.needsYou.length;
   const title = `${waiting > 0 ? `(${waiting}) ` : ""}${name === undefined ? "" : `${name} – `}Diminuendo`;
   useEffect(() => {

@@ -15,7 +15,6 @@ import { keepFocus } from "./page/kept-focus.ts";
 import { guardInputMethods } from "./page/keyboard.ts";
 import { attempt } from "./page/problems.ts";
 import { route, startRouter } from "./page/router.ts";
-import * as pages from "./pages.ts";
 import { loadDialogs } from "./shell/later-dialogs.ts";
 import "./styles/index.css";
 
@@ -28,7 +27,7 @@ client.connect().catch(() => undefined);
 const element = document.querySelector("#console");
 if (element === null) throw new Error("The page has no place for the console.");
 element.replaceChildren();
-startRouter(pages);
+startRouter();
 // The page reports a failure itself.
 const preloadSessionPage = () => void loadSessionPage().catch(() => undefined);
 if ("sessionId" in route.value) preloadSessionPage();

@@ -1,4 +1,3 @@
-import type { FunctionComponent } from "preact";
 import type { Permission } from "#sdk";
 import type { IconName } from "./ui/icon.tsx";
 
@@ -21,12 +20,7 @@ export interface Page<Path extends string = string> {
   readonly icon?: IconName;
   /** Position in menus, lowest first. Default: last. */
   readonly position?: number;
-  /** Loads the page when it is opened. Omitted for the pages that `app.tsx` draws itself. */
-  readonly load?: () => Promise<FunctionComponent>;
 }
-
-/** Pages by their names. */
-export type Pages = Readonly<Record<string, Page>>;
 
 /** Declares a page, so that routes to it require the parameters of its addresses. */
 export function page<Path extends string>(declaration: Page<Path>): Page<Path> {

@@ -6,7 +6,6 @@
 import type { PushMessage } from "#sdk";
 import { pathOf, readPath } from "./page/routes.ts";
 import { routeAbout } from "./page/subjects.ts";
-import * as PAGES from "./pages.ts";
 
 /** The parts of a worker's global scope that are used here. TypeScript has no types for pages and for workers at once. */
 interface WorkerScope {
@@ -59,7 +58,7 @@ worker.addEventListener("notificationclick", (event) => {
 
 async function show({ tag, closed, title, text, subject, answerPath, choices = [] }: PushMessage): Promise<void> {
   const { registration } = worker;
-  const path = pathOf(PAGES, routeAbout(subject) ?? { page: "inbox" });
+  const path = pathOf(routeAbout(subject) ?? { page: "inbox" });
   const data: NotificationTarget = { path, ...(answerPath === undefined ? {} : { answerPath }) };
   const actions = choices.map(({ label, value }) => ({ action: value, title: label }));
   // Browsers want every push message to show something, also one that says that nothing is left to do.
@@ -79,7 +78,7 @@ async function answer(target: NotificationTarget, choice: string): Promise<void>
 async function openPage(target: NotificationTarget): Promise<void> {
   const { scope } = worker.registration;
   const pages = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
-  const page = pages.find(({ url }) => url.startsWith(scope) && readPath(PAGES, url.slice(scope.length)).page !== "unknown");
+  const page = pages.find(({ url }) => url.startsWith(scope) && readPath(url.slice(scope.length)).page !== "unknown");
   if (page === undefined) {
     await worker.clients.openWindow(`${scope}${target.path}`);
     return;

@@ -20,13 +20,9 @@ const PAGES: InlineConfig = { configFile: join(SOURCE, "vite.config.ts") };
 /** The service worker is a single file, as it runs without a page. Its path sets the pages that it serves. */
 const SERVICE_WORKER: InlineConfig = {
   configFile: false,
-  // It needs the addresses in the table of pages, but not the components that the table loads.
-  plugins: [{ name: "no-components", enforce: "pre", load: (id) => (id.endsWith(".tsx") ? "export {};" : null) }],
   build: {
     rolldownOptions: {
       input: join(SOURCE, "src/service-worker.ts"),
-      // Only the unused loaders of pages read it.
-      transform: { define: { "import.meta": "{}" } },
       output: { entryFileNames: "[name].js", format: "iife" },
     },
   },

@@ -6,7 +6,6 @@ export const members = page({
   permission: "member:read",
   group: "Team",
   position: 300,
-  load: async () => (await import("./members-page.tsx")).MembersPage,
 });
 
 export const roles = page({
@@ -15,7 +14,6 @@ export const roles = page({
   permission: "member:read",
   group: "Team",
   position: 310,
-  load: async () => (await import("./roles-page.tsx")).RolesPage,
 });
 
 export const keys = page({
@@ -24,5 +22,4 @@ export const keys = page({
   permission: "config:write",
   group: "Connections",
   position: 430,
-  load: async () => (await import("./keys-page.tsx")).KeysPage,
 });

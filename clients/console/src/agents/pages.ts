@@ -6,5 +6,4 @@ export const agents = page({
   permission: "session:read",
   group: "Agents",
   position: 200,
-  load: async () => (await import("./agents-page.tsx")).AgentsPage,
 });

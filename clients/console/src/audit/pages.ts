@@ -6,5 +6,4 @@ export const audit = page({
   permission: "audit:read",
   group: "Operations",
   position: 520,
-  load: async () => (await import("./audit-page.tsx")).AuditPage,
 });

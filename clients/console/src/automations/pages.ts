@@ -5,20 +5,10 @@ export const automations = page({
   title: "Automations",
   icon: "schedule",
   position: 10,
-  load: async () => (await import("./automations-page.tsx")).AutomationsPage,
 });
 
-export const automation = page({
-  paths: ["automations/:automationId"],
-  load: async () => (await import("./automation-page.tsx")).AutomationPage,
-});
+export const automation = page({ paths: ["automations/:automationId"] });
 
-export const automationEdit = page({
-  paths: ["automations/new", "automations/:automationId/edit"],
-  load: async () => (await import("./automation-editor.tsx")).AutomationEditorPage,
-});
+export const automationEdit = page({ paths: ["automations/new", "automations/:automationId/edit"] });
 
-export const automationRun = page({
-  paths: ["automation-runs/:runId"],
-  load: async () => (await import("./run-page.tsx")).RunPage,
-});
+export const automationRun = page({ paths: ["automation-runs/:runId"] });

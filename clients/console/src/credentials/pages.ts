@@ -6,7 +6,6 @@ export const credentials = page({
   permission: "credential:read",
   group: "Agents",
   position: 220,
-  load: async () => (await import("./credentials-page.tsx")).CredentialsPage,
 });
 
 export const myKeys = page({
@@ -15,5 +14,4 @@ export const myKeys = page({
   permission: "session:read",
   group: "Personal",
   position: 120,
-  load: async () => (await import("./my-keys-page.tsx")).MyKeysPage,
 });

@@ -1,7 +1,7 @@
 import type { PendingRequest, Session } from "#sdk";
 import { preferences } from "../page/preferences.ts";
 import { ROOT } from "../page/root.ts";
-import { open, pages } from "../page/router.ts";
+import { open } from "../page/router.ts";
 import { pathOf, readPath } from "../page/routes.ts";
 import type { NotificationTarget } from "../service-worker.ts";
 
@@ -22,14 +22,14 @@ let worker: Promise<ServiceWorkerRegistration> | undefined;
 
 // The service worker reports a tap on a notification.
 if (canNotify) {
-  navigator.serviceWorker.addEventListener("message", ({ data }: MessageEvent<NotificationTarget>) => open(readPath(pages, data.path)));
+  navigator.serviceWorker.addEventListener("message", ({ data }: MessageEvent<NotificationTarget>) => open(readPath(data.path)));
 }
 
 /** Shows a notification of the browser about a request of an agent, if the person wants them. A tap on it opens the session. */
 export async function notify({ id: sessionId, name }: Session, request: PendingRequest): Promise<void> {
   if (!canNotify || !preferences.value.notifications || Notification.permission !== "granted") return;
   const body = request.type === "permission_requested" ? `The agent asks for permission: ${request.title}` : request.question;
-  const data: NotificationTarget = { path: pathOf(pages, { page: "conversation", sessionId }) };
+  const data: NotificationTarget = { path: pathOf({ page: "conversation", sessionId }) };
   // The tag replaces an earlier notification of the same request, for instance of another tab.
   await (await startWorker()).showNotification(name, { body, tag: `${sessionId} ${request.requestId}`, data });
 }

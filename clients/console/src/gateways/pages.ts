@@ -6,5 +6,4 @@ export const gateways = page({
   permission: "operator",
   group: "Operations",
   position: 550,
-  load: async () => (await import("./gateways-page.tsx")).GatewaysPage,
 });

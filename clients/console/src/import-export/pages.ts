@@ -6,5 +6,4 @@ export const importExport = page({
   permission: "session:read",
   group: "Operations",
   position: 530,
-  load: async () => (await import("./import-export-page.tsx")).ImportExportPage,
 });

@@ -6,5 +6,4 @@ export const integrations = page({
   permission: "config:read",
   group: "Connections",
   position: 410,
-  load: async () => (await import("./integrations-page.tsx")).IntegrationsPage,
 });

@@ -6,5 +6,4 @@ export const jobs = page({
   permission: "automation:read",
   group: "Operations",
   position: 510,
-  load: async () => (await import("./jobs-page.tsx")).JobsPage,
 });

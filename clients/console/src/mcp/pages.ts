@@ -6,5 +6,4 @@ export const mcpServers = page({
   permission: "session:read",
   group: "Agents",
   position: 205,
-  load: async () => (await import("./servers-page.tsx")).ServersPage,
 });

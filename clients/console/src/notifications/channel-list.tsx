@@ -12,10 +12,14 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { HiddenPageRow } from "./hidden-page-row.tsx";
-import type { ChangeSettings } from "./notifications-page.tsx";
 
 /** Names of the channels. */
 export const CHANNEL_NAMES: Record<NotificationChannel, string> = { inbox: "Inbox", email: "Email", push: "Push", webhook: "Webhook" };
+
+/** Changes some settings; null removes one. Rejects if the gateway does not accept them. */
+export type ChangeSettings = (
+  changes: { readonly [Name in keyof NotificationSettings]: NotificationSettings[Name] | null },
+) => Promise<void>;
 
 /** The ways by which the gateway reaches the person, each with a test. */
 export function ChannelList({ settings, onChange }: { settings: NotificationSettings; onChange: ChangeSettings }): JSX.Element {

@@ -10,7 +10,7 @@ import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { CHANNEL_NAMES, ChannelList } from "./channel-list.tsx";
+import { CHANNEL_NAMES, type ChangeSettings, ChannelList } from "./channel-list.tsx";
 import { QuietHoursForm } from "./quiet-hours-form.tsx";
 
 const KIND_NAMES: Record<Kind, string> = {
@@ -28,11 +28,6 @@ type Kind = keyof NotificationChannels;
 
 const KINDS = Object.keys(KIND_NAMES) as Kind[];
 const CHANNELS = Object.keys(CHANNEL_NAMES) as NotificationChannel[];
-
-/** Changes some settings; null removes one. Rejects if the gateway does not accept them. */
-export type ChangeSettings = (
-  changes: { readonly [Name in keyof NotificationSettings]: NotificationSettings[Name] | null },
-) => Promise<void>;
 
 /** Choices of the person: what they are notified of, how, and when. */
 export function NotificationsPage(): JSX.Element {

@@ -1,10 +1,6 @@
 import { page } from "../page-declaration.ts";
 
-export const inbox = page({
-  paths: ["inbox"],
-  title: "Inbox",
-  load: async () => (await import("./inbox-page.tsx")).InboxPage,
-});
+export const inbox = page({ paths: ["inbox"], title: "Inbox" });
 
 export const notifications = page({
   paths: ["settings/notifications"],
@@ -12,5 +8,4 @@ export const notifications = page({
   permission: "config:read",
   group: "Personal",
   position: 110,
-  load: async () => (await import("./notifications-page.tsx")).NotificationsPage,
 });

@@ -6,7 +6,7 @@ import { Row, Section } from "../settings/row.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { Toggle } from "../ui/toggle.tsx";
-import type { ChangeSettings } from "./notifications-page.tsx";
+import type { ChangeSettings } from "./channel-list.tsx";
 
 const NIGHT = { from: "22:00", to: "07:00", exceptRequests: true };
 

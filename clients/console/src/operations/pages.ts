@@ -7,5 +7,4 @@ export const operations = page({
   group: "Operations",
   titleInGroup: "Load and health",
   position: 500,
-  load: async () => (await import("./operations-page.tsx")).OperationsPage,
 });

@@ -1,10 +1,7 @@
 import { signal } from "@preact/signals";
-import type { Page, Pages } from "../page-declaration.ts";
+import type { Page } from "../page-declaration.ts";
 import { ROOT } from "./root.ts";
-import { pathOf, type Route, readPath } from "./routes.ts";
-
-/** All pages. They are passed in, because their components import the router. */
-export let pages: Pages = {};
+import { PAGES, pathOf, type Route, readPath } from "./routes.ts";
 
 /** The current page. */
 export const route = signal<Route>({ page: "unknown" });
@@ -13,10 +10,9 @@ export const route = signal<Route>({ page: "unknown" });
 export let isStepping = false;
 
 /** Follows the browser's address from now on. */
-export function startRouter(declared: Pages): void {
-  pages = declared;
+export function startRouter(): void {
   const read = () => {
-    route.value = readPath(pages, location.pathname.slice(ROOT.pathname.length));
+    route.value = readPath(location.pathname.slice(ROOT.pathname.length));
   };
   addEventListener("popstate", read);
   read();
@@ -24,7 +20,7 @@ export function startRouter(declared: Pages): void {
 
 /** Returns the address of a page, for links. */
 export function addressOf(target: Route): string {
-  return new URL(pathOf(pages, target), ROOT).pathname + (target.query ?? "");
+  return new URL(pathOf(target), ROOT).pathname + (target.query ?? "");
 }
 
 /** Opens a page. @param replace leave out the current page when going back @param step see `isStepping` */
@@ -44,7 +40,7 @@ export interface MenuPage extends Page {
 
 /** Returns the pages that menus can list, in their order. */
 export function menuPages(): MenuPage[] {
-  const listed = Object.entries(pages).flatMap(([name, page]) => {
+  const listed = Object.entries(PAGES).flatMap(([name, page]) => {
     const [path = ""] = page.paths;
     if (page.title === undefined || /[:*]/.test(path)) return [];
     return [{ ...page, title: page.title, to: { page: name } as Route }];

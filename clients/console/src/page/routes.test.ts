@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import * as PAGES from "../pages.ts";
-import { pathOf, readPath } from "./routes.ts";
+import { PAGES, pathOf, readPath } from "./routes.ts";
 
 const ID = "11111111-1111-4111-8111-111111111111";
 
@@ -30,14 +29,14 @@ test.each([
   ["settings/more", { page: "unknown" }],
   ["docs", { page: "unknown" }],
 ])("%j is the address of %j", (path, route) => {
-  expect(readPath(PAGES, path)).toEqual(route);
+  expect(readPath(path)).toEqual(route);
 });
 
 test("each address of each page leads to it, and back", () => {
   for (const [page, { paths }] of Object.entries(PAGES)) {
     for (const path of paths.map((pattern) => pattern.replace(/[:*]/g, ""))) {
-      const route = readPath(PAGES, path);
-      expect([route.page, pathOf(PAGES, route)]).toEqual([page, path]);
+      const route = readPath(path);
+      expect([route.page, pathOf(route)]).toEqual([page, path]);
     }
   }
 });
@@ -47,7 +46,7 @@ test("every file has an address that leads back to it", () => {
   fc.assert(
     fc.property(fc.array(segment, { minLength: 1, maxLength: 4 }), (segments) => {
       const route = { page: "file", sessionId: ID, path: segments.join("/") } as const;
-      expect(readPath(PAGES, pathOf(PAGES, route))).toEqual(route);
+      expect(readPath(pathOf(route))).toEqual(route);
     }),
   );
 });

@@ -1,5 +1,8 @@
-import type { Pages } from "../page-declaration.ts";
-import type * as declared from "../pages.ts";
+import type { Page } from "../page-declaration.ts";
+import * as declared from "../pages.ts";
+
+/** All pages by their names. */
+export const PAGES: Readonly<Record<string, Page>> = declared;
 
 /** Address of the link of an invitation. */
 export const JOIN = "join";
@@ -16,11 +19,11 @@ type Declared = typeof declared;
 export type Route = { [Name in keyof Declared]: RouteTo<Name, Declared[Name]["paths"][number]> }[keyof Declared] | RouteTo<"unknown", "">;
 
 /** Returns the page at a path relative to the gateway. A literal segment takes precedence over a parameter. Pure. */
-export function readPath(pages: Pages, path: string): Route {
+export function readPath(path: string): Route {
   const address = path.replace(/\/$/, "");
   // The page of an invitation, behind the sign-in that accepts it.
   if (address === JOIN) return { page: "home" };
-  const matches = Object.entries(pages).flatMap(([name, { paths }]) =>
+  const matches = Object.entries(PAGES).flatMap(([name, { paths }]) =>
     paths.flatMap((pattern) => {
       const parameters = match(pattern, address);
       return parameters === null ? [] : [{ page: name, ...parameters } as Route];
@@ -30,10 +33,10 @@ export function readPath(pages: Pages, path: string): Route {
 }
 
 /** Returns the path of a page relative to the gateway: the last one for which the route has all parameters. Pure. */
-export function pathOf(pages: Pages, route: Route): string {
+export function pathOf(route: Route): string {
   const values: Readonly<Record<string, string | undefined>> = route;
   const isComplete = (pattern: string) => (pattern.match(/(?<=[:*])\w+/g) ?? []).every((name) => values[name] !== undefined);
-  return (pages[route.page]?.paths.findLast(isComplete) ?? "").replace(/([:*])(\w+)/g, (_, kind: string, name: string) => {
+  return (PAGES[route.page]?.paths.findLast(isComplete) ?? "").replace(/([:*])(\w+)/g, (_, kind: string, name: string) => {
     const value = values[name] ?? "";
     return kind === ":" ? value : value.split("/").map(encodeURIComponent).join("/");
   });

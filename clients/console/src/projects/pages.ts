@@ -6,5 +6,4 @@ export const projects = page({
   permission: "project:read",
   group: "Team",
   position: 320,
-  load: async () => (await import("./projects-page.tsx")).ProjectsPage,
 });

@@ -6,5 +6,4 @@ export const repositories = page({
   permission: "session:read",
   group: "Connections",
   position: 400,
-  load: async () => (await import("./repositories-page.tsx")).RepositoriesPage,
 });

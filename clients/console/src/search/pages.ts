@@ -1,7 +1,3 @@
 import { page } from "../page-declaration.ts";
 
-export const search = page({
-  paths: ["search"],
-  title: "Search",
-  load: async () => (await import("./search-page.tsx")).SearchPage,
-});
+export const search = page({ paths: ["search"], title: "Search" });

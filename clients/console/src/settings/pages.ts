@@ -7,5 +7,4 @@ export const settings = page({
   group: "Personal",
   titleInGroup: "General",
   position: 100,
-  load: async () => (await import("./settings-page.tsx")).SettingsPage,
 });

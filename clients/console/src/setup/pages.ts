@@ -1,11 +1,5 @@
 import { page } from "../page-declaration.ts";
 
-export const setup = page({
-  paths: ["setup", "setup/:choice"],
-  load: async () => (await import("./setup-page.tsx")).SetupPage,
-});
+export const setup = page({ paths: ["setup", "setup/:choice"] });
 
-export const editAgent = page({
-  paths: ["settings/agents/:agentType"],
-  load: async () => (await import("./setup-page.tsx")).EditAgentPage,
-});
+export const editAgent = page({ paths: ["settings/agents/:agentType"] });

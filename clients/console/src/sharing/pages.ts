@@ -6,5 +6,4 @@ export const privateSessions = page({
   permission: "session:manage",
   group: "Team",
   position: 325,
-  load: async () => (await import("./private-sessions-page.tsx")).PrivateSessionsPage,
 });

@@ -3,7 +3,8 @@ import { useState } from "preact/hooks";
 import { connection, identity, may } from "../gateway/client.ts";
 import { unread } from "../gateway/inbox.ts";
 import { focusComposer } from "../page/drafts.ts";
-import { menuPages, open, pages, route } from "../page/router.ts";
+import { menuPages, open, route } from "../page/router.ts";
+import { PAGES } from "../page/routes.ts";
 import { Icon, Logo } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { SessionList } from "./session-list.tsx";
@@ -89,7 +90,7 @@ export function SearchField({ search, onSearch }: { search: string; onSearch: (s
 
 /** Links to the inbox, and to the pages that have an icon. */
 export function PageLinks(): JSX.Element {
-  const [section] = pages[route.value.page]?.paths[0]?.split("/") ?? [];
+  const [section] = PAGES[route.value.page]?.paths[0]?.split("/") ?? [];
   return (
     <>
       <Link
@@ -119,7 +120,7 @@ export function PageLinks(): JSX.Element {
 export function SettingsLink(): JSX.Element {
   const { page } = route.value;
   return (
-    <Link to={{ page: "settings" }} aria-current={currentIf(page !== "agents" && pages[page]?.group !== undefined)}>
+    <Link to={{ page: "settings" }} aria-current={currentIf(page !== "agents" && PAGES[page]?.group !== undefined)}>
       <Icon name="settings" />
       Settings
     </Link>

@@ -6,5 +6,4 @@ export const singleSignOn = page({
   permission: "tenant:admin",
   group: "Team",
   position: 315,
-  load: async () => (await import("./single-sign-on-page.tsx")).SingleSignOnPage,
 });

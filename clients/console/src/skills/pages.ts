@@ -6,5 +6,4 @@ export const skills = page({
   permission: "skill:read",
   group: "Agents",
   position: 210,
-  load: async () => (await import("./skills-page.tsx")).SkillsPage,
 });

@@ -6,5 +6,4 @@ export const tenants = page({
   permission: "operator",
   group: "Operations",
   position: 540,
-  load: async () => (await import("./tenants-page.tsx")).TenantsPage,
 });

@@ -6,5 +6,4 @@ export const uploads = page({
   permission: "file:read",
   group: "Team",
   position: 330,
-  load: async () => (await import("./uploads-page.tsx")).UploadsPage,
 });

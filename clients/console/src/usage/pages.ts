@@ -6,7 +6,6 @@ export const usage = page({
   permission: "billing:read",
   group: "Team",
   position: 340,
-  load: async () => (await import("./usage-page.tsx")).UsagePage,
 });
 
 export const ownUsage = page({
@@ -15,5 +14,4 @@ export const ownUsage = page({
   permission: "billing:read_own",
   group: "Personal",
   position: 190,
-  load: async () => (await import("./usage-page.tsx")).OwnUsagePage,
 });

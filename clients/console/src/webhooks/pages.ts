@@ -6,5 +6,4 @@ export const webhooks = page({
   permission: "integration:manage",
   group: "Connections",
   position: 420,
-  load: async () => (await import("./webhooks-page.tsx")).WebhooksPage,
 });
