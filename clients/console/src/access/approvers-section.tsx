@@ -4,9 +4,9 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { Section } from "../settings/row.tsx";
+import { roleName } from "../ui/role-name.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { roleName } from "./role-name.ts";
 
 const PEOPLE: Readonly<Record<string, string>> = {
   session_creator: "The creator of the session",

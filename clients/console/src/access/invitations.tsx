@@ -8,8 +8,8 @@ import { type Rejection, RowProblem } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { reasonOf } from "../ui/requested.ts";
+import { roleName } from "../ui/role-name.ts";
 import type { Listed } from "../ui/use-lists.ts";
-import { roleName } from "./role-name.ts";
 
 interface InvitationsProps {
   readonly list: Listed<Invitation>;

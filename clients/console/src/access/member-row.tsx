@@ -8,9 +8,9 @@ import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
+import { roleName } from "../ui/role-name.ts";
 import { memberLabel } from "../ui/use-lists.ts";
 import { changeableMember } from "./member-rules.ts";
-import { roleName } from "./role-name.ts";
 
 interface MemberRowProps {
   readonly member: Member;

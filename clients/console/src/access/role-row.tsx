@@ -3,9 +3,9 @@ import type { Identity, Member, RoleDefinition } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
+import { roleName } from "../ui/role-name.ts";
 import { memberLabel } from "../ui/use-lists.ts";
 import { PermissionList } from "./permission-choice.tsx";
-import { roleName } from "./role-name.ts";
 
 /** Maximum number of members that are listed with their role. The page of members has all. */
 const NAMED = 20;

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { RoleDefinition } from "#sdk";
-import { roleName } from "./role-name.ts";
+import { roleName } from "../ui/role-name.ts";
 
 /** The role that is chosen at first, because most people have it. */
 const USUAL = "member";

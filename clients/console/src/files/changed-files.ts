@@ -1,9 +1,6 @@
 import type { ChangedFile, SessionView, TurnView } from "#sdk/view";
 import { changeOf } from "#sdk/view";
 
-/** Names of the ways in which a file changes. */
-export const CHANGE_NAMES = { created: "new", modified: "changed", deleted: "deleted" };
-
 /** The change of a file between two of its versions. */
 export interface FileChange {
   readonly path: string;

@@ -1,5 +1,6 @@
 import type { ChangedFile } from "#sdk";
-import { CHANGE_NAMES } from "../files/changed-files.ts";
+
+const CHANGE_NAMES = { created: "new", modified: "changed", deleted: "deleted" };
 
 const MODE_NAMES = { file: "file", executable: "executable", link: "link", submodule: "submodule" };
 

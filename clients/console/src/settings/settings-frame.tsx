@@ -1,9 +1,9 @@
 import type { ComponentChildren, JSX } from "preact";
-import { roleName } from "../access/role-name.ts";
 import { identity } from "../gateway/client.ts";
 import { stepUp } from "../gateway/step-up.ts";
 import { Later } from "../ui/later.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
+import { roleName } from "../ui/role-name.ts";
 import { SettingsMenu } from "./settings-menu.tsx";
 
 const loadStepUp = async () => (await import("../shell/step-up-dialog.tsx")).StepUpDialog;

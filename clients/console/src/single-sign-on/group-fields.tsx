@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import type { GroupRole, RoleDefinition } from "#sdk";
-import { roleName } from "../access/role-name.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { roleName } from "../ui/role-name.ts";
 import { FIELD_NAMES, GROUP_ROLES_HINT } from "./providers.ts";
 
 interface GroupFieldsProps {

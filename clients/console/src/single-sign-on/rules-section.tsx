@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import type { Member, RoleDefinition } from "#sdk";
 import { isOwner, successorsOf } from "../access/member-rules.ts";
-import { roleName } from "../access/role-name.ts";
 import { number } from "../page/format.ts";
 import { Row } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
+import { roleName } from "../ui/role-name.ts";
 import { memberLabel } from "../ui/use-lists.ts";
 import type { Provider } from "./providers.ts";
 import { EMERGENCY_OWNER_HINT, FIELD_NAMES, GROUP_ROLES_HINT, SUCCESSOR_HINT } from "./providers.ts";
