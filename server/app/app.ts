@@ -46,7 +46,7 @@ export interface App {
  * @throws StorageError when the data folder cannot be used
  */
 export async function startApp({ listener, metrics = new Metrics(), now = Date.now, ...options }: AppOptions): Promise<App> {
-  metrics.update = () => metrics.requests.inc({ operation: "Operations.health", status: 200 }, listener.takeAnswered());
+  metrics.beforeRead(() => metrics.requests.inc({ operation: "Operations.health", status: 200 }, listener.takeAnswered()));
   // The storage threads start while the largest library is loaded.
   const [core, { createTransports }] = await Promise.all([openCore({ ...options, metrics, now }), import("./transports.ts")]);
   const closing = new AbortController();

@@ -65,6 +65,8 @@ export class Cluster implements Gateways {
   readonly adoption: ClaimAdopter;
   readonly sessions: SessionOwnership;
   readonly hosts: GuardedHosts;
+  /** Makes the other gateways read new changes, without `NOTIFY`. */
+  readonly notifyPeers: () => void;
   readonly #parts: ClusterParts;
   readonly #calls: PeerCalls;
   readonly #counters: Counters;
@@ -90,13 +92,13 @@ export class Cluster implements Gateways {
     this.changes = changes;
     this.logs = storage.logs;
     this.hosts = parts.inheritance.hosts;
-    this.claims = new Claims(id, database, fence, parts.inheritance.claims);
+    const successor = () => (this.#isDraining ? this.successors()[0] : undefined);
+    this.claims = new Claims(id, database, fence, successor, parts.inheritance.claims);
     this.adoption = new ClaimAdopter(database, this.claims, () => storage.disk.hasRoom(), log);
     this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
     this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
     this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
-    changes.notifyPeers = peerNotifier(this, this.#calls);
-    membership.neededPosition = () => changes.neededPosition;
+    this.notifyPeers = peerNotifier(this, this.#calls);
     membership.onConfirmed(() => changes.poll());
     membership.onGone((gone) => {
       this.#calls.abort(gone);
@@ -218,7 +220,6 @@ export class Cluster implements Gateways {
   async beginDrain(): Promise<void> {
     this.#isDraining = true;
     this.adoption.stop();
-    this.claims.successor = () => this.successors()[0];
     await Promise.all(this.#finishers.map((finish) => finish()));
   }
 

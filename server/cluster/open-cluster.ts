@@ -6,6 +6,7 @@ import { StorageError, toStorageError } from "../../packages/event-log/storage-e
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { TenantGate } from "../core/platform/tenant-gate.ts";
+import { isDamage } from "../core/storage/copy-watch.ts";
 import { lockFolder } from "../core/storage/folder-lock.ts";
 import { Layout } from "../core/storage/layout.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
@@ -66,6 +67,10 @@ export async function openCluster({
   fence.onClose((reason, cause) => {
     fenced = Object.assign(new StorageError("failed", `The gateway cannot join its cluster: ${reason}`), { cause });
   });
+  /** Membership and storage start before the cluster that they call. */
+  let cluster: Cluster | undefined;
+  const neededPosition = () => cluster?.changes.neededPosition ?? 0;
+  const notifyPeers = () => cluster?.notifyPeers();
   try {
     const unlock = lockFolder(dataDir);
     undo.push(unlock);
@@ -82,7 +87,15 @@ export async function openCluster({
     await checkFilesFolder(database.query, filesDir);
     const peerServer = await PeerServer.open(config);
     undo.push(() => peerServer.close());
-    const membership = new Membership({ self: { id, address: peerServer.address }, version, databaseUrl, takeoverMs, fence, log });
+    const membership = new Membership({
+      self: { id, address: peerServer.address },
+      version,
+      databaseUrl,
+      takeoverMs,
+      fence,
+      neededPosition,
+      log,
+    });
     undo.push(() => membership.leave());
     // From now on, no change that this gateway needs is removed.
     await membership.join();
@@ -94,14 +107,24 @@ export async function openCluster({
     await emptyFolder(layout.root);
     // Older versions kept their search indexes there.
     await removeTree(join(dataDir, "search"));
-    const { parts } = await startStorage({ root: layout.folders, openDatabases: LIMITS.openDatabases, onFault, startThread });
-    const storage = new SharedStorage(parts, { id, database, fence, log });
+    const { parts } = await startStorage({
+      root: layout.folders,
+      openDatabases: LIMITS.openDatabases,
+      onFault,
+      onThreadError(error) {
+        // The next start builds all copies again.
+        if (isDamage(error)) fence.close("a local copy is missing or damaged", new StorageError(error.failure, error.message));
+      },
+      startThread,
+    });
+    const storage = new SharedStorage(parts, { id, database, fence, notifyPeers, log });
     undo.push(() => storage.close());
     undo.push(() => storage.changes.close());
     await storage.changes.start();
     await storage.tables.load();
     if (fenced !== undefined) throw fenced;
-    return new Cluster({ id, config, database, fence, membership, peerServer, storage, inheritance, unlock, log });
+    cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, inheritance, unlock, log });
+    return cluster;
   } catch (error) {
     const cause = fenced ?? error;
     for (const step of undo.reverse()) {

@@ -3,13 +3,12 @@ import { LeftClusterError, StorageError } from "../../packages/event-log/storage
 import { encodeBatch, type SectionDraft } from "../../packages/event-log/wal-format.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import { isDamage } from "../core/storage/copy-watch.ts";
 import type { DatabaseName } from "../core/storage/database-pool.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts";
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
-import { ChangeLog } from "./changes/change-log.ts";
+import { ChangeLog, type ChangeLogOptions } from "./changes/change-log.ts";
 import type { Entry } from "./changes/entries.ts";
 import type { Database } from "./database/database.ts";
 import { ALL_SCOPES, PLATFORM_SCOPE } from "./database/tables/scopes.ts";
@@ -25,6 +24,7 @@ export interface SharedStorageOptions extends Pick<ModuleContext, "log"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
+  readonly notifyPeers: ChangeLogOptions["notifyPeers"];
 }
 
 /** Delay before new entries in journals are announced, so that many are announced together, in ms. */
@@ -44,14 +44,8 @@ export class SharedStorage extends Storage {
   /** Tenants with new entries in their journals, and whether this gateway has added any. */
   readonly #unannounced = new Map<string, boolean>();
 
-  constructor(parts: StorageParts, { id, database, fence, log }: SharedStorageOptions) {
+  constructor(parts: StorageParts, { id, database, fence, notifyPeers, log }: SharedStorageOptions) {
     super(parts);
-    for (const thread of [parts.writer, parts.reader]) {
-      // The next start builds all copies again.
-      thread.onError = (error) => {
-        if (isDamage(error)) fence.close("a local copy is missing or damaged", new StorageError(error.failure, error.message));
-      };
-    }
     const local: LocalCopy = {
       write: (call, request) => this.write(call, request),
       position: () => this.position,
@@ -62,7 +56,7 @@ export class SharedStorage extends Storage {
     this.#log = log;
     this.#entryListeners = parts.entryListeners;
     this.disk = new LocalDisk(join(this.layout.root, "probe"), log);
-    this.changes = new ChangeLog({ id, database, fence, log });
+    this.changes = new ChangeLog({ id, database, fence, notifyPeers, log });
     this.committer = new Committer({ id, database, fence, changes: this.changes, disk: this.disk });
     const { disk, changes, committer } = this;
     this.tables = new Registries(database, committer);

@@ -7,7 +7,6 @@ import type { ActivityReader } from "./log/broadcaster.ts";
 
 /** The stream of one client, with a buffer of what the client has not read yet. */
 export class EventStream implements ActivityReader, AsyncIterable<string> {
-  onEvents: (committed: Committed) => void = () => undefined;
   sessionId = "";
   /** See `Subscriber`. */
   userId = "";
@@ -17,13 +16,16 @@ export class EventStream implements ActivityReader, AsyncIterable<string> {
   #wake: (() => void) | undefined;
   #drained: (() => void) | undefined;
   readonly #onEnd: () => Promise<void>;
+  readonly #onEvents: ((committed: Committed) => void) | undefined;
 
-  constructor(onEnd: () => Promise<void>) {
+  /** @param onEvents receives the events of a log that the stream has joined */
+  constructor(onEnd: () => Promise<void>, onEvents?: (committed: Committed) => void) {
     this.#onEnd = onEnd;
+    this.#onEvents = onEvents;
   }
 
   deliverEvents(committed: Committed): void {
-    this.onEvents(committed);
+    this.#onEvents?.(committed);
   }
 
   deliverMessage(frame: Buffer): void {

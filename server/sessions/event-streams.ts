@@ -62,9 +62,8 @@ export class EventStreams {
     const sessionId = session.record.id;
     const snapshot = session.snapshot();
     const plan = planReplay(cursor, snapshot);
-    const stream = new EventStream(response.end);
-    const replay = new Replay(this.#source, stream, session.log, plan.afterSeq);
-    stream.onEvents = (committed) => replay.deliver(committed);
+    const stream = new EventStream(response.end, (committed) => replay.deliver(committed));
+    const replay: Replay = new Replay(this.#source, stream, session.log, plan.afterSeq);
     stream.sessionId = sessionId;
     stream.userId = membership.userId;
     yield* this.#serve(stream, response, {

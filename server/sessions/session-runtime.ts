@@ -111,10 +111,8 @@ export class SessionRuntime {
     this.#services = services;
     this.#logger = logger;
     // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
-    this.#localAgent =
-      catalogues.operator.entries.has(agentType) && catalogues.operator.outliving(agentType) === null
-        ? catalogues.operator.driven(agentType)
-        : null;
+    const { operator } = catalogues;
+    this.#localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
     this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record });
     this.#telemetry = new SessionTelemetry(services, tenantId, record);
     this.#projection = new SessionProjection(record);

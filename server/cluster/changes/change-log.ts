@@ -16,6 +16,8 @@ export interface ChangeLogOptions extends Pick<ModuleContext, "log"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
+  /** Replaces notifications while this gateway receives none, as behind a pooler: the others are unlikely to receive them either. */
+  readonly notifyPeers: () => void;
 }
 
 /** Applies an entry. Later entries and requests wait for its promise, so it must neither sync nor commit. */
@@ -60,8 +62,6 @@ interface Row extends StoredChange {
 
 /** The log of changes: applies the entries of all gateways in their order. */
 export class ChangeLog {
-  /** Replaces notifications while this gateway receives none, as behind a pooler: the others are unlikely to receive them either. */
-  notifyPeers: (() => void) | null = null;
   readonly #options: ChangeLogOptions;
   readonly #reading = new CoalescedTask(() => this.#catchUp());
   readonly #notifying = new CoalescedTask(() => this.#notify());
@@ -184,7 +184,7 @@ export class ChangeLog {
   async #notify(): Promise<void> {
     const { id, database } = this.#options;
     // Others also poll with each heartbeat.
-    if (this.notifyPeers !== null && !database.isListening) this.notifyPeers();
+    if (!database.isListening) this.#options.notifyPeers();
     else await database.notify(CHANNEL, id).catch(() => undefined);
     await sleep(NOTIFY_MS);
   }

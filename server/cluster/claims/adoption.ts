@@ -21,16 +21,15 @@ const LAPSE = `
 
 /** Takes over the claims of gateways that are gone. */
 export class ClaimAdopter {
-  /** Returns the keys of claims for which nobody waits. They are adopted after all others. */
-  idleKeys: () => Promise<readonly string[]> = async () => [];
   readonly #database: Database;
   readonly #claims: Claims;
   readonly #log: Logger;
   readonly #resumers = new Map<string, (claim: Claim) => Promise<void>>();
+  readonly #idleKeys: (() => Promise<readonly string[]>)[] = [];
   readonly #runs = new CoalescedTask(() => this.#adoptAll());
   readonly #hasRoom: () => Promise<boolean>;
   #isOn = false;
-  /** Result of `idleKeys` since the last call of `run`; empty once only these claims are left. */
+  /** Result of `#idleKeys` since the last call of `run`; empty once only these claims are left. */
   #idle: Promise<readonly string[]> | undefined;
 
   /** @param hasRoom whether the disk has room for the copies of what is adopted */
@@ -41,9 +40,14 @@ export class ClaimAdopter {
     this.#log = log;
   }
 
-  /** See `Gateways.adopt`. */
-  add(kind: string, resume: (claim: Claim) => Promise<void>): void {
+  /**
+   * See `Gateways.adopt`.
+   *
+   * @param idleKeys returns the keys of claims for which nobody waits. They are adopted after all others
+   */
+  add(kind: string, resume: (claim: Claim) => Promise<void>, idleKeys?: () => Promise<readonly string[]>): void {
     this.#resumers.set(kind, resume);
+    if (idleKeys !== undefined) this.#idleKeys.push(idleKeys);
   }
 
   /** Adopts from now on. */
@@ -88,7 +92,7 @@ export class ClaimAdopter {
     const find = (except: readonly string[]) => this.#database.query<Claim>(ORPHANS, [[...this.#resumers.keys()], except]);
     const some = await find([]);
     if (some.length < AT_ONCE) return some;
-    this.#idle ??= this.idleKeys();
+    this.#idle ??= Promise.all(this.#idleKeys.map((list) => list())).then((keys) => keys.flat());
     const reading = this.#idle;
     const idle = await reading;
     const urgent = idle.length === 0 ? some : await find(idle);

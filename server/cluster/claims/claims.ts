@@ -40,7 +40,7 @@ export interface ClaimRow {
 /** The things that this gateway owns. */
 export class Claims {
   /** Returns the gateway that is to claim in place of this one, which is being drained; undefined if there is none. */
-  successor: () => Peer | undefined = () => undefined;
+  readonly #successor: () => Peer | undefined;
   readonly #id: string;
   readonly #database: Database;
   readonly #fence: Fence;
@@ -50,11 +50,12 @@ export class Claims {
   #serial = 0;
 
   /** @param inherited see `SUCCEED` */
-  constructor(id: string, database: Database, fence: Fence, inherited: readonly Claim[] = []) {
+  constructor(id: string, database: Database, fence: Fence, successor: () => Peer | undefined, inherited: readonly Claim[] = []) {
     for (const { key, tenantId } of inherited) this.#owned.set(key, { serial: 0, tenantId });
     this.#id = id;
     this.#database = database;
     this.#fence = fence;
+    this.#successor = successor;
   }
 
   /** Keys of the claims of this gateway. */
@@ -84,10 +85,10 @@ export class Claims {
     return (await this.#database.query<{ key: string }>(sql, [keys])).map(({ key }) => key);
   }
 
-  /** See `Gateways.claim`. @param despiteDrain whether to claim it even while there is a `successor` */
+  /** See `Gateways.claim`. @param despiteDrain whether to claim it even while there is a successor */
   claim({ key, tenantId }: Claim, despiteDrain = key.startsWith(`${LOCK}/`)): Promise<void> {
     return this.#queue.run(key, async () => {
-      const successor = despiteDrain || this.#owned.has(key) ? undefined : this.successor();
+      const successor = despiteDrain || this.#owned.has(key) ? undefined : this.#successor();
       if (successor !== undefined) throw new OwnedElsewhereError(key, successor);
       while (!this.#owned.has(key)) {
         const serial = ++this.#serial;

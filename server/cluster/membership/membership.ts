@@ -16,6 +16,8 @@ export interface MembershipOptions extends Pick<ModuleContext, "log"> {
   readonly databaseUrl: string;
   readonly takeoverMs: number;
   readonly fence: Fence;
+  /** Returns the number of the first row of `changes` that this gateway still needs. */
+  readonly neededPosition: () => number;
 }
 
 /** Returns the name of a gateway's connections to PostgreSQL. */
@@ -25,8 +27,6 @@ export function connectionName(id: string): string {
 
 /** Sends the heartbeats of this gateway, knows the others, and declares those gone that are silent. */
 export class Membership {
-  /** Returns the number of the first row of `changes` that this gateway still needs. */
-  neededPosition: () => number = () => 0;
   readonly #options: MembershipOptions;
   /** Dedicated connections, so that no other statement delays a heartbeat. */
   readonly #database: Database;
@@ -152,7 +152,7 @@ export class Membership {
     const sentAt = performance.now();
     let rows: (Member & Heartbeat)[];
     try {
-      rows = await this.#database.once(HEARTBEAT, [self.id, this.neededPosition()], answerTime(takeoverMs));
+      rows = await this.#database.once(HEARTBEAT, [self.id, this.#options.neededPosition()], answerTime(takeoverMs));
     } catch (error) {
       if (!this.#hasFailed && !this.#isStopped) log.warn({ error }, "storing a heartbeat failed");
       this.#hasFailed = true;

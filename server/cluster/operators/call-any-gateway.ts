@@ -18,7 +18,7 @@ const LIKELY_RUNNING = "SELECT id, address FROM beats JOIN gateways ON id = gate
  * @throws Unreachable with a message for the operator; GatewayError
  */
 export async function callAnyGateway<Result>(query: Query, { peerKey }: ClusterConfig, name: string, request: unknown): Promise<Result> {
-  const server = { headers: { [KEY_HEADER]: peerKey }, calls: () => undefined };
+  const server = { headers: { [KEY_HEADER]: peerKey }, relay: () => undefined };
   const calls = new PeerCalls({ id: "", server, sync: () => Promise.resolve(), log: createLogger("silent") });
   const problems: string[] = [];
   try {

@@ -9,7 +9,7 @@ import { PeerCalls } from "./peer-calls.ts";
 test("calls to a gateway that hangs fail once it is gone, also those that begin afterwards", async () => {
   const hanging = createServer().listen(0, "127.0.0.1");
   await once(hanging, "listening");
-  const server = { headers: {}, calls: () => undefined };
+  const server = { headers: {}, relay: () => undefined };
   const calls = new PeerCalls({ id: "own", server, sync: () => Promise.resolve(), log: createLogger("silent") });
   onTestFinished(() => {
     calls.close();

@@ -11,7 +11,7 @@ import { CALLS, type PeerServer } from "./peer-server.ts";
 
 export interface PeerCallsOptions extends Pick<ModuleContext, "log"> {
   readonly id: string;
-  readonly server: Pick<PeerServer, "calls" | "headers">;
+  readonly server: Pick<PeerServer, "relay" | "headers">;
   readonly sync: () => Promise<void>;
 }
 
@@ -42,7 +42,7 @@ export class PeerCalls {
 
   constructor(options: PeerCallsOptions) {
     this.#options = options;
-    options.server.calls((request, response) => void this.#answer(request, response));
+    options.server.relay(CALLS, { request: (request, response) => void this.#answer(request, response) });
   }
 
   /** See `Gateways.serve`. */

@@ -11,7 +11,7 @@ test.each([
 ])("a call with the key %s for the host %s is answered with %i", async (peerKey, host, status) => {
   const server = await PeerServer.open({ peerKey, peerHost: "127.0.0.1", peerPort: 0, peerUrl: null } as ClusterConfig);
   onTestFinished(() => server.close());
-  server.calls((_request, response) => response.end());
+  server.relay(CALLS, { request: (_request, response) => response.end() });
   const sent = get(`${server.address}${CALLS}any`, { headers: { ...server.headers, host } });
   const [response] = (await once(sent, "response")) as [IncomingMessage];
   expect(response.resume().statusCode).toBe(status);

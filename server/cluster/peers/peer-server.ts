@@ -30,7 +30,6 @@ export class PeerServer {
   readonly #server: Server;
   readonly #key: string;
   readonly #sockets = new Set<Socket>();
-  #calls: PeerHandlers["request"] | null = null;
   /** Handlers by the beginning of their paths. */
   readonly #relays = new Map<string, Partial<PeerHandlers>>();
 
@@ -54,11 +53,6 @@ export class PeerServer {
     return new PeerServer(server, config);
   }
 
-  /** Passes the requests under `CALLS` to a handler. */
-  calls(handler: PeerHandlers["request"]): void {
-    this.#calls = handler;
-  }
-
   /** Passes the requests whose path begins with a prefix to handlers. */
   relay(prefix: string, handlers: Partial<PeerHandlers>): void {
     this.#relays.set(prefix, handlers);
@@ -71,7 +65,7 @@ export class PeerServer {
   }
 
   #request(request: IncomingMessage, response: ServerResponse): void {
-    const handle = request.url?.startsWith(CALLS) ? this.#calls : this.#handlerOf(request, "request");
+    const handle = this.#handlerOf(request, "request");
     if (!this.#hasKey(request)) response.writeHead(401, { connection: "close" }).end();
     else if (handle !== null) handle(request, response);
     else response.writeHead(503, { connection: "close" }).end();

@@ -13,13 +13,13 @@ const CHECK_MS = 10_000;
 /** Continues the sessions of gateways that are gone, and releases those of this one that rest. */
 export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate: TenantGate): void {
   cluster.every(CHECK_MS, "releasing sessions failed", () => directory.releaseIdle(REST_MS));
-  cluster.adoption.idleKeys = async () => {
+  const idleKeys = async () => {
     const tenantIds = (await tenantsWithLiveSessions(cluster.storage)).filter((tenantId) => gate.isActive(tenantId));
     // A registry that cannot be read is reported when its sessions are adopted.
     const live = await Promise.allSettled(tenantIds.map((tenantId) => directory.recovery.live(tenantId)));
     return live.flatMap((read) => (read.status === "fulfilled" ? read.value.idle.map(sessionKey) : []));
   };
-  cluster.adopt(SESSION, async (claim: Claim) => {
+  const resume = async (claim: Claim) => {
     const sessionId = sessionOf(claim);
     await cluster.sync();
     // A tenant that is resumed continues its sessions.
@@ -34,5 +34,6 @@ export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate
       // Its owner has ended while it created or deleted the session.
       await cluster.logs.removeFiles(claim.tenantId, sessionId);
     }
-  });
+  };
+  cluster.adoption.add(SESSION, resume, idleKeys);
 }

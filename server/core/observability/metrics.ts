@@ -4,14 +4,6 @@ import { collectProcessMetrics } from "../../../packages/metrics/process-metrics
 /** Histogram buckets in seconds. They start at 0.1 ms, because most operations take less than 1 ms. */
 const DURATION_BUCKETS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5];
 
-/** Use of rooms at one moment. */
-export interface RoomCounts {
-  /** Rooms with people in them. */
-  occupied: number;
-  participants: number;
-  clients: number;
-}
-
 /** Result of a client's message. */
 interface MessageOutcome {
   /** `type` of the message; empty if unknown. */
@@ -154,10 +146,7 @@ export class Metrics {
     registers: this.#registers,
   });
 
-  /** Updates metrics that are counted elsewhere. Called before values are read. */
-  update: () => void = () => undefined;
-  /** Returns the use of rooms. Called before values are read. */
-  countRooms: () => RoomCounts = () => ({ occupied: 0, participants: 0, clients: 0 });
+  readonly #updaters: (() => void)[] = [];
 
   constructor() {
     collectProcessMetrics(this.#registry);
@@ -173,6 +162,11 @@ export class Metrics {
   recordRequest({ operation, status, durationMs }: RequestOutcome): void {
     this.requests.inc({ operation, status });
     this.requestDuration.observe({ operation }, durationMs / 1000);
+  }
+
+  /** Calls a listener before values are read, so that it can update metrics that are counted elsewhere. */
+  beforeRead(update: () => void): void {
+    this.#updaters.push(update);
   }
 
   /** Adds a gauge whose value is read when the metrics are. */
@@ -199,10 +193,6 @@ export class Metrics {
   }
 
   #refresh(): void {
-    this.update();
-    const { occupied, participants, clients } = this.countRooms();
-    this.occupiedRooms.set(occupied);
-    this.roomParticipants.set(participants);
-    this.roomClients.set(clients);
+    for (const update of this.#updaters) update();
   }
 }

@@ -5,7 +5,7 @@ import { StorageError, toStorageError } from "../../../packages/event-log/storag
 import { syncUpToBlocking } from "../util/sync-files.ts";
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
 import { nameTerms, termSuffixes } from "./name-terms.ts";
-import { OpenDatabase } from "./open-database.ts";
+import { type DatabaseHooks, OpenDatabase } from "./open-database.ts";
 import { ROOMS_MIGRATIONS } from "./rooms-schema.ts";
 import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
 
@@ -125,7 +125,7 @@ export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
-export function openForWriting(path: string, kind: DatabaseKind, migrations = MIGRATIONS[kind]): OpenDatabase {
+export function openForWriting(path: string, kind: DatabaseKind, migrations = MIGRATIONS[kind], hooks?: DatabaseHooks): OpenDatabase {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) createFrom(path, emptyDatabase(kind, migrations));
   // SQLite treats an empty file as a new database. The tenant would then appear to have no owner.
@@ -149,7 +149,7 @@ export function openForWriting(path: string, kind: DatabaseKind, migrations = MI
     database.close();
     throw error;
   }
-  return new OpenDatabase(path, database, LOG_BYTES[kind]);
+  return new OpenDatabase(path, database, LOG_BYTES[kind], hooks);
 }
 
 /** Adds the functions that the statements and triggers of a registry call. */

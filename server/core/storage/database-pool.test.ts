@@ -6,7 +6,8 @@ import { Layout } from "./layout.ts";
 test("idle databases are closed and opened again on demand, and no timer remains", async () => {
   const layout = new Layout(await temporaryFolder());
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
-  const pool = new DatabasePool({ layout, capacity: 9, readonly: false, idleMs: 1000 });
+  let isNeeded = false;
+  const pool = new DatabasePool({ layout, capacity: 9, readonly: false, idleMs: 1000, isNeeded: () => isNeeded });
   onTestFinished(() => {
     pool.close();
     vi.useRealTimers();
@@ -25,8 +26,8 @@ test("idle databases are closed and opened again on demand, and no timer remains
   expect(openAfter(200)).toEqual([]);
   expect(vi.getTimerCount()).toBe(0);
   expect(pool.read(registry, (database) => database.statement("SELECT hash FROM objects").all())).toEqual([{ hash: "a" }]);
-  pool.isNeeded = () => true;
+  isNeeded = true;
   expect(openAfter(1100)).toHaveLength(1);
-  pool.isNeeded = () => false;
+  isNeeded = false;
   expect(openAfter(1100)).toEqual([]);
 });

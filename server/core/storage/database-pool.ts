@@ -25,6 +25,8 @@ export interface PoolOptions {
   syncer?: DatabaseSyncer | undefined;
   /** Time without use after which a database of a tenant or session is closed, in ms. Default: never. */
   idleMs?: number;
+  /** Whether a database will be used soon, so that it is not closed as idle. */
+  isNeeded?: (name: DatabaseName) => boolean;
 }
 
 /** Idle times of the threads' pools. The writer closes last, because only it can remove the files of a write-ahead log. */
@@ -33,8 +35,6 @@ export const WRITER_IDLE_MS = 3000;
 
 /** Open databases. When there are too many, the least recently used one is closed. */
 export class DatabasePool {
-  /** Whether a database will be used soon, so that it is not closed as idle. */
-  isNeeded: (name: DatabaseName) => boolean = () => false;
   readonly #options: PoolOptions;
   readonly #open = new Map<string, OpenDatabase>();
   /** Time of the last use by path, the oldest first. Has only the databases that are closed when idle. */
@@ -78,14 +78,15 @@ export class DatabasePool {
     }
     const { layout, syncer } = this.#options;
     if (syncer !== undefined) createSynced(path, name.kind, layout.root);
-    const opened = this.#options.readonly ? openForReading(path, name.kind) : openForWriting(path, name.kind);
-    syncer?.watch(opened, name.kind === "session");
+    const opened = this.#options.readonly
+      ? openForReading(path, name.kind)
+      : openForWriting(path, name.kind, undefined, {
+          onCommit: () => syncer?.committed(path, name.kind === "session"),
+          aroundCheckpoint: (run) => (this.#watch === null ? run() : this.#watch.checkpoint(path, run)),
+        });
+    if (name.kind !== "session") syncer?.configure(opened);
     this.#open.set(path, opened);
-    const watch = this.#watch;
-    if (watch !== null) {
-      watch.opened(path, labelOf(name));
-      opened.aroundCheckpoint = (run) => watch.checkpoint(path, run);
-    }
+    this.#watch?.opened(path, labelOf(name));
     if (this.#open.size > this.#options.capacity) this.#closeOldest(path);
     return opened;
   }
@@ -166,7 +167,7 @@ export class DatabasePool {
     if (oldest !== undefined && oldest[1].time + idleMs <= performance.now()) {
       const [path, { name }] = oldest;
       this.#usedAt.delete(path);
-      if (!this.isNeeded(name)) this.#close(path);
+      if (!this.#options.isNeeded?.(name)) this.#close(path);
       if (this.#open.has(path)) this.#markUsed(path, name);
     }
     const [next] = this.#usedAt.values();

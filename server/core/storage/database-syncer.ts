@@ -50,16 +50,17 @@ export class DatabaseSyncer {
     this.#onError = onError;
   }
 
-  /** Syncs the transactions of a database from now on. */
-  watch(database: OpenDatabase, isSession: boolean): void {
-    const log = `${database.path}-wal`;
-    if (isSession) database.onCommit = () => this.#derived.paths.add(log);
-    else if (this.#mode === "commit") database.execute("PRAGMA synchronous = FULL");
-    else {
-      database.onCommit = () => {
-        this.#primary.paths.add(log);
-        this.#timer.start();
-      };
+  /** Lets SQLite sync each transaction of a database, if the mode demands it. Not for the databases of sessions. */
+  configure(database: OpenDatabase): void {
+    if (this.#mode === "commit") database.execute("PRAGMA synchronous = FULL");
+  }
+
+  /** Call after each transaction. Syncs it later, unless SQLite has done so. */
+  committed(path: string, isSession: boolean): void {
+    if (isSession) this.#derived.paths.add(`${path}-wal`);
+    else if (this.#mode !== "commit") {
+      this.#primary.paths.add(`${path}-wal`);
+      this.#timer.start();
     }
   }
 

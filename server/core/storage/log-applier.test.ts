@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { segmentName } from "./layout.ts";
 import { events, TENANT, WriterStage } from "./testing/writer-stage.ts";
@@ -168,13 +168,12 @@ test("a turn costs one commit of the registry, and a second one only if the queu
   const stage = await WriterStage.set();
   const sessionId = await stage.session();
   const queued = { ...events(sessionId, 0), kind: SECTION.turn, texts: ['{"turnId":"next","text":"go","userId":"ada","position":1}'] };
-  let commits = 0;
-  stage.registry.onCommit = () => void commits++;
+  const commits = vi.spyOn(stage.registry, "transaction").mock.calls;
   stage.applier.ingest(await stage.write(0, [turnEnd(sessionId, 1)]));
   expect([...stage.applier.applyUrgent(), ...stage.applier.applyAll()]).toEqual([]);
-  expect([commits, stage.applier.backlogBytes]).toEqual([1, 0]);
+  expect([commits.length, stage.applier.backlogBytes]).toEqual([1, 0]);
   stage.applier.ingest(await stage.write(1, [turnEnd(sessionId, 3), queued]));
   expect([...stage.applier.applyUrgent(), ...stage.applier.applyAll()]).toEqual([]);
-  expect(commits).toBe(3);
+  expect(commits).toHaveLength(3);
   expect(stage.rows()).toMatchObject([{ last_seq: 4, queued_turns: 1 }]);
 });

@@ -7,7 +7,7 @@ import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-
 import { syncUpToBlocking } from "../util/sync-files.ts";
 import { damagedCopy, isDamage } from "./copy-watch.ts";
 import { migrateTemporarily, openExclusively, openInMemory } from "./database-files.ts";
-import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
+import type { DatabaseName, DatabasePool, OpenDatabase } from "./database-pool.ts";
 import type { DatabaseSyncer } from "./database-syncer.ts";
 import { Deletions } from "./deletions.ts";
 import type { Fault } from "./fault.ts";
@@ -90,7 +90,6 @@ export class LogApplier {
   constructor(options: LogApplierOptions) {
     const { pool, layout, onFault } = options;
     this.#pool = pool;
-    pool.isNeeded = (name) => name.kind === "session" && this.#backlogs.has(name.sessionId);
     this.#layout = layout;
     const onRemoveError = ({ failure, message }: StorageError) => {
       onFault({
@@ -102,6 +101,11 @@ export class LogApplier {
     this.#wal = new WalReader(layout.journal, onRemoveError, options.syncer);
     this.#deletions = new Deletions(options);
     this.rooms = new RoomApplier(pool, layout, this.#wal);
+  }
+
+  /** Whether sections wait for a database. */
+  hasBacklog(name: DatabaseName): boolean {
+    return name.kind === "session" && this.#backlogs.has(name.sessionId);
   }
 
   /** Number of bytes that have not been applied yet. */

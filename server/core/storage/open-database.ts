@@ -6,6 +6,16 @@ type PreparedStatement = Database.Statement<unknown[]>;
 /** Estimate of what the change of a row adds to the write-ahead log: a page of the table and those of its indexes. */
 const ROW_BYTES = 16 * 1024;
 
+/** Calls to the pool that has opened a database. */
+export interface DatabaseHooks {
+  /** Runs each checkpoint, so that the pool can distinguish these changes of the file from those of other programs. */
+  readonly aroundCheckpoint: <T>(run: () => T) => T;
+  /** Called after each transaction. */
+  readonly onCommit: () => void;
+}
+
+const NO_HOOKS: DatabaseHooks = { aroundCheckpoint: (run) => run(), onCommit: () => undefined };
+
 /** A database with its prepared statements. */
 export class OpenDatabase {
   readonly path: string;
@@ -15,16 +25,14 @@ export class OpenDatabase {
   readonly #statements = new Map<string, PreparedStatement>();
   /** Estimated number of bytes written since the last checkpoint. Measuring them takes a third of the time of a small change. */
   bytesToCheckpoint = 0;
-  /** Runs each checkpoint, so that a pool can distinguish these changes of the file from those of other programs. */
-  aroundCheckpoint: <T>(run: () => T) => T = (run) => run();
-  /** Called after each transaction. */
-  onCommit: () => void = () => undefined;
+  readonly #hooks: DatabaseHooks;
   #isRehearsing = false;
 
-  constructor(path: string, database: Database.Database, largestLog = Number.POSITIVE_INFINITY) {
+  constructor(path: string, database: Database.Database, largestLog = Number.POSITIVE_INFINITY, hooks = NO_HOOKS) {
     this.path = path;
     this.#database = database;
     this.largestLog = largestLog;
+    this.#hooks = hooks;
   }
 
   /** Returns a prepared statement, which is cached. */
@@ -52,7 +60,7 @@ export class OpenDatabase {
     try {
       const result = run();
       this.statement("COMMIT").run();
-      this.onCommit();
+      this.#hooks.onCommit();
       return result;
     } catch (error) {
       if (this.isInTransaction) this.statement("ROLLBACK").run();
@@ -123,7 +131,7 @@ export class OpenDatabase {
    * @throws an error of SQLite, for example if the disk is full. What was committed stays in the log.
    */
   checkpoint(): void {
-    if (this.#database.open) this.aroundCheckpoint(() => this.#database.pragma("wal_checkpoint(PASSIVE)"));
+    if (this.#database.open) this.#hooks.aroundCheckpoint(() => this.#database.pragma("wal_checkpoint(PASSIVE)"));
   }
 
   /** Like `checkpoint`, and truncates the log. Does not wait for readers: returns false if one is in the way. */
@@ -153,7 +161,7 @@ export class OpenDatabase {
   }
 
   #truncateLog(): boolean {
-    const { busy } = this.aroundCheckpoint(() => this.statement("PRAGMA wal_checkpoint(TRUNCATE)").get() as { busy: number });
+    const { busy } = this.#hooks.aroundCheckpoint(() => this.statement("PRAGMA wal_checkpoint(TRUNCATE)").get() as { busy: number });
     return busy === 0;
   }
 }

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import { syncFault } from "./fault.ts";
+import { syncFault, type TransferredError } from "./fault.ts";
 import { type Folders, Layout } from "./layout.ts";
 import { OpenLogs } from "./open-logs.ts";
 import type { ReaderCalls, WriterCalls } from "./requests.ts";
@@ -18,6 +18,8 @@ export interface StorageOptions {
   /** Default: `interval`. The copies of a cluster are never synced. */
   sync?: DataSync;
   onFault: FaultListener;
+  /** Receives the error of each call to the threads that fails, and of each fault. */
+  onThreadError?: (error: TransferredError) => void;
   /** Starts the writer and the reader. Default: as new worker threads. */
   startThread?: StartThread | undefined;
 }
@@ -43,6 +45,7 @@ export async function startStorage({
   openDatabases,
   sync = "interval",
   onFault,
+  onThreadError,
   startThread,
 }: StorageOptions): Promise<{ parts: StorageParts; unreadableBytes: number }> {
   const layout = new Layout(root);
@@ -59,6 +62,7 @@ export async function startStorage({
       for (const listener of entryListeners) for (const tenantId of tenantIds) listener(tenantId, true);
     },
     startThread,
+    onThreadError,
   );
   const reader = new ThreadClient<ReaderCalls>(
     new URL("./reader.worker.ts", import.meta.url),
@@ -66,6 +70,7 @@ export async function startStorage({
     onFault,
     undefined,
     startThread,
+    onThreadError,
   );
   try {
     const { nextSegment, unreadableBytes } = await writer.call("recover", { sync });

@@ -27,25 +27,27 @@ export function startWorker(options: Pick<ThreadOptions, "module">, resourceLimi
 
 /** Calls functions in a worker thread. */
 export class ThreadClient<C extends Calls<C>> {
-  /** Called with the error of each call that fails, and of each fault. */
-  onError: (error: TransferredError) => void = () => undefined;
   readonly #worker: Thread;
   readonly #pending = new PendingCalls();
   #ended: Error | undefined;
 
-  /** @param onRecorded receives the tenants whose journals have new entries */
+  /**
+   * @param onRecorded receives the tenants whose journals have new entries
+   * @param onError receives the error of each call that fails, and of each fault
+   */
   constructor(
     module: URL,
     options: Omit<ThreadOptions, "module">,
     onFault: FaultListener,
     onRecorded: (tenantIds: readonly string[]) => void = () => undefined,
     start: StartThread = startWorker,
+    onError?: (error: TransferredError) => void,
   ) {
     this.#worker = start({ ...options, module: module.href });
     this.#worker.on("message", (message: ThreadMessage) => {
-      if ("error" in message) this.onError(message.error);
+      if ("error" in message) onError?.(message.error);
       if ("fault" in message) {
-        this.onError(message.fault.error);
+        onError?.(message.fault.error);
         onFault(message.fault);
       } else if ("recorded" in message) onRecorded(message.recorded);
       else if ("error" in message) this.#pending.take(message.id)?.reject(new StorageError(message.error.failure, message.error.message));

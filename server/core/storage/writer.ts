@@ -45,7 +45,14 @@ export class Writer {
     this.#unlock = lockFolder(layout.root);
     mkdirSync(layout.journal, { recursive: true });
     const syncer = layout.hasCopies ? undefined : new DatabaseSyncer(layout, (error) => report([syncFault(error)]));
-    this.#pool = new DatabasePool({ layout, capacity: databases, readonly: false, syncer, idleMs: WRITER_IDLE_MS });
+    this.#pool = new DatabasePool({
+      layout,
+      capacity: databases,
+      readonly: false,
+      syncer,
+      idleMs: WRITER_IDLE_MS,
+      isNeeded: (name) => this.#applier.hasBacklog(name),
+    });
     this.#applier = new LogApplier({ pool: this.#pool, layout, syncer, onFault: (fault) => report([fault]) });
     this.handlers = this.#createHandlers(this.#pool, this.#applier, syncer);
   }

@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { RoomCounts } from "../../core/observability/metrics.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
@@ -14,6 +13,14 @@ export interface SharedRooms {
   hasLogs(tenantId: string): Promise<boolean>;
   /** Removes all logs of a tenant. */
   purge(tenantId: string): Promise<void>;
+}
+
+/** Use of rooms at one moment. */
+interface RoomCounts {
+  /** Rooms with people in them. */
+  occupied: number;
+  participants: number;
+  clients: number;
 }
 
 export interface RoomDirectoryOptions extends TenantRoomsOptions, Pick<ModuleContext, "gate" | "gateways"> {

@@ -44,7 +44,12 @@ export function roomsModule(context: ModuleContext, needs: Needs) {
     shared,
     members,
   });
-  metrics.countRooms = () => rooms.count();
+  metrics.beforeRead(() => {
+    const { occupied, participants, clients } = rooms.count();
+    metrics.occupiedRooms.set(occupied);
+    metrics.roomParticipants.set(participants);
+    metrics.roomClients.set(clients);
+  });
   const store = new AgentStore(storage, gateways.queue("room-agents"));
   const agents = new RoomAgents({ ...context, directory: rooms, sessions: owners, store });
   const answering = answerJob({ store, turns: needs.automations.agentTurns, agents, members, now });

@@ -14,28 +14,38 @@ export class NoAnswerError extends Error {
   override readonly name = "NoAnswerError";
 }
 
+/** Handlers of the gateway's requests. */
+interface GatewayRequests {
+  /** Called when sign-in providers have changed. */
+  readonly onSsoProvidersChanged: () => void;
+  /** Called when a tenant is purged. */
+  readonly onErase: (tenantId: string | null, userIds: readonly string[]) => void;
+  /** Returns the name of an account, or null. Must not reject. */
+  readonly findName: (userId: string) => Promise<string | null>;
+  /** Runs a command for a directory. Returns null if it fails, and must not reject. */
+  readonly runCommand: (command: AccountCommand) => Promise<boolean | null>;
+}
+
 /** The channel to the gateway. */
 export class GatewayLink {
-  /** Called when sign-in providers have changed. */
-  onSsoProvidersChanged: () => void = () => undefined;
-  /** Called when a tenant is purged. */
-  onErase: (tenantId: string | null, userIds: readonly string[]) => void = () => undefined;
-  /** Returns the name of an account, or null. Must not reject. */
-  findName: (userId: string) => Promise<string | null> = async () => null;
-  /** Runs a command for a directory. Returns null if it fails, and must not reject. */
-  runCommand: (command: AccountCommand) => Promise<boolean | null> = async () => null;
   readonly #waiting = new PendingCalls();
 
   constructor() {
     process.on("message", (message: ToIdentity) => {
       if (message.type === "answer") this.#waiting.take(message.id)?.resolve(message.answer);
-      else if (message.type === "companies-changed") this.onSsoProvidersChanged();
-      else if (message.type === "erase") this.onErase(message.tenantId, message.userIds);
-      else if (message.type === "find-name")
-        void this.findName(message.userId).then((name) => this.send({ type: "name", id: message.id, name }));
-      else if (message.type === "command")
-        void this.runCommand(message.command).then((result) => this.send({ type: "commanded", id: message.id, result }));
       else if (message.type === "no-answer") this.#waiting.take(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
+    });
+  }
+
+  /** Handles the gateway's requests from now on. The gateway waits for no answer before this process is ready. */
+  serve({ onSsoProvidersChanged, onErase, findName, runCommand }: GatewayRequests): void {
+    process.on("message", (message: ToIdentity) => {
+      if (message.type === "companies-changed") onSsoProvidersChanged();
+      else if (message.type === "erase") onErase(message.tenantId, message.userIds);
+      else if (message.type === "find-name")
+        void findName(message.userId).then((name) => this.send({ type: "name", id: message.id, name }));
+      else if (message.type === "command")
+        void runCommand(message.command).then((result) => this.send({ type: "commanded", id: message.id, result }));
     });
   }
 

@@ -134,29 +134,31 @@ async function serve(settings: IdentitySettings, parts: Awaited<ReturnType<typeo
   server.on("error", onError);
   gateway.send({ type: "ready", port: (server.address() as AddressInfo).port, ended });
   events.send();
-  gateway.onSsoProvidersChanged = refreshCompanies;
-  gateway.findName = (userId) =>
-    database.nameOf(userId).catch((error: unknown) => {
-      onError(error);
-      return null;
-    });
-  gateway.runCommand = (command) =>
-    runCommand(store, command)
-      .finally(report)
-      .catch((error: unknown) => {
+  gateway.serve({
+    onSsoProvidersChanged: refreshCompanies,
+    findName: (userId) =>
+      database.nameOf(userId).catch((error: unknown) => {
         onError(error);
         return null;
-      });
-  gateway.onErase = (tenantId, userIds) => {
-    const erasing = companies
-      .refresh()
-      .then(() => database.erase(tenantId, userIds))
-      .finally(report);
-    erasing.then(
-      () => gateway.send({ type: "erased", failure: null }),
-      (error: Error) => gateway.send({ type: "erased", failure: error.message }),
-    );
-  };
+      }),
+    runCommand: (command) =>
+      runCommand(store, command)
+        .finally(report)
+        .catch((error: unknown) => {
+          onError(error);
+          return null;
+        }),
+    onErase(tenantId, userIds) {
+      const erasing = companies
+        .refresh()
+        .then(() => database.erase(tenantId, userIds))
+        .finally(report);
+      erasing.then(
+        () => gateway.send({ type: "erased", failure: null }),
+        (error: Error) => gateway.send({ type: "erased", failure: error.message }),
+      );
+    },
+  });
   await refreshCompanies();
   // The disk may be full.
   setInterval(() => database.sweep(Date.now()).catch(onError), SWEEP_MS).unref();
