@@ -123,7 +123,7 @@ test("a session stays loaded while it is cloned, and the clones of active tenant
   };
   const { service, ...module } = createClones(
     { storage, gateways: { id: "one", others: [], onGone }, config: {}, log: testLog() } as never,
-    { directory, owners: { define: vi.fn() }, provisions: { add: vi.fn(), addLast: vi.fn() }, git: {} } as never,
+    { directory, owners: { define: vi.fn() }, provisions: { add: vi.fn(), addLast: vi.fn() }, catalogues: {}, git: {} } as never,
     {} as never,
   );
   const kept = () => ["a", "b"].filter((id) => keepWhile.mock.lastCall?.[0](id));
