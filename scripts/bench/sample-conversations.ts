@@ -4,6 +4,7 @@ import type { Layout } from "../../server/core/storage/layout.ts";
 import { CONVERSATION_TYPES, createSession } from "../../server/core/storage/session-database.ts";
 import { seededRandom } from "../../server/test/fixtures/seeded-random.ts";
 import { sampleToolCalls } from "./sample-tool-calls.ts";
+import { MIGRATIONS } from "../../server/features/migrations.ts";
 
 /** The most frequent words, in their order. */
 const COMMON = "the of and to a in is that for it with this file error test function request deploy server value".split(" ");
@@ -48,7 +49,7 @@ export function writeConversations(layout: Layout, tenantId: string, sessions: n
     [{ type: "turn_started", text: textOf(), userId }, ...toolCalls(), { type: "turn_complete", finalText: textOf(), usage: USAGE }].map(
       (event) => ({ ...event, turnId }),
     );
-  const pool = new DatabasePool({ layout, capacity: 4, readonly: false });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 4, readonly: false });
   for (let session = 0; session < sessions; session++) {
     const [sessionId, epoch, userId] = [randomUUID(), randomUUID(), `user${random(50)}`];
     const time = BEGINNING + Math.floor((YEAR_MS * session) / sessions);

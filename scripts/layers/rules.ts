@@ -17,9 +17,6 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
 /** Tests may import whatever they test with. */
 const TESTS = String.raw`\.test\.ts$|/testing/|^server/test/`;
 
-/** The SQL of a migration is in the folder of its feature, and the threads of storage import it. Biome checks that it imports nothing. */
-const MIGRATIONS = String.raw`^server/.+-migration\.ts$`;
-
 const namesOf = (folders: readonly Folder[]) => folders.map(({ name }) => name);
 
 /** Rules for dependency-cruiser. The comment of a rule is printed with its violations. */
@@ -71,7 +68,7 @@ export const OPTIONS: ICruiseOptions = {
   // TypeScript 7.0 has no parser that tools can call.
   parser: "swc",
   includeOnly: "^(server|concordance|clients|conformance|scripts|packages)/",
-  exclude: { path: `${TESTS}|${MIGRATIONS}|/(dist|generated|node_modules)/` },
+  exclude: { path: `${TESTS}|/(dist|generated|node_modules)/` },
 };
 
 /** Returns the rules for the subfolders of a folder, and for theirs. */

@@ -5,7 +5,6 @@ import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import type { Budget } from "../../generated/gateway/types.ts";
 import { Layout } from "../core/storage/layout.ts";
-import { REGISTRY_MIGRATIONS } from "../core/storage/schema.ts";
 import { openTestStorage, registerSession } from "../core/storage/testing/test-storage.ts";
 import { SessionLog } from "../sessions/log/session-log.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
@@ -15,6 +14,7 @@ import { fromMicros, toMicros } from "./credits.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 import { balance, entries, grant } from "./testing/test-ledger.ts";
 import { readUsage } from "./usage-report.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 
 const TENANT = "acme";
 const REGISTRY = { kind: "registry", tenantId: TENANT } as const;
@@ -282,7 +282,7 @@ test("a ledger that an older version wrote continues where it is, with the sums 
   const path = new Layout(root).registry(TENANT);
   await mkdir(dirname(path), { recursive: true });
   const database = new Database(path);
-  database.exec(REGISTRY_MIGRATIONS[0] ?? "");
+  database.exec(MIGRATIONS.registry[0] ?? "");
   const time = Date.parse("2026-12-31T23:59:59Z");
   const add = database.prepare("INSERT INTO credit_ledger (kind, amount, session_id, turn_id, created_at) VALUES (?, ?, ?, ?, ?)");
   add.run("grant", 20_000_000, null, null, 1);

@@ -7,7 +7,10 @@ function addToSums(amount: string): string {
 }
 
 /** Table of the turns that count against budgets without being charged, in the registry of a tenant. */
-export const UNCHARGED_TURN_TABLES = `
+export const UNCHARGED_TURN_TABLES = {
+  database: "registry",
+  version: 14,
+  sql: `
   -- Turns with a price that were accepted before the tenant's first grant. They have no entries in the ledger.
   CREATE TABLE uncharged_turns (
     session_id TEXT NOT NULL,
@@ -30,4 +33,5 @@ export const UNCHARGED_TURN_TABLES = `
   END;
 
   -- In millionths of a credit.
-  ALTER TABLE usage ADD COLUMN uncharged_credits INTEGER NOT NULL DEFAULT 0;`;
+  ALTER TABLE usage ADD COLUMN uncharged_credits INTEGER NOT NULL DEFAULT 0;`,
+} as const;

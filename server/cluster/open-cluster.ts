@@ -28,6 +28,7 @@ import { PeerServer } from "./peers/peer-server.ts";
 import { moveSessions } from "./sessions/session-moves.ts";
 import { SharedStorage } from "./shared-storage.ts";
 import { succeedFormer } from "./succession.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 
 export interface OpenClusterOptions extends Pick<ModuleContext, "log" | "onFault"> {
   readonly config: ClusterConfig;
@@ -109,6 +110,7 @@ export async function openCluster({
     await removeTree(join(dataDir, "search"));
     const { parts } = await startStorage({
       root: layout.folders,
+      migrations: MIGRATIONS,
       openDatabases: LIMITS.openDatabases,
       onFault,
       onThreadError(error) {

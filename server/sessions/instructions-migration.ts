@@ -1,2 +1,6 @@
-/** Version 20 of the registry. */
-export const INSTRUCTIONS_COLUMN = "ALTER TABLE sessions ADD COLUMN instructions TEXT;";
+/** Instructions of a session for its agent. */
+export const INSTRUCTIONS_COLUMN = {
+  database: "registry",
+  version: 20,
+  sql: "ALTER TABLE sessions ADD COLUMN instructions TEXT;",
+} as const;

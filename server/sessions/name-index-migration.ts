@@ -14,8 +14,11 @@ export function nameIndexStatements(rows: (call: string) => string) {
 
 const { addTerms, removeTerms, isNewTerm, addSuffixes, isUnusedTerm, removeSuffixes } = nameIndexStatements((call) => `json_each(${call})`);
 
-/** Part of version 26 of the registry: the index of session names. `name-terms.ts` has its functions. */
-export const NAME_INDEX_TABLES = `
+/** Index of session names. `name-terms.ts` has its functions. */
+export const NAME_INDEX_TABLES = {
+  database: "registry",
+  version: 26,
+  sql: `
   CREATE TABLE session_terms (term TEXT NOT NULL, session_id TEXT NOT NULL, PRIMARY KEY (term, session_id)) STRICT, WITHOUT ROWID;
   CREATE TABLE term_suffixes (suffix TEXT NOT NULL, term TEXT NOT NULL, PRIMARY KEY (suffix, term)) STRICT, WITHOUT ROWID;
   INSERT INTO session_terms SELECT value, sessions.id FROM sessions, json_each(name_terms(name)) ORDER BY 1, 2;
@@ -25,4 +28,5 @@ export const NAME_INDEX_TABLES = `
   CREATE TRIGGER name_changed AFTER UPDATE OF name ON sessions WHEN new.name <> old.name BEGIN ${removeTerms}; ${addTerms}; END;
   CREATE TRIGGER name_removed AFTER DELETE ON sessions BEGIN ${removeTerms}; END;
   CREATE TRIGGER term_added AFTER INSERT ON session_terms WHEN ${isNewTerm} BEGIN ${addSuffixes}; END;
-  CREATE TRIGGER term_removed AFTER DELETE ON session_terms WHEN ${isUnusedTerm} BEGIN ${removeSuffixes}; END;`;
+  CREATE TRIGGER term_removed AFTER DELETE ON session_terms WHEN ${isUnusedTerm} BEGIN ${removeSuffixes}; END;`,
+} as const;

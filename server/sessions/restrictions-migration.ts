@@ -1,2 +1,7 @@
-/** Part of version 21 of the registry. */
-export const RESTRICTIONS_COLUMN = "ALTER TABLE sessions ADD COLUMN restrictions TEXT;";
+/** Restrictions of a session. */
+export const RESTRICTIONS_COLUMN = {
+  database: "registry",
+  version: 21,
+  part: 3,
+  sql: "ALTER TABLE sessions ADD COLUMN restrictions TEXT;",
+} as const;

@@ -2,11 +2,11 @@ import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
-import { REGISTRY_MIGRATIONS } from "../core/storage/schema.ts";
 import { openTestStorage } from "../core/storage/testing/test-storage.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 import { newRecord, toSession } from "./session-record.ts";
 import { insertSession, readSessions } from "./session-store.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 
 const TENANT = "dev";
 const registry = { kind: "registry", tenantId: TENANT } as const;
@@ -54,7 +54,7 @@ test("sessions in a registry of an older version have no cwd, and new ones can h
   const path = first.storage.layout.registry(TENANT);
   await mkdir(dirname(path), { recursive: true });
   const database = new Database(path);
-  for (const step of REGISTRY_MIGRATIONS.slice(0, 2)) database.exec(step);
+  for (const step of MIGRATIONS.registry.slice(0, 2)) database.exec(step);
   database.exec(`INSERT INTO sessions (id, name, agent_type, metadata, created_by, created_at, updated_at, epoch)
     VALUES ('old', 'Old', 'echo', '{}', 'ada', 1, 1, 'e')`);
   database.pragma("user_version = 2");

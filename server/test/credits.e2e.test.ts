@@ -8,6 +8,7 @@ import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { useGateway } from "./fixtures/shared-gateway.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "./fixtures/test-gateway.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 
 const TENANT = DEVELOPER.tenantId;
 
@@ -31,7 +32,7 @@ class PricedCatalogue extends AgentCatalogue {
 
 /** Does something with the storage of a data folder that no gateway uses. */
 async function withStorage<Result>(root: string, use: (storage: Storage) => Promise<Result>): Promise<Result> {
-  const { storage } = await Storage.open({ root, openDatabases: 20, onFault: () => undefined });
+  const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: 20, onFault: () => undefined });
   try {
     await storage.transact({ kind: "registry", tenantId: TENANT }, []);
     return await use(storage);

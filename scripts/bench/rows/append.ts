@@ -7,6 +7,7 @@ import { newRecord } from "../../../server/sessions/session-record.ts";
 import { insertSession } from "../../../server/sessions/session-store.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
+import { MIGRATIONS } from "../../../server/features/migrations.ts";
 
 /*
  * Appends and commits durable events, and then applies them to the session databases.
@@ -34,7 +35,7 @@ report({ row: "append + commit", figures });
 process.exit(0);
 
 async function measure({ name, sessions, perTick, ticks, target }: Case, root: string): Promise<Figure[]> {
-  const { storage } = await Storage.open({ root, openDatabases: LIMITS.openDatabases, onFault: ({ error }) => fail(error.message) });
+  const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: LIMITS.openDatabases, onFault: ({ error }) => fail(error.message) });
   const log = new EventLog({ target: storage, publish: () => undefined, onStall: (_stalled, reason) => fail(reason), now: Date.now });
   const logs = await openLogs(storage, log, sessions);
   await append(logs, perTick, Math.ceil(ticks / 10));

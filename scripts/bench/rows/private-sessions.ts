@@ -7,6 +7,7 @@ import { startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 import { QUERIES, writeConversations } from "../sample-conversations.ts";
+import { MIGRATIONS } from "../../../server/features/migrations.ts";
 
 /*
  * Lists and searches over REST in two gateways with 10,000 sessions each, or as many as `PRIVATE_SESSIONS` says. In one of them every second
@@ -25,7 +26,7 @@ async function start(folder: string, hasPrivate: boolean) {
   await first.end();
   const layout = new Layout(folder);
   writeConversations(layout, TENANT, SESSIONS, MESSAGES_PER_SESSION);
-  const pool = new DatabasePool({ layout, capacity: 1, readonly: false });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 1, readonly: false });
   const registry = pool.get({ kind: "registry", tenantId: TENANT });
   if (hasPrivate) registry.statement(`UPDATE sessions SET visibility = 'private', members = '["user1"]' WHERE rowid % 2 = 0`).run();
   pool.close();

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createLogger } from "../../core/observability/logger.ts";
-import { MIGRATIONS as FILE_MIGRATIONS, openForWriting } from "../../core/storage/database-files.ts";
+import { openForWriting } from "../../core/storage/database-files.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { apiOf, OPERATOR, whenPurged } from "../../features/tenants/testing/test-tenants.ts";
@@ -18,6 +18,7 @@ import { startTestCluster } from "../testing/test-cluster.ts";
 import { convertSnapshots } from "./convert-snapshots.ts";
 import { exportFolder } from "./export-folder.ts";
 import { importFolder } from "./import-folder.ts";
+import { MIGRATIONS as FILE_MIGRATIONS } from "../../features/migrations.ts";
 
 const ODD_TEXT = "a\0b \ufdd0 \ufdd10 \\u0000 ' \" 🙂";
 const BALANCES = "SELECT tenant_id, amount::integer FROM registry_credit_sums WHERE period = '' ORDER BY 1";
@@ -95,7 +96,7 @@ test("texts, sums and triggers survive a migration, an export and an import; a n
   const { cluster } = await storedCluster();
   const move = { dataDir: await temporaryFolder(), report: () => undefined };
   expect(await exportFolder({ ...cluster, ...move })).toMatchObject({ tenants: 2 });
-  const file = openForWriting(new Layout(move.dataDir).registry("acme"), "registry");
+  const file = openForWriting(new Layout(move.dataDir).registry("acme"), "registry", FILE_MIGRATIONS.registry);
   expect(file.statement("SELECT id, note FROM credit_ledger WHERE amount = 10").all()).toEqual([{ id: 1201, note: ODD_TEXT }]);
   file.statement(grant(0).sql).run(2n ** 60n, "");
   file.close();

@@ -16,6 +16,7 @@ import { copyFiles, syncTarget } from "./copy-files.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
 import { unloadTables } from "./unload-tables.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 /**
  * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster changes only as it
@@ -29,7 +30,7 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   if ((await readdir(layout.root)).length > 0) throw new StorageError("failed", `${layout.root} is not empty. Name a new folder.`);
   // Fails in a wrong database or schema, before the migration would create tables there.
   await withDatabase(options, (query) => query("SELECT FROM cluster"));
-  const pool = new DatabasePool({ layout, capacity: OPEN_DATABASES, readonly: false });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
   try {
     const log = createLogger("info", { write: (line) => options.report(line.trimEnd()) });
     const conversion = convertSnapshots(join(layout.root, "copies"), log);

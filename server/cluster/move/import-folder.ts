@@ -13,6 +13,7 @@ import { copyFiles, syncTarget } from "./copy-files.ts";
 import { loadTables } from "./load-tables.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 /** Number of bytes from which sections are sent to PostgreSQL. */
 const INSERT_BYTES = 1024 * 1024;
@@ -34,7 +35,7 @@ export async function importFolder(options: MoveOptions): Promise<MovedCounts> {
   const layout = new Layout(options.dataDir);
   if (!existsSync(layout.journal)) throw new StorageError("failed", `There is no data of a gateway in ${layout.root}.`);
   const unlock = lockFolder(layout.root);
-  const pool = new DatabasePool({ layout, capacity: OPEN_DATABASES, readonly: false });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
   const applier = new LogApplier({ pool, layout, onFault: ({ error }) => options.report(error.message) });
   try {
     return await inMove(options, async (query) => {

@@ -8,6 +8,7 @@ import type { Query } from "../database/database.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
 import { toStoredText } from "../registries/values.ts";
 import { columnList, databaseOf, type TablePair, TablePairs, totalsInFile } from "./table-pairs.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 export interface LoadOptions {
   /** The folder with the files, which are closed. They get the migrations that they lack. */
@@ -66,7 +67,7 @@ export async function loadTables(query: Query, { layout, tenantIds, purged = [],
   const pairs = await TablePairs.open(query);
   const around = await query<{ before: string; after: string }>(AROUND_LOAD);
   await query(around.map(({ before }) => before).join(";"));
-  const pool = new DatabasePool({ layout, capacity: 1, readonly: false });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 1, readonly: false });
   const loaded: { scope: string; table: TablePair; totals: string | null }[] = [];
   const sizes = new Map<string, number>();
   let rows = 0;

@@ -4,6 +4,7 @@ import type { Layout } from "../../core/storage/layout.ts";
 import type { Query } from "../database/database.ts";
 import { fromStoredText } from "../registries/values.ts";
 import { columnList, databaseOf, type TablePair, TablePairs, totalsInFile } from "./table-pairs.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 const PAGE_ROWS = 500;
 const TRIGGERS = "SELECT name, sql FROM sqlite_schema WHERE type = 'trigger' ORDER BY rowid";
@@ -15,7 +16,7 @@ const TRIGGERS = "SELECT name, sql FROM sqlite_schema WHERE type = 'trigger' ORD
  */
 export async function unloadTables(query: Query, layout: Layout): Promise<void> {
   const pairs = await TablePairs.open(query);
-  const pool = new DatabasePool({ layout, capacity: 1, readonly: false });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 1, readonly: false });
   try {
     for (const { scope } of await query<{ scope: string }>("SELECT tenant_id AS scope FROM registries WHERE NOT is_purged")) {
       const file = pool.get(databaseOf(scope));

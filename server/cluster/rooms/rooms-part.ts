@@ -15,6 +15,7 @@ import type { Query } from "../database/database.ts";
 import { readLog } from "../logs/log-table.ts";
 import { LOCAL_LOG, type LocalLog, restoreState } from "./copy-statements.ts";
 import { PAGE_EVENTS, readSavedEvents, SAVED_LOG, type SavedLog } from "./room-table.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 const ADD_LOG = `
   INSERT INTO room_logs (id, tenant_id, room_id, epoch, saved_seq, pruned_seq, removed, orphaned_at) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`;
@@ -25,7 +26,7 @@ export const ROOMS_PART: DataPart = {
   async import({ dataDir, tenantIds, query, report }) {
     const layout = new Layout(dataDir);
     const mayHaveLostEvents = await readCrashedLogs(layout.openLogs);
-    const pool = new DatabasePool({ layout, capacity: 1, readonly: true });
+    const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 1, readonly: true });
     let count = 0;
     try {
       for (const tenantId of tenantIds) {
@@ -48,7 +49,7 @@ export const ROOMS_PART: DataPart = {
   },
 
   async export({ dataDir, tenantIds, query, report }) {
-    const pool = new DatabasePool({ layout: new Layout(dataDir), capacity: 1, readonly: false });
+    const pool = new DatabasePool({ layout: new Layout(dataDir), migrations: MIGRATIONS, capacity: 1, readonly: false });
     let count = 0;
     try {
       for (const tenantId of tenantIds) {

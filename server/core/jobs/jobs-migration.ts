@@ -4,7 +4,11 @@ const releaseNext = (lane: string) => `
     WHERE number = (SELECT min(number) FROM jobs WHERE lane = ${lane} AND ended_at IS NULL) AND run_at IS NULL AND state <> 'running';`;
 
 /** Tables of jobs and of the readers of the journal, in the registry of a tenant. */
-export const JOB_TABLES = `
+export const JOB_TABLES = {
+  database: "registry",
+  version: 12,
+  part: 1,
+  sql: `
   -- Work that the gateway does later, or again.
   CREATE TABLE jobs (
     -- In the order in which they were added.
@@ -63,4 +67,5 @@ export const JOB_TABLES = `
   -- What happened before there were readers concerns none of them.
   INSERT INTO journal_readers (name, sequence)
   SELECT column1, max(sequence) FROM journal, (VALUES ('automations'), ('notifications'), ('webhooks')) GROUP BY column1;
-`;
+`,
+} as const;

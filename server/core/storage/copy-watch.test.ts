@@ -7,6 +7,7 @@ import { databaseCalls } from "./database-calls.ts";
 import { type DatabaseName, DatabasePool } from "./database-pool.ts";
 import { Layout, segmentName } from "./layout.ts";
 import { LogApplier } from "./log-applier.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
 const PAGE = 4096;
@@ -15,7 +16,7 @@ const PAGE = 4096;
 async function startCopies(capacity = 4) {
   const root = await temporaryFolder();
   const layout = new Layout({ root, shared: { root, gatewayId: "" } });
-  const pool = new DatabasePool({ layout, capacity, readonly: false });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity, readonly: false });
   onTestFinished(() => pool.close());
   const calls = databaseCalls(pool);
   const path = layout.registry("acme");

@@ -6,19 +6,9 @@ import { syncUpToBlocking } from "../util/sync-files.ts";
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
 import { nameTerms, termSuffixes } from "./name-terms.ts";
 import { type DatabaseHooks, OpenDatabase } from "./open-database.ts";
-import { ROOMS_MIGRATIONS } from "./rooms-schema.ts";
-import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS, SESSION_MIGRATIONS } from "./schema.ts";
+import { type DatabaseKind, SESSION_MIGRATIONS } from "./schema.ts";
 
 /* Creates, opens and migrates the files of databases. */
-
-type DatabaseKind = "platform" | "registry" | "rooms" | "session";
-
-export const MIGRATIONS: Readonly<Record<DatabaseKind, readonly string[]>> = {
-  platform: PLATFORM_MIGRATIONS,
-  registry: REGISTRY_MIGRATIONS,
-  rooms: ROOMS_MIGRATIONS,
-  session: SESSION_MIGRATIONS,
-};
 
 /** Size of a write-ahead log from which a checkpoint runs even if the writer is busy. */
 const LOG_BYTES: Readonly<Record<DatabaseKind, number>> = {
@@ -37,7 +27,7 @@ export const EMPTY_LOG_BYTES = 256 * 1024;
 /** Creates the database of a session in memory. */
 export function openInMemory(path: string): OpenDatabase {
   const database = new Database(":memory:");
-  migrate(database, MIGRATIONS.session);
+  migrate(database, SESSION_MIGRATIONS);
   return new OpenDatabase(path, database);
 }
 
@@ -73,7 +63,7 @@ export function openExclusively(path: string): OpenDatabase {
 /** Applies the missing migrations to a session database of `openExclusively`. Call it within `runAndRollBack`. */
 export function migrateTemporarily(database: OpenDatabase): void {
   const version = Number(database.statement("PRAGMA user_version").pluck().get());
-  for (const step of MIGRATIONS.session.slice(version)) database.execute(step);
+  for (const step of SESSION_MIGRATIONS.slice(version)) database.execute(step);
 }
 
 /** Writes a database from memory to an empty file, and enables its write-ahead log. */
@@ -107,12 +97,12 @@ export function shareDatabase(database: OpenDatabase): void {
   }
 }
 
-export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
+export function openForReading(path: string, kind: DatabaseKind, migrations: readonly string[]): OpenDatabase {
   const database = new Database(path, { readonly: true, fileMustExist: true });
   try {
     const version = Number(database.pragma("user_version", { simple: true }));
     // All versions of a session database are read alike.
-    if (version < (kind === "session" ? 1 : MIGRATIONS[kind].length))
+    if (version < (kind === "session" ? 1 : migrations.length))
       throw new StorageError("outdated", "The database was not migrated yet.");
     database.pragma(`cache_size = -${CACHE_KIB[kind]}`);
   } catch (error) {
@@ -125,7 +115,7 @@ export function openForReading(path: string, kind: DatabaseKind): OpenDatabase {
   return new OpenDatabase(path, database);
 }
 
-export function openForWriting(path: string, kind: DatabaseKind, migrations = MIGRATIONS[kind], hooks?: DatabaseHooks): OpenDatabase {
+export function openForWriting(path: string, kind: DatabaseKind, migrations: readonly string[], hooks?: DatabaseHooks): OpenDatabase {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) createFrom(path, emptyDatabase(kind, migrations));
   // SQLite treats an empty file as a new database. The tenant would then appear to have no owner.
@@ -166,9 +156,9 @@ function keepTemporaryInMemory(database: Database.Database): void {
 }
 
 /** Creates a missing database in such a way that a power cut leaves no incomplete file. */
-export function createSynced(path: string, kind: DatabaseKind, root: string): void {
+export function createSynced(path: string, kind: DatabaseKind, migrations: readonly string[], root: string): void {
   if (existsSync(path)) return;
-  createFrom(path, emptyDatabase(kind, MIGRATIONS[kind]), true);
+  createFrom(path, emptyDatabase(kind, migrations), true);
   // The write-ahead log can create that of a session again.
   if (kind !== "session") syncUpToBlocking(dirname(path), root);
 }
@@ -181,7 +171,8 @@ function createFrom(path: string, content: Buffer, flush = false): void {
   renameSync(unfinished, path);
 }
 
-const emptyDatabases = new WeakMap<readonly string[], Buffer>();
+/** Contents of empty databases, by the SQL of their migrations. */
+const emptyDatabases = new Map<string, Buffer>();
 /** Offsets of the header fields that enable the write-ahead log (https://sqlite.org/fileformat.html, 1.3.3). */
 const FORMAT_VERSIONS = [18, 19];
 const WITH_WAL = 2;
@@ -189,7 +180,8 @@ const WITHOUT_WAL = 1;
 
 /** Returns the content of an empty database with its schema. Copying it takes a quarter of the time of creating the schema. */
 function emptyDatabase(kind: DatabaseKind, migrations: readonly string[]): Buffer {
-  const known = emptyDatabases.get(migrations);
+  const sql = migrations.join("\n");
+  const known = emptyDatabases.get(sql);
   if (known !== undefined) return known;
   const database = new Database(":memory:");
   addFunctions(database);
@@ -198,7 +190,7 @@ function emptyDatabase(kind: DatabaseKind, migrations: readonly string[]): Buffe
   const content = database.serialize();
   database.close();
   for (const offset of FORMAT_VERSIONS) content[offset] = WITH_WAL;
-  emptyDatabases.set(migrations, content);
+  emptyDatabases.set(sql, content);
   return content;
 }
 

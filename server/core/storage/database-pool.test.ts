@@ -2,12 +2,13 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { DatabasePool } from "./database-pool.ts";
 import { Layout } from "./layout.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 test("idle databases are closed and opened again on demand, and no timer remains", async () => {
   const layout = new Layout(await temporaryFolder());
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   let isNeeded = false;
-  const pool = new DatabasePool({ layout, capacity: 9, readonly: false, idleMs: 1000, isNeeded: () => isNeeded });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 9, readonly: false, idleMs: 1000, isNeeded: () => isNeeded });
   onTestFinished(() => {
     pool.close();
     vi.useRealTimers();

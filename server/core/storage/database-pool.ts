@@ -5,6 +5,7 @@ import { createSynced, openExclusively, openForReading, openForWriting } from ".
 import type { DatabaseSyncer } from "./database-syncer.ts";
 import type { Layout } from "./layout.ts";
 import type { OpenDatabase } from "./open-database.ts";
+import type { Migrations } from "./schema.ts";
 
 export type { OpenDatabase };
 
@@ -18,6 +19,7 @@ export type DatabaseName =
 /** Options of a `DatabasePool`. */
 export interface PoolOptions {
   layout: Layout;
+  migrations: Migrations;
   /** Maximum number of open databases. */
   capacity: number;
   readonly: boolean;
@@ -77,10 +79,11 @@ export class DatabasePool {
       return known;
     }
     const { layout, syncer } = this.#options;
-    if (syncer !== undefined) createSynced(path, name.kind, layout.root);
+    const migrations = this.#options.migrations[name.kind];
+    if (syncer !== undefined) createSynced(path, name.kind, migrations, layout.root);
     const opened = this.#options.readonly
-      ? openForReading(path, name.kind)
-      : openForWriting(path, name.kind, undefined, {
+      ? openForReading(path, name.kind, migrations)
+      : openForWriting(path, name.kind, migrations, {
           onCommit: () => syncer?.committed(path, name.kind === "session"),
           aroundCheckpoint: (run) => (this.#watch === null ? run() : this.#watch.checkpoint(path, run)),
         });

@@ -1,12 +1,12 @@
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
 import { LOOKUP_TABLES } from "./lookups-migration.ts";
-import { REGISTRY_MIGRATIONS } from "./schema.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 function registryBeforeLookups(): Database.Database {
   const database = new Database(":memory:");
   onTestFinished(() => void database.close());
-  database.exec(REGISTRY_MIGRATIONS.slice(0, REGISTRY_MIGRATIONS.indexOf(LOOKUP_TABLES)).join("\n"));
+  database.exec(MIGRATIONS.registry.slice(0, MIGRATIONS.registry.indexOf(LOOKUP_TABLES.sql)).join("\n"));
   return database;
 }
 
@@ -17,7 +17,7 @@ test("the holds are the reservations of the ledger that are not released, from b
   add.run("reservation", "ended", -5);
   add.run("release", "ended", 5);
   add.run("reservation", "old", -3);
-  database.exec(LOOKUP_TABLES);
+  database.exec(LOOKUP_TABLES.sql);
   expect(holds()).toEqual([["old", 3]]);
 
   add.run("reservation", "old", -4);
@@ -36,7 +36,7 @@ test("the total of files follows uploads, deletions and restores, and leaves out
   const totalAfter = (sql: string) => database.exec(sql).prepare("SELECT files, bytes FROM file_totals").raw().get();
   add.run("old", 1, null, 1);
   add.run("expiring", 10, 5, 1);
-  expect(totalAfter(LOOKUP_TABLES)).toEqual([1, 1]);
+  expect(totalAfter(LOOKUP_TABLES.sql)).toEqual([1, 1]);
 
   add.run("new", 100, null, 1);
   add.run("archive", 1000, null, 0);

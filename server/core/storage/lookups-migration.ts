@@ -6,7 +6,10 @@ function countFile(row: "new" | "old"): string {
 }
 
 /** Indexes and running totals in the registry of a tenant, by which requests read no more rows as the tenant grows. */
-export const LOOKUP_TABLES = `
+export const LOOKUP_TABLES = {
+  database: "registry",
+  version: 15,
+  sql: `
   CREATE INDEX sessions_unarchived ON sessions (updated_at, id) WHERE archived = 0;
   CREATE INDEX sessions_by_project ON sessions (project_id, updated_at, id) WHERE project_id IS NOT NULL;
   CREATE INDEX credit_ledger_by_session ON credit_ledger (session_id);
@@ -53,4 +56,5 @@ export const LOOKUP_TABLES = `
   END;
   CREATE TRIGGER files_removed AFTER DELETE ON files BEGIN
     ${countFile("old")}
-  END;`;
+  END;`,
+} as const;

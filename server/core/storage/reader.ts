@@ -2,14 +2,14 @@ import { existsSync } from "node:fs";
 import { DatabasePool, READER_IDLE_MS } from "./database-pool.ts";
 import { Layout } from "./layout.ts";
 import { readEvents } from "./read-events.ts";
-import type { EventRun, ReaderCalls, ThreadOptions } from "./requests.ts";
+import type { EventRun, ReaderCalls, StorageThreadOptions } from "./requests.ts";
 import { selectRoomEvents } from "./room-database.ts";
 import type { Handlers } from "./thread.ts";
 
 /** Returns the functions of the reader thread. */
-export function readerHandlers({ root, databases }: ThreadOptions): Handlers<ReaderCalls> {
+export function readerHandlers({ root, databases, settings: migrations }: StorageThreadOptions): Handlers<ReaderCalls> {
   const layout = new Layout(root);
-  const pool = new DatabasePool({ layout, capacity: databases, readonly: true, idleMs: READER_IDLE_MS });
+  const pool = new DatabasePool({ layout, migrations, capacity: databases, readonly: true, idleMs: READER_IDLE_MS });
   return {
     query({ database, sql, params }: ReaderCalls["query"]["request"]) {
       return pool.read(database, (opened) => opened.statement(sql).all(...params)) as ReaderCalls["query"]["result"];

@@ -1,6 +1,6 @@
 import { workerData } from "node:worker_threads";
 import { readerHandlers } from "./reader.ts";
-import type { ReaderCalls, ThreadOptions } from "./requests.ts";
+import type { ReaderCalls, StorageThreadOptions } from "./requests.ts";
 import { serveCalls } from "./thread.ts";
 
-serveCalls<ReaderCalls>(readerHandlers(workerData as ThreadOptions));
+serveCalls<ReaderCalls>(readerHandlers(workerData as StorageThreadOptions));

@@ -6,6 +6,7 @@ import type { Folders } from "./layout.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
 import type { HydratedSession } from "./session-database.ts";
 import type { WalPosition } from "./write-ahead-log.ts";
+import type { Migrations } from "./schema.ts";
 
 /** A SQL column value. */
 export type SqlValue = string | number | null;
@@ -127,4 +128,9 @@ export interface ThreadOptions {
   root: Folders;
   /** Maximum number of open databases. */
   databases: number;
+}
+
+/** Options of the writer and the reader. */
+export interface StorageThreadOptions extends ThreadOptions {
+  settings: Migrations;
 }

@@ -1,37 +1,50 @@
-import { UNCHARGED_TURN_TABLES } from "../../billing/uncharged-turns-migration.ts";
-import { AGENT_TABLES } from "../../features/agents/agents-migration.ts";
-import { AUTOMATION_TABLES } from "../../features/automations/automations-migration.ts";
-import { GITHUB_POST_COLUMN } from "../../features/automations/github/github-posts-migration.ts";
-import { UNATTENDED_WORK_TABLES } from "../../features/automations/unattended-work-migration.ts";
-import { COMPARISON_TABLES } from "../../features/comparisons/comparisons-migration.ts";
-import { PERSONAL_CREDENTIAL_TABLES } from "../../features/credentials/personal-migration.ts";
-import { TRANSFER_TABLES } from "../../features/import-export/transfers-migration.ts";
-import { NOTIFICATION_TABLES } from "../../features/notifications/notifications-migration.ts";
-import { SESSION_PUSHES_TABLE } from "../../features/repositories/origins/session-pushes-migration.ts";
-import { REPOSITORY_TABLES } from "../../features/repositories/repositories-migration.ts";
-import { ROOM_AGENT_TABLES } from "../../features/rooms/agents/room-agents-migration.ts";
-import { TENANT_TABLES } from "../../features/tenants/tenants-migration.ts";
-import { WEBHOOK_TABLES } from "../../features/webhooks/webhooks-migration.ts";
-import { QUOTA_TABLES } from "../../files/uploads/quota-migration.ts";
-import { UPLOAD_TABLES } from "../../files/uploads/uploads-migration.ts";
-import { DIRECTORY_TABLES } from "../../identity/people/directory/directory-migration.ts";
-import { UNVERIFIED_EMAIL_COLUMN } from "../../identity/people/members/members-migration.ts";
-import { INSTRUCTIONS_COLUMN } from "../../sessions/instructions-migration.ts";
-import { MCP_SERVER_TABLES } from "../../sessions/mcp/mcp-servers-migration.ts";
-import { NAME_INDEX_TABLES } from "../../sessions/name-index-migration.ts";
-import { RESTRICTIONS_COLUMN } from "../../sessions/restrictions-migration.ts";
-import { ATTEMPT_ACCESS_COLUMNS, VISIBILITY_TABLES } from "../../sessions/sharing/visibility-migration.ts";
-import { JOB_TABLES } from "../jobs/jobs-migration.ts";
 import { COMPACT_EVENTS } from "./compact-events-migration.ts";
-import { LOOKUP_TABLES } from "./lookups-migration.ts";
+import { ROOMS_MIGRATIONS } from "./rooms-schema.ts";
+
+export type DatabaseKind = "platform" | "registry" | "rooms" | "session";
+
+/** The SQL of each version of each kind of database. `PRAGMA user_version` is the number applied to a database; opening it applies the rest. */
+export type Migrations = Readonly<Record<DatabaseKind, readonly string[]>>;
+
+/** A change of the schema that a feature declares. Never change a released one. */
+export interface Migration {
+  /** The tables of sessions and rooms belong to storage. */
+  readonly database: "platform" | "registry";
+  readonly version: number;
+  /** Position among the migrations that share a version. Default: 1. */
+  readonly part?: number;
+  readonly sql: string;
+}
 
 /**
- * Migrations of all kinds of databases. `PRAGMA user_version` is the number of migrations applied to a database; opening it applies
- * the rest. Append a new migration to its list, from a file `*-migration.ts` in the folder of its feature. Never change a released one.
+ * Puts the migrations of features in order, after those of storage.
+ *
+ * @throws Error if a version or a part is missing or declared twice
  */
+export function orderMigrations(declared: readonly Migration[]): Migrations {
+  const sorted = declared.toSorted((one, other) => one.version - other.version || (one.part ?? 1) - (other.part ?? 1));
+  const after = (first: readonly string[], kind: DatabaseKind) => {
+    const versions: string[][] = [];
+    for (const { version, part = 1, sql } of sorted.filter(({ database }) => database === kind)) {
+      if (part === 1) versions.push([]);
+      const parts = versions.at(-1);
+      if (version !== first.length + versions.length || parts?.length !== part - 1) {
+        throw new Error(`Version ${version}, part ${part} of the ${kind} is declared twice or follows a gap. Number migrations consecutively.`);
+      }
+      parts.push(sql);
+    }
+    return [...first, ...versions.map((parts) => parts.join("\n"))];
+  };
+  return {
+    platform: after(FIRST_OF_PLATFORM, "platform"),
+    registry: after(FIRST_OF_REGISTRY, "registry"),
+    rooms: ROOMS_MIGRATIONS,
+    session: SESSION_MIGRATIONS,
+  };
+}
 
-/** `data/platform.db` */
-export const PLATFORM_MIGRATIONS: readonly string[] = [
+/** Version 1 of `data/platform.db`. */
+const FIRST_OF_PLATFORM: readonly string[] = [
   `
   -- People who run the gateway.
   CREATE TABLE operators (
@@ -88,14 +101,10 @@ export const PLATFORM_MIGRATIONS: readonly string[] = [
     change TEXT
   ) STRICT;
   `,
-  TENANT_TABLES,
 ];
 
-/** Part of version 16 of the registry. */
-const CACHE_WRITE_COLUMN = "ALTER TABLE usage ADD COLUMN cache_write_tokens INTEGER NOT NULL DEFAULT 0;";
-
-/** `data/tenants/{tenantId}/registry.db` */
-export const REGISTRY_MIGRATIONS: readonly string[] = [
+/** Versions 1 to 11 of `data/tenants/{tenantId}/registry.db`. */
+const FIRST_OF_REGISTRY: readonly string[] = [
   `
   CREATE TABLE sessions (
     id TEXT PRIMARY KEY,
@@ -408,22 +417,6 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
     asked_until INTEGER NOT NULL
   ) STRICT, WITHOUT ROWID;
   `,
-  [JOB_TABLES, AUTOMATION_TABLES, WEBHOOK_TABLES, NOTIFICATION_TABLES].join("\n"),
-  [UPLOAD_TABLES, TRANSFER_TABLES, ROOM_AGENT_TABLES].join("\n"),
-  UNCHARGED_TURN_TABLES,
-  LOOKUP_TABLES,
-  [MCP_SERVER_TABLES, CACHE_WRITE_COLUMN].join("\n"),
-  PERSONAL_CREDENTIAL_TABLES,
-  REPOSITORY_TABLES,
-  AGENT_TABLES,
-  INSTRUCTIONS_COLUMN,
-  [UNATTENDED_WORK_TABLES, GITHUB_POST_COLUMN, RESTRICTIONS_COLUMN, SESSION_PUSHES_TABLE].join("\n"),
-  [VISIBILITY_TABLES, DIRECTORY_TABLES].join("\n"),
-  UNVERIFIED_EMAIL_COLUMN,
-  QUOTA_TABLES,
-  COMPARISON_TABLES,
-  NAME_INDEX_TABLES,
-  ATTEMPT_ACCESS_COLUMNS,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -3,7 +3,7 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { addFunctions } from "./database-files.ts";
 import type { Layout } from "./layout.ts";
 import { OpenDatabase } from "./open-database.ts";
-import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS } from "./schema.ts";
+import type { Migrations } from "./schema.ts";
 
 /**
  * Opens `platform.db` in another process than the gateway, which may be running and use it at the same time.
@@ -11,13 +11,13 @@ import { PLATFORM_MIGRATIONS, REGISTRY_MIGRATIONS } from "./schema.ts";
  * @throws StorageError `outdated` if this version of the gateway has not used the data folder yet, as only the gateway creates and
  * migrates databases
  */
-export function openSharedPlatform({ platform }: Layout): OpenDatabase {
-  return openShared(platform, PLATFORM_MIGRATIONS.length);
+export function openSharedPlatform({ platform }: Layout, migrations: Migrations): OpenDatabase {
+  return openShared(platform, migrations.platform.length);
 }
 
 /** Opens the registry of a tenant. Otherwise like `openSharedPlatform`. */
-export function openSharedRegistry(layout: Layout, tenantId: string): OpenDatabase {
-  return openShared(layout.registry(tenantId), REGISTRY_MIGRATIONS.length);
+export function openSharedRegistry(layout: Layout, tenantId: string, migrations: Migrations): OpenDatabase {
+  return openShared(layout.registry(tenantId), migrations.registry.length);
 }
 
 function openShared(path: string, expected: number): OpenDatabase {

@@ -7,12 +7,14 @@ import { OpenLogs } from "./open-logs.ts";
 import type { ReaderCalls, WriterCalls } from "./requests.ts";
 import { type FaultListener, type StartThread, ThreadClient } from "./thread-client.ts";
 import { WriteAheadLog } from "./write-ahead-log.ts";
+import type { Migrations } from "./schema.ts";
 
 /** Share of the open databases available to the writer thread. The reader thread gets the rest. */
 const WRITER_SHARE = 0.75;
 
 export interface StorageOptions {
   root: Folders;
+  migrations: Migrations;
   /** Maximum number of open SQLite databases. */
   openDatabases: number;
   /** Default: `interval`. The copies of a cluster are never synced. */
@@ -42,6 +44,7 @@ export interface StorageParts {
 /** Starts the threads, and applies what earlier processes have left in the write-ahead log. */
 export async function startStorage({
   root,
+  migrations,
   openDatabases,
   sync = "interval",
   onFault,
@@ -56,7 +59,7 @@ export async function startStorage({
   const entryListeners: StorageParts["entryListeners"] = new Set();
   const writer = new ThreadClient<WriterCalls>(
     new URL("./writer.worker.ts", import.meta.url),
-    { root, databases: writers },
+    { root, databases: writers, settings: migrations },
     onFault,
     (tenantIds) => {
       for (const listener of entryListeners) for (const tenantId of tenantIds) listener(tenantId, true);
@@ -66,7 +69,7 @@ export async function startStorage({
   );
   const reader = new ThreadClient<ReaderCalls>(
     new URL("./reader.worker.ts", import.meta.url),
-    { root, databases: openDatabases - writers },
+    { root, databases: openDatabases - writers, settings: migrations },
     onFault,
     undefined,
     startThread,

@@ -8,6 +8,7 @@ import { BY_GATEWAY } from "./journal-entry.ts";
 import { Layout } from "./layout.ts";
 import { Storage } from "./storage.ts";
 import { openTestStorage, registerSession, storedEvents } from "./testing/test-storage.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 
 const state = { type: "session_state", status: "activating", previous: "inactive" } as const;
 const delta = (text: string) => ({ type: "text_delta", turnId: "11111111-1111-4111-8111-111111111111", text }) as const;
@@ -107,7 +108,7 @@ test("an incomplete batch at the end of a write-ahead log is skipped, and earlie
     join(layout.journal, "00000050.journal"),
     Buffer.concat([encodeBatch([draft(1)]).bytes, torn.subarray(0, torn.length - 3)]),
   );
-  const { storage, unreadableBytes } = await Storage.open({ root: first.root, openDatabases: 20, onFault: () => undefined });
+  const { storage, unreadableBytes } = await Storage.open({ root: first.root, migrations: MIGRATIONS, openDatabases: 20, onFault: () => undefined });
   expect(unreadableBytes).toBe(torn.length - 3);
   expect(await storedEvents(storage, id)).toHaveLength(1);
   await storage.close();
@@ -285,7 +286,7 @@ test("a log that is shorter than in the registry starts a new epoch", async () =
 
 test("a second gateway with the same data folder is rejected", async () => {
   const { root } = await openTestStorage();
-  await expect(Storage.open({ root, openDatabases: 20, onFault: () => undefined })).rejects.toThrow(
+  await expect(Storage.open({ root, migrations: MIGRATIONS, openDatabases: 20, onFault: () => undefined })).rejects.toThrow(
     "Another gateway is using this data folder",
   );
 });
@@ -311,7 +312,7 @@ test("corrupt parts of a write-ahead log are saved and reported, and earlier eve
   const damaged = draft(2);
   damaged[damaged.length - 1] = 0;
   await writeFile(join(layout.journal, "00000050.journal"), Buffer.concat([draft(1), damaged, draft(3)]));
-  const { storage, unreadableBytes } = await Storage.open({ root: first.root, openDatabases: 20, onFault: () => undefined });
+  const { storage, unreadableBytes } = await Storage.open({ root: first.root, migrations: MIGRATIONS, openDatabases: 20, onFault: () => undefined });
   expect(unreadableBytes).toBe(damaged.length + draft(3).length);
   expect(await storedEvents(storage, id)).toHaveLength(1);
   await storage.close();

@@ -9,7 +9,7 @@ import { lockFolder } from "./folder-lock.ts";
 import { Layout } from "./layout.ts";
 import { LogApplier } from "./log-applier.ts";
 import { readEvents } from "./read-events.ts";
-import type { ThreadOptions, WriterCalls } from "./requests.ts";
+import type { StorageThreadOptions, WriterCalls } from "./requests.ts";
 import { openRoomLog } from "./room-database.ts";
 import { type Handlers, post } from "./thread.ts";
 
@@ -40,13 +40,14 @@ export class Writer {
   #idleTimer: NodeJS.Timeout | undefined;
   #announceTimer: NodeJS.Timeout | undefined;
 
-  constructor({ root, databases }: ThreadOptions) {
+  constructor({ root, databases, settings: migrations }: StorageThreadOptions) {
     const layout = new Layout(root);
     this.#unlock = lockFolder(layout.root);
     mkdirSync(layout.journal, { recursive: true });
     const syncer = layout.hasCopies ? undefined : new DatabaseSyncer(layout, (error) => report([syncFault(error)]));
     this.#pool = new DatabasePool({
       layout,
+      migrations,
       capacity: databases,
       readonly: false,
       syncer,

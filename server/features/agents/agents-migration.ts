@@ -1,5 +1,8 @@
-/** Version 19 of the registry. */
-export const AGENT_TABLES = `
+/** Tables of the agents of a tenant. */
+export const AGENT_TABLES = {
+  database: "registry",
+  version: 19,
+  sql: `
   -- Agents that the tenant has added. Their keys are credentials.
   CREATE TABLE agents (
     agent_type TEXT PRIMARY KEY,
@@ -9,4 +12,5 @@ export const AGENT_TABLES = `
     revision TEXT NOT NULL,
     updated_at INTEGER NOT NULL
   ) STRICT, WITHOUT ROWID;
-`;
+`,
+} as const;

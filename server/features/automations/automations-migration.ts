@@ -1,5 +1,9 @@
 /** Tables of automations, in the registry of a tenant. */
-export const AUTOMATION_TABLES = `
+export const AUTOMATION_TABLES = {
+  database: "registry",
+  version: 12,
+  part: 2,
+  sql: `
   CREATE TABLE automations (
     -- In the order of creation.
     number INTEGER PRIMARY KEY,
@@ -95,4 +99,5 @@ export const AUTOMATION_TABLES = `
     error_message TEXT,
     PRIMARY KEY (run_id, place)
   ) STRICT, WITHOUT ROWID;
-`;
+`,
+} as const;

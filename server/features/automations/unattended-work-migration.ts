@@ -1,5 +1,9 @@
 /** Repetitions and brakes of automations, in the registry of a tenant. */
-export const UNATTENDED_WORK_TABLES = `
+export const UNATTENDED_WORK_TABLES = {
+  database: "registry",
+  version: 21,
+  part: 1,
+  sql: `
   -- Number of runs that have failed since the last success, or since the automation was resumed.
   ALTER TABLE automations ADD COLUMN failures INTEGER NOT NULL DEFAULT 0;
 
@@ -33,4 +37,5 @@ export const UNATTENDED_WORK_TABLES = `
     -- Cost of the runs that have ended or wait for a decision, in millionths of a credit.
     cost INTEGER NOT NULL
   ) STRICT, WITHOUT ROWID;
-`;
+`,
+} as const;

@@ -1,5 +1,8 @@
 /** Tables of comparisons, in the registry of a tenant. */
-export const COMPARISON_TABLES = `
+export const COMPARISON_TABLES = {
+  database: "registry",
+  version: 25,
+  sql: `
   CREATE TABLE comparisons (
     -- In the order of creation.
     number INTEGER PRIMARY KEY,
@@ -41,4 +44,5 @@ export const COMPARISON_TABLES = `
   -- As JSON.
   ALTER TABLE repositories ADD COLUMN test_paths TEXT;
   ALTER TABLE repositories ADD COLUMN test_time_limit_ms INTEGER;
-`;
+`,
+} as const;

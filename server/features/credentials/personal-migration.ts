@@ -1,5 +1,8 @@
-/** Version 17 of the registry. */
-export const PERSONAL_CREDENTIAL_TABLES = `
+/** Table of personal credentials. */
+export const PERSONAL_CREDENTIAL_TABLES = {
+  database: "registry",
+  version: 17,
+  sql: `
   -- Credentials that members have stored for their own sessions.
   CREATE TABLE personal_credentials (
     -- Changes with the value.
@@ -15,4 +18,5 @@ export const PERSONAL_CREDENTIAL_TABLES = `
 
   -- Whose keys and sign-ins the agent uses: shared, undecided or personal.
   ALTER TABLE sessions ADD COLUMN credential_scope TEXT NOT NULL DEFAULT 'shared';
-  `;
+  `,
+} as const;

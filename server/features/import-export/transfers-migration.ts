@@ -1,5 +1,9 @@
 /** Tables of exports and imports, in the registry of a tenant. */
-export const TRANSFER_TABLES = `
+export const TRANSFER_TABLES = {
+  database: "registry",
+  version: 13,
+  part: 2,
+  sql: `
   -- Exports and imports. Their jobs have the request and the progress.
   CREATE TABLE transfers (
     -- In the order of the requests.
@@ -22,4 +26,5 @@ export const TRANSFER_TABLES = `
     key TEXT NOT NULL,
     PRIMARY KEY (import_id, kind, key)
   ) STRICT, WITHOUT ROWID;
-`;
+`,
+} as const;

@@ -1,5 +1,9 @@
 /** Tables of notifications, in the registry of a tenant. */
-export const NOTIFICATION_TABLES = `
+export const NOTIFICATION_TABLES = {
+  database: "registry",
+  version: 12,
+  part: 4,
+  sql: `
   -- Notifications of people.
   CREATE TABLE inbox_items (
     number INTEGER PRIMARY KEY,
@@ -28,4 +32,5 @@ export const NOTIFICATION_TABLES = `
   CREATE INDEX inbox_items_unread ON inbox_items (user_id) WHERE is_listed = 1 AND read_at IS NULL AND closed_at IS NULL;
   CREATE INDEX inbox_items_by_session ON inbox_items (session_id) WHERE session_id IS NOT NULL;
   CREATE INDEX inbox_items_by_age ON inbox_items (created_at);
-`;
+`,
+} as const;

@@ -1,4 +1,7 @@
-export const REPOSITORY_TABLES = `
+export const REPOSITORY_TABLES = {
+  database: "registry",
+  version: 18,
+  sql: `
   CREATE TABLE repositories (
     -- In the order of registration.
     number INTEGER PRIMARY KEY,
@@ -20,4 +23,5 @@ export const REPOSITORY_TABLES = `
   ALTER TABLE sessions ADD COLUMN source TEXT;
   ALTER TABLE sessions ADD COLUMN changes TEXT;
   ALTER TABLE sessions ADD COLUMN pull_request TEXT;
-`;
+`,
+} as const;

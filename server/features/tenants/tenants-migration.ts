@@ -1,5 +1,8 @@
 /** Tables of `platform.db` for tenants and flags. */
-export const TENANT_TABLES = `
+export const TENANT_TABLES = {
+  database: "platform",
+  version: 2,
+  sql: `
   -- Tenants that operators have created or changed. All others with a registry are active.
   CREATE TABLE tenants (
     id TEXT PRIMARY KEY,
@@ -34,4 +37,5 @@ export const TENANT_TABLES = `
     created_at INTEGER NOT NULL,
     PRIMARY KEY (user_id, key)
   ) STRICT;
-`;
+`,
+} as const;

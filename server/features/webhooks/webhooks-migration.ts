@@ -1,5 +1,9 @@
 /** Tables of webhooks, in the registry of a tenant. */
-export const WEBHOOK_TABLES = `
+export const WEBHOOK_TABLES = {
+  database: "registry",
+  version: 12,
+  part: 3,
+  sql: `
   -- Endpoints that receive entries of the journal.
   CREATE TABLE webhooks (
     -- In the order of creation.
@@ -48,4 +52,5 @@ export const WEBHOOK_TABLES = `
   CREATE INDEX webhook_deliveries_by_webhook ON webhook_deliveries (webhook_id, number);
   CREATE INDEX webhook_deliveries_by_state ON webhook_deliveries (webhook_id, state, number) WHERE state <> 'succeeded';
   CREATE INDEX webhook_deliveries_by_age ON webhook_deliveries (created_at);
-`;
+`,
+} as const;

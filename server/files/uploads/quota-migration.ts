@@ -7,7 +7,10 @@ export function countQuotaItem(row: "new" | "old"): string {
 }
 
 /** Sizes of imported sessions and of the history of rooms, in the registry of a tenant. */
-export const QUOTA_TABLES = `
+export const QUOTA_TABLES = {
+  database: "registry",
+  version: 24,
+  sql: `
   -- Rows are inserted and deleted, never updated.
   CREATE TABLE quota_items (
     -- 'session' or 'room'.
@@ -24,4 +27,5 @@ export const QUOTA_TABLES = `
   CREATE TRIGGER quota_item_removed AFTER DELETE ON quota_items BEGIN ${countQuotaItem("old")}; END;
   CREATE TRIGGER counted_session_deleted AFTER DELETE ON sessions BEGIN
     DELETE FROM quota_items WHERE kind = 'session' AND id = old.id;
-  END;`;
+  END;`,
+} as const;

@@ -1,5 +1,9 @@
 /** Tables and columns for resumable uploads and quotas, in the registry of a tenant. */
-export const UPLOAD_TABLES = `
+export const UPLOAD_TABLES = {
+  database: "registry",
+  version: 13,
+  part: 1,
+  sql: `
   -- From this time on the file no longer exists, for example the archive of an export.
   ALTER TABLE files ADD COLUMN expires_at INTEGER;
   -- Whether only the user who created the file sees it.
@@ -28,4 +32,5 @@ export const UPLOAD_TABLES = `
     -- A finished upload stays until it expires, for clients that have missed the last response.
     is_finished INTEGER NOT NULL DEFAULT 0
   ) STRICT;
-`;
+`,
+} as const;

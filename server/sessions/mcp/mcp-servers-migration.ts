@@ -1,5 +1,9 @@
-/** Part of version 16 of the registry. */
-export const MCP_SERVER_TABLES = `
+/** Tables of MCP servers. */
+export const MCP_SERVER_TABLES = {
+  database: "registry",
+  version: 16,
+  part: 1,
+  sql: `
   -- MCP servers that users have set.
   CREATE TABLE mcp_servers (
     id TEXT PRIMARY KEY,
@@ -15,4 +19,5 @@ export const MCP_SERVER_TABLES = `
     UNIQUE (owner, name)
   ) STRICT;
   CREATE INDEX mcp_servers_by_session ON mcp_servers (session_id);
-  `;
+  `,
+} as const;

@@ -1,5 +1,9 @@
-/** Part of version 22 of the registry. */
-export const VISIBILITY_TABLES = `
+/** Tables and columns of private sessions. */
+export const VISIBILITY_TABLES = {
+  database: "registry",
+  version: 22,
+  part: 1,
+  sql: `
   ALTER TABLE sessions ADD COLUMN visibility TEXT NOT NULL DEFAULT 'tenant';
   -- IDs of the invited users, as a JSON array.
   ALTER TABLE sessions ADD COLUMN members TEXT NOT NULL DEFAULT '[]';
@@ -24,10 +28,14 @@ export const VISIBILITY_TABLES = `
 
   -- Whether only the bot and one person can read the thread.
   ALTER TABLE conversations ADD COLUMN is_direct INTEGER NOT NULL DEFAULT 0;
-`;
+`,
+} as const;
 
 /** Lets attempts follow the access of their sessions. `AttemptAccess` fills the columns for the attempts of earlier versions. */
-export const ATTEMPT_ACCESS_COLUMNS = `
+export const ATTEMPT_ACCESS_COLUMNS = {
+  database: "registry",
+  version: 27,
+  sql: `
   -- Not a reference, because attempts outlast their session.
   ALTER TABLE sessions ADD COLUMN attempt_of TEXT;
   ALTER TABLE sessions ADD COLUMN has_own_access INTEGER NOT NULL DEFAULT 0;
@@ -37,4 +45,5 @@ export const ATTEMPT_ACCESS_COLUMNS = `
   CREATE TRIGGER private_session_deleted AFTER DELETE ON sessions WHEN old.visibility = 'private' BEGIN
     INSERT OR REPLACE INTO deleted_private_sessions VALUES (old.id, CASE old.excludes_creator WHEN 1 THEN '' ELSE old.created_by END);
   END;
-`;
+`,
+} as const;

@@ -15,6 +15,7 @@ import { folderItem, type Item, itemOf, writeArchive } from "./archive-writer.ts
 import type { Manifest } from "./manifest.ts";
 import { restore } from "./restore.ts";
 import { backupOf, NEVER, newArchive, restored } from "./testing/backup-commands.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 const WORKSPACE = "sessions/one/workspace";
 
@@ -169,7 +170,7 @@ test("after a restore was killed among its moves, no gateway starts, and the nex
   await writeFile(join(dataDir, "restore-unfinished"), "");
   await mkdir(join(dataDir, "before-restore-1"));
   await rename(join(dataDir, "encryption-keys"), join(dataDir, "before-restore-1", "encryption-keys"));
-  await expect(Storage.open({ root: dataDir, openDatabases: 8, onFault: () => undefined })).rejects.toThrow(
+  await expect(Storage.open({ root: dataDir, migrations: MIGRATIONS, openDatabases: 8, onFault: () => undefined })).rejects.toThrow(
     "Run `diminuendo restore` again",
   );
   await expect(backupOf(dataDir)).rejects.toThrow("is not complete");

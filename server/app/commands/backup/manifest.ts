@@ -1,5 +1,5 @@
-import { MIGRATIONS } from "../../../core/storage/database-files.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 /*
  * A backup is a tar archive, compressed by gzip. Its entries, in this order:

@@ -14,6 +14,7 @@ import { FIRST_TENANT } from "../../../identity/builtin/operators.ts";
 import type { Accounts } from "../../../identity/provider/store/account-store.ts";
 import { DATABASE_FILE, SqliteAccounts } from "../../../identity/provider/store/sqlite-accounts.ts";
 import { CommandFailure } from "./command-failure.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 /** The data folder of a gateway on this host. */
 export interface Host {
@@ -64,7 +65,7 @@ function openPlatform(layout: Layout): OpenDatabase {
     );
   }
   try {
-    return openSharedPlatform(layout);
+    return openSharedPlatform(layout, MIGRATIONS);
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
     const remedy = "Start it with this version once.";
@@ -77,7 +78,7 @@ function changeRegistry(layout: Layout, tenantId: string, statements: readonly S
   if (!existsSync(layout.registry(tenantId))) throw new CommandFailure(unused);
   let registry: OpenDatabase;
   try {
-    registry = openSharedRegistry(layout, tenantId);
+    registry = openSharedRegistry(layout, tenantId, MIGRATIONS);
   } catch (error) {
     throw error instanceof StorageError ? new CommandFailure(unused) : error;
   }

@@ -7,6 +7,7 @@ import { addJob } from "../add-job.ts";
 import { JobError, LaterError } from "../job.ts";
 import { JobRunner } from "../job-runner.ts";
 import { JournalReaders } from "../journal-readers.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 /*
  * Changes that lead to journal entries, which lead to jobs, which have effects: `node server/core/jobs/testing/load.ts FOLDER SEED`. Some
@@ -24,7 +25,7 @@ const fail = (fault: unknown) => {
   process.stderr.write(`${inspect(fault)}\n`);
   process.exit(1);
 };
-const { storage } = await Storage.open({ root, openDatabases: 10, onFault: fail });
+const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: 10, onFault: fail });
 await storage.transact(registry, [
   { sql: "CREATE TABLE IF NOT EXISTS changes (number INTEGER PRIMARY KEY, name TEXT, lane TEXT)", params: [] },
   { sql: "CREATE TABLE IF NOT EXISTS effects (number INTEGER PRIMARY KEY, name TEXT, lane TEXT)", params: [] },

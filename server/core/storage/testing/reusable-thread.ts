@@ -1,5 +1,5 @@
 import { readerHandlers } from "../reader.ts";
-import type { ThreadOptions } from "../requests.ts";
+import type { StorageThreadOptions } from "../requests.ts";
 import { serveCalls } from "../thread.ts";
 import { Writer } from "../writer.ts";
 
@@ -8,7 +8,7 @@ import { Writer } from "../writer.ts";
 let writer: Writer | null = null;
 
 const handlers: Record<string, (request: never) => unknown> = {
-  attach(options: ThreadOptions) {
+  attach(options: StorageThreadOptions) {
     if (/writer\.worker\.[jt]s$/.test(options.module)) writer = new Writer(options);
     Object.assign(handlers, writer?.handlers ?? readerHandlers(options));
   },

@@ -9,6 +9,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Storage } from "../storage.ts";
 import type { FaultListener } from "../thread-client.ts";
 import { reuseThread } from "./reused-threads.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 export interface TestStorage {
   root: string;
@@ -25,7 +26,7 @@ export async function openTestStorage(root?: string, openDatabases = 20): Promis
   const faults: TestStorage["faults"] = [];
   const onFault: FaultListener = (fault) => faults.push(fault);
   const cluster = await (await onPostgres())?.openClusterOf(folder, onFault);
-  const { storage } = cluster ?? (await Storage.open({ root: folder, openDatabases, onFault, startThread: reuseThread }));
+  const { storage } = cluster ?? (await Storage.open({ root: folder, migrations: MIGRATIONS, openDatabases, onFault, startThread: reuseThread }));
   const published: Committed[] = [];
   const log = new EventLog({
     target: storage,

@@ -11,6 +11,7 @@ import { Layout, segmentName } from "../layout.ts";
 import { LogApplier } from "../log-applier.ts";
 import { removeTree } from "../remove-tree.ts";
 import type { WalPosition } from "../write-ahead-log.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 export const TENANT = "acme";
 const REFUSAL = Object.assign(new Error("EACCES: permission denied, rmdir"), { code: "EACCES" });
@@ -106,7 +107,7 @@ export class WriterStage {
 
   #begin(): { pool: DatabasePool; applier: LogApplier } {
     const { layout } = this;
-    const pool = new DatabasePool({ layout, capacity: 20, readonly: false });
+    const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 20, readonly: false });
     const remove = async (path: string) => {
       this.attempts++;
       if (existsSync(path) && this.refused?.(path)) throw REFUSAL;

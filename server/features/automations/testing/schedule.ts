@@ -7,6 +7,7 @@ import type { StoredAutomation } from "../automation.ts";
 import { AutomationStore, insertAutomation } from "../automation-store.ts";
 import { fireJob } from "../fire-job.ts";
 import { RUN_JOB } from "../run-store.ts";
+import { MIGRATIONS } from "../../migrations.ts";
 
 /*
  * An automation that is due every 20 ms: `node server/features/automations/testing/schedule.ts FOLDER`. Its runs only record that they happened. Prints a
@@ -22,7 +23,7 @@ const fail = (fault: unknown) => {
   process.stderr.write(`${inspect(fault)}\n`);
   process.exit(1);
 };
-const { storage } = await Storage.open({ root, openDatabases: 10, onFault: fail });
+const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: 10, onFault: fail });
 await storage.transact(registry, [
   { sql: "CREATE TABLE IF NOT EXISTS effects (run_id TEXT)", params: [] },
   // A long test has more runs than an automation keeps.

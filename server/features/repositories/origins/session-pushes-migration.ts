@@ -1,5 +1,9 @@
 /** Table of recent pushes by the programs of sessions, in the registry of a tenant. */
-export const SESSION_PUSHES_TABLE = `
+export const SESSION_PUSHES_TABLE = {
+  database: "registry",
+  version: 21,
+  part: 4,
+  sql: `
   CREATE TABLE session_pushes (
     -- Zeros if the ref was deleted.
     commit_id TEXT NOT NULL,
@@ -10,4 +14,5 @@ export const SESSION_PUSHES_TABLE = `
     PRIMARY KEY (commit_id, ref)
   ) STRICT, WITHOUT ROWID;
   CREATE INDEX session_pushes_by_time ON session_pushes (pushed_at);
-`;
+`,
+} as const;

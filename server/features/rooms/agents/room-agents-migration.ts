@@ -1,5 +1,9 @@
 /** Table of the agents in rooms, in the registry of a tenant. */
-export const ROOM_AGENT_TABLES = `
+export const ROOM_AGENT_TABLES = {
+  database: "registry",
+  version: 13,
+  part: 3,
+  sql: `
   -- Progress of an agent in a room. The definition of the room decides which agents it has.
   CREATE TABLE room_agents (
     -- Of the room. A room that is deleted and created again has another log.
@@ -22,4 +26,5 @@ export const ROOM_AGENT_TABLES = `
     -- Failure of the last turn, as JSON; null if it has not failed.
     error TEXT,
     PRIMARY KEY (log_id, agent_type)
-  ) STRICT;`;
+  ) STRICT;`,
+} as const;

@@ -7,6 +7,7 @@ import { readRows } from "../../../test/fixtures/disk-state.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { runStep } from "../sqlite/run-step.ts";
 import { PART_LENGTH } from "./turn-parts.ts";
+import { MIGRATIONS } from "../../migrations.ts";
 
 const STEP = { tenantId: "acme", loaded: [], applied: [], unavailable: ["skills", "settings"], upTo: 0, isAwaited: true };
 const FILLER = " ".repeat(PART_LENGTH);
@@ -26,7 +27,7 @@ const EVENTS = [
 /** Writes a session with `EVENTS`. `step` runs the shortest possible step, and returns the indexed texts. */
 async function writeLongTurn() {
   const layout = new Layout(await temporaryFolder());
-  const pool = new DatabasePool({ layout, capacity: 4, readonly: false });
+  const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: 4, readonly: false });
   onTestFinished(() => pool.close());
   const [sessionId, epoch] = [randomUUID(), randomUUID()];
   const sql = `INSERT INTO sessions (id, name, agent_type, metadata, created_by, created_at, updated_at, epoch, last_seq)

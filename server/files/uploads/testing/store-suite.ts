@@ -16,6 +16,7 @@ import { FileSweep } from "../file-sweep.ts";
 import { ResumableUploads } from "../resumable-uploads.ts";
 import { type NewFile, Uploads } from "../uploads.ts";
 import { ADA, hashOf, startFilesGateway } from "./files-gateway.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 const DAY = 24 * 60 * 60 * 1000;
 const TENANT = "acme";
@@ -23,7 +24,7 @@ const TENANT = "acme";
 /** Opens the files of a new data folder without a gateway, so that the test decides when they are swept. */
 export async function openUploads(bucket: BucketConfig | null) {
   const { storage } = await Storage.open({
-    root: await temporaryFolder(),
+    root: await temporaryFolder(), migrations: MIGRATIONS,
     openDatabases: 10,
     onFault: () => undefined,
     startThread: reuseThread,

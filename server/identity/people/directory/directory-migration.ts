@@ -1,5 +1,9 @@
 /** Rules of the directories behind single sign-on providers, and what they have sent. */
-export const DIRECTORY_TABLES = `
+export const DIRECTORY_TABLES = {
+  database: "registry",
+  version: 22,
+  part: 2,
+  sql: `
   -- A DirectoryRules as JSON.
   ALTER TABLE sign_in_providers ADD COLUMN rules TEXT NOT NULL DEFAULT '{}';
   ALTER TABLE sign_in_providers ADD COLUMN scim_token_hash TEXT;
@@ -54,4 +58,5 @@ export const DIRECTORY_TABLES = `
     has_group_role INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (provider, user_id)
   ) STRICT, WITHOUT ROWID;
-`;
+`,
+} as const;

@@ -1,11 +1,12 @@
 import type { DataSync } from "../../../../packages/event-log/data-sync.ts";
 import { Storage } from "../../../core/storage/storage.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 /* Runs the methods of a `Storage` that the parent process names. */
 
 const [root = "", sync] = process.argv.slice(2);
 const { storage } = await Storage.open({
-  root,
+  root, migrations: MIGRATIONS,
   sync: sync as DataSync,
   openDatabases: 12,
   onFault({ error }) {

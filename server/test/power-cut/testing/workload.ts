@@ -12,6 +12,7 @@ import { storedEvents } from "../../../core/storage/testing/test-storage.ts";
 import { newRecord } from "../../../sessions/session-record.ts";
 import { insertSession } from "../../../sessions/session-store.ts";
 import type { SimulatedDisk, Survival } from "./simulated-disk.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 
 const PLATFORM = { kind: "platform" } as const;
 const TABLE = { sql: "CREATE TABLE IF NOT EXISTS notes (text TEXT)", params: [] };
@@ -101,7 +102,7 @@ export class Workload {
     if (this.#sync === "commit") this.promise();
     const root = await this.#whileStopped(() => this.#disk.cut(survives));
     const faults: unknown[] = [];
-    const { storage } = await Storage.open({ root, openDatabases: 40, onFault: (fault) => faults.push(fault) });
+    const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: 40, onFault: (fault) => faults.push(fault) });
     const renewed: SeenLog[] = [];
     try {
       for (const log of this.logs) if (await checkLog(storage, log)) renewed.push(log);

@@ -1,0 +1,61 @@
+import { AGENT_TABLES } from "./agents/agents-migration.ts";
+import { ATTEMPT_ACCESS_COLUMNS, VISIBILITY_TABLES } from "../sessions/sharing/visibility-migration.ts";
+import { AUTOMATION_TABLES } from "./automations/automations-migration.ts";
+import { CACHE_WRITE_COLUMN } from "../billing/cache-writes-migration.ts";
+import { COMPARISON_TABLES } from "./comparisons/comparisons-migration.ts";
+import { DIRECTORY_TABLES } from "../identity/people/directory/directory-migration.ts";
+import { GITHUB_POST_COLUMN } from "./automations/github/github-posts-migration.ts";
+import { INSTRUCTIONS_COLUMN } from "../sessions/instructions-migration.ts";
+import { JOB_TABLES } from "../core/jobs/jobs-migration.ts";
+import { LOOKUP_TABLES } from "../core/storage/lookups-migration.ts";
+import { MCP_SERVER_TABLES } from "../sessions/mcp/mcp-servers-migration.ts";
+import { NAME_INDEX_TABLES } from "../sessions/name-index-migration.ts";
+import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts";
+import { PERSONAL_CREDENTIAL_TABLES } from "./credentials/personal-migration.ts";
+import { QUOTA_TABLES } from "../files/uploads/quota-migration.ts";
+import { REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
+import { RESTRICTIONS_COLUMN } from "../sessions/restrictions-migration.ts";
+import { ROOM_AGENT_TABLES } from "./rooms/agents/room-agents-migration.ts";
+import { SESSION_PUSHES_TABLE } from "./repositories/origins/session-pushes-migration.ts";
+import { TENANT_TABLES } from "./tenants/tenants-migration.ts";
+import { TRANSFER_TABLES } from "./import-export/transfers-migration.ts";
+import { UNATTENDED_WORK_TABLES } from "./automations/unattended-work-migration.ts";
+import { UNCHARGED_TURN_TABLES } from "../billing/uncharged-turns-migration.ts";
+import { UNVERIFIED_EMAIL_COLUMN } from "../identity/people/members/members-migration.ts";
+import { UPLOAD_TABLES } from "../files/uploads/uploads-migration.ts";
+import { WEBHOOK_TABLES } from "./webhooks/webhooks-migration.ts";
+import { orderMigrations } from "../core/storage/schema.ts";
+
+/**
+ * The migrations of all databases. Each feature declares its own, with their versions, in files `*-migration.ts`. They are listed apart from
+ * the modules, because storage opens before any module exists, and some commands run without a gateway.
+ */
+export const MIGRATIONS = orderMigrations([
+  AGENT_TABLES,
+  ATTEMPT_ACCESS_COLUMNS,
+  AUTOMATION_TABLES,
+  CACHE_WRITE_COLUMN,
+  COMPARISON_TABLES,
+  DIRECTORY_TABLES,
+  GITHUB_POST_COLUMN,
+  INSTRUCTIONS_COLUMN,
+  JOB_TABLES,
+  LOOKUP_TABLES,
+  MCP_SERVER_TABLES,
+  NAME_INDEX_TABLES,
+  NOTIFICATION_TABLES,
+  PERSONAL_CREDENTIAL_TABLES,
+  QUOTA_TABLES,
+  REPOSITORY_TABLES,
+  RESTRICTIONS_COLUMN,
+  ROOM_AGENT_TABLES,
+  SESSION_PUSHES_TABLE,
+  TENANT_TABLES,
+  TRANSFER_TABLES,
+  UNATTENDED_WORK_TABLES,
+  UNCHARGED_TURN_TABLES,
+  UNVERIFIED_EMAIL_COLUMN,
+  UPLOAD_TABLES,
+  VISIBILITY_TABLES,
+  WEBHOOK_TABLES,
+]);
