@@ -2,9 +2,9 @@ import { randomUUID } from "node:crypto";
 import { DatabasePool } from "../../server/core/storage/database-pool.ts";
 import type { Layout } from "../../server/core/storage/layout.ts";
 import { CONVERSATION_TYPES, createSession } from "../../server/core/storage/session-database.ts";
+import { MIGRATIONS } from "../../server/features/migrations.ts";
 import { seededRandom } from "../../server/test/fixtures/seeded-random.ts";
 import { sampleToolCalls } from "./sample-tool-calls.ts";
-import { MIGRATIONS } from "../../server/features/migrations.ts";
 
 /** The most frequent words, in their order. */
 const COMMON = "the of and to a in is that for it with this file error test function request deploy server value".split(" ");

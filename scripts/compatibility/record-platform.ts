@@ -7,8 +7,8 @@ import { EmailDomains } from "../../server/core/platform/email-domains.ts";
 import { GatewayDatabase } from "../../server/core/platform/gateway-database.ts";
 import { BY_HOST } from "../../server/core/platform/platform-entry.ts";
 import { Storage } from "../../server/core/storage/storage.ts";
-import { newTenant, writeTenant } from "../../server/features/tenants/tenant-store.ts";
 import { MIGRATIONS } from "../../server/features/migrations.ts";
+import { newTenant, writeTenant } from "../../server/features/tenants/tenant-store.ts";
 
 /*
  * Records a database of the platform, which later versions must open. Run it for each new format:
@@ -19,7 +19,12 @@ import { MIGRATIONS } from "../../server/features/migrations.ts";
 const [, , name = ""] = process.argv;
 if (!/^platform-\d+$/.test(name)) throw new Error("Missing name. Usage: node scripts/compatibility/record-platform.ts platform-2");
 const root = await mkdtemp(join(tmpdir(), "platform-"));
-const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: 4, onFault: (fault) => process.emitWarning(fault.error.message) });
+const { storage } = await Storage.open({
+  root,
+  migrations: MIGRATIONS,
+  openDatabases: 4,
+  onFault: (fault) => process.emitWarning(fault.error.message),
+});
 const platform = new GatewayDatabase(storage);
 await new EmailDomains(platform, Date.now).confirm("main", "acme.example", BY_HOST);
 await platform.transact([

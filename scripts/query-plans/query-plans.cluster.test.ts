@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { toPostgres } from "../../server/cluster/registries/dialect.ts";
 import { selectTenantsWhere } from "../../server/cluster/registries/tenants-where.ts";
 import { clusterOf } from "../../server/cluster/testing/on-postgres.ts";
+import { MIGRATIONS } from "../../server/features/migrations.ts";
 import { tenantsUsingRepository } from "../../server/sessions/session-store.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { auditNames, auditTexts, rotationTexts } from "./composed-statements.ts";
@@ -13,7 +14,6 @@ import { schemaDifferences } from "./schema-facts.ts";
 import { gatewaySchemas, openSchema } from "./schemas.ts";
 import { sqliteProblems } from "./sqlite-problems.ts";
 import { findStatements, isForPostgres, type Problem, readSources, report } from "./statements.ts";
-import { MIGRATIONS } from "../../server/features/migrations.ts";
 
 const CODE = readSources();
 const STATEMENTS = findStatements(CODE);

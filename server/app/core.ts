@@ -17,10 +17,10 @@ import { SealedSecrets } from "../core/security/sealed-secrets.ts";
 import { Storage } from "../core/storage/storage.ts";
 import type { FaultListener, StartThread } from "../core/storage/thread-client.ts";
 import { ALONE } from "../core/util/gateways.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 import { loadClosedTenants } from "../features/tenants/closed-tenants.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
-import { MIGRATIONS } from "../features/migrations.ts";
 
 /** Settings and tools that are supplied by the process, or by a test. */
 export interface CoreOptions {
@@ -84,7 +84,8 @@ export async function openCore(options: CoreOptions): Promise<Core> {
 async function openStorage({ config, log, startThread }: CoreOptions): Promise<Storage> {
   await mkdir(config.dataDir, { recursive: true });
   const { storage, unreadableBytes } = await Storage.open({
-    root: config.dataDir, migrations: MIGRATIONS,
+    root: config.dataDir,
+    migrations: MIGRATIONS,
     openDatabases: LIMITS.openDatabases,
     sync: config.dataSync,
     onFault: faultLogger(log),

@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import type { Budget } from "../../generated/gateway/types.ts";
 import { Layout } from "../core/storage/layout.ts";
 import { openTestStorage, registerSession } from "../core/storage/testing/test-storage.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 import { SessionLog } from "../sessions/log/session-log.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { BudgetStore } from "./budget-store.ts";
@@ -14,7 +15,6 @@ import { fromMicros, toMicros } from "./credits.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 import { balance, entries, grant } from "./testing/test-ledger.ts";
 import { readUsage } from "./usage-report.ts";
-import { MIGRATIONS } from "../features/migrations.ts";
 
 const TENANT = "acme";
 const REGISTRY = { kind: "registry", tenantId: TENANT } as const;

@@ -12,6 +12,7 @@ import { Layout } from "../core/storage/layout.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
 import type { StartThread } from "../core/storage/thread-client.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 import type { SessionDirectory } from "../sessions/session-directory.ts";
 import { Cluster } from "./cluster.ts";
 import { prepareDatabase } from "./database/checks/check-database.ts";
@@ -28,7 +29,6 @@ import { PeerServer } from "./peers/peer-server.ts";
 import { moveSessions } from "./sessions/session-moves.ts";
 import { SharedStorage } from "./shared-storage.ts";
 import { succeedFormer } from "./succession.ts";
-import { MIGRATIONS } from "../features/migrations.ts";
 
 export interface OpenClusterOptions extends Pick<ModuleContext, "log" | "onFault"> {
   readonly config: ClusterConfig;

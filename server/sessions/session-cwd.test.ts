@@ -3,10 +3,10 @@ import { dirname } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { openTestStorage } from "../core/storage/testing/test-storage.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 import { newRecord, toSession } from "./session-record.ts";
 import { insertSession, readSessions } from "./session-store.ts";
-import { MIGRATIONS } from "../features/migrations.ts";
 
 const TENANT = "dev";
 const registry = { kind: "registry", tenantId: TENANT } as const;

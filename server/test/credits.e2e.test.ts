@@ -4,11 +4,11 @@ import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { DrivenAgent } from "../agents/driven-agent.ts";
 import { balance, type Entry, entries } from "../billing/testing/test-ledger.ts";
 import { Storage } from "../core/storage/storage.ts";
+import { MIGRATIONS } from "../features/migrations.ts";
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { useGateway } from "./fixtures/shared-gateway.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "./fixtures/test-gateway.ts";
-import { MIGRATIONS } from "../features/migrations.ts";
 
 const TENANT = DEVELOPER.tenantId;
 

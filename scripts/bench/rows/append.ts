@@ -2,12 +2,12 @@ import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { EventLog } from "../../../packages/event-log/event-log.ts";
 import { Storage } from "../../../server/core/storage/storage.ts";
+import { MIGRATIONS } from "../../../server/features/migrations.ts";
 import { SessionLog } from "../../../server/sessions/log/session-log.ts";
 import { newRecord } from "../../../server/sessions/session-record.ts";
 import { insertSession } from "../../../server/sessions/session-store.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
-import { MIGRATIONS } from "../../../server/features/migrations.ts";
 
 /*
  * Appends and commits durable events, and then applies them to the session databases.
@@ -35,7 +35,12 @@ report({ row: "append + commit", figures });
 process.exit(0);
 
 async function measure({ name, sessions, perTick, ticks, target }: Case, root: string): Promise<Figure[]> {
-  const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: LIMITS.openDatabases, onFault: ({ error }) => fail(error.message) });
+  const { storage } = await Storage.open({
+    root,
+    migrations: MIGRATIONS,
+    openDatabases: LIMITS.openDatabases,
+    onFault: ({ error }) => fail(error.message),
+  });
   const log = new EventLog({ target: storage, publish: () => undefined, onStall: (_stalled, reason) => fail(reason), now: Date.now });
   const logs = await openLogs(storage, log, sessions);
   await append(logs, perTick, Math.ceil(ticks / 10));

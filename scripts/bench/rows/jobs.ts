@@ -5,9 +5,9 @@ import { testLog } from "../../../server/core/observability/testing/test-log.ts"
 import { BY_GATEWAY, journalEntry } from "../../../server/core/storage/journal-entry.ts";
 import type { Statement } from "../../../server/core/storage/requests.ts";
 import { Storage } from "../../../server/core/storage/storage.ts";
+import { MIGRATIONS } from "../../../server/features/migrations.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
-import { MIGRATIONS } from "../../../server/features/migrations.ts";
 
 /*
  * Changes with their journal entries, jobs, and the punctuality of many schedules. A schedule is a chain of jobs, each of which adds the next
@@ -31,7 +31,12 @@ const change = (count: number): Statement => ({
 });
 
 const figures = await inTemporaryFolder(async (root) => {
-  const { storage } = await Storage.open({ root, migrations: MIGRATIONS, openDatabases: LIMITS.openDatabases, onFault: ({ error }) => fail(error) });
+  const { storage } = await Storage.open({
+    root,
+    migrations: MIGRATIONS,
+    openDatabases: LIMITS.openDatabases,
+    onFault: ({ error }) => fail(error),
+  });
   const runner = new JobRunner({ storage, now: Date.now, log: testLog(fail) });
   const result = [...(await changes(storage)), ...(await jobs(storage, runner)), ...(await schedules(storage, runner))];
   await runner.close();

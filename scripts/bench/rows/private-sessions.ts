@@ -2,12 +2,12 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { SearchPage } from "../../../generated/gateway/types.ts";
 import { DatabasePool } from "../../../server/core/storage/database-pool.ts";
 import { Layout } from "../../../server/core/storage/layout.ts";
+import { MIGRATIONS } from "../../../server/features/migrations.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, percentile, report } from "../result.ts";
 import { QUERIES, writeConversations } from "../sample-conversations.ts";
-import { MIGRATIONS } from "../../../server/features/migrations.ts";
 
 /*
  * Lists and searches over REST in two gateways with 10,000 sessions each, or as many as `PRIVATE_SESSIONS` says. In one of them every second

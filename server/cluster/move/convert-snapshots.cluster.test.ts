@@ -6,6 +6,7 @@ import { createLogger } from "../../core/observability/logger.ts";
 import { openForWriting } from "../../core/storage/database-files.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { MIGRATIONS as FILE_MIGRATIONS } from "../../features/migrations.ts";
 import { apiOf, OPERATOR, whenPurged } from "../../features/tenants/testing/test-tenants.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { Database } from "../database/database.ts";
@@ -18,7 +19,6 @@ import { startTestCluster } from "../testing/test-cluster.ts";
 import { convertSnapshots } from "./convert-snapshots.ts";
 import { exportFolder } from "./export-folder.ts";
 import { importFolder } from "./import-folder.ts";
-import { MIGRATIONS as FILE_MIGRATIONS } from "../../features/migrations.ts";
 
 const ODD_TEXT = "a\0b \ufdd0 \ufdd10 \\u0000 ' \" 🙂";
 const BALANCES = "SELECT tenant_id, amount::integer FROM registry_credit_sums WHERE period = '' ORDER BY 1";

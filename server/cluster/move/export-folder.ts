@@ -7,6 +7,7 @@ import { Layout } from "../../core/storage/layout.ts";
 import { projectSessions } from "../../core/storage/registry-projection.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { applySections, countQueuedTurns, createSession } from "../../core/storage/session-database.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
 import { isUsed } from "../files-folder.ts";
 import { readLog } from "../logs/log-table.ts";
@@ -16,7 +17,6 @@ import { copyFiles, syncTarget } from "./copy-files.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
 import { unloadTables } from "./unload-tables.ts";
-import { MIGRATIONS } from "../../features/migrations.ts";
 
 /**
  * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster changes only as it

@@ -5,6 +5,7 @@ import { lockFolder } from "../../core/storage/folder-lock.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { LogApplier } from "../../core/storage/log-applier.ts";
 import { readCrashedLogs } from "../../core/storage/open-logs.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
 import { isUsed } from "../files-folder.ts";
 import { insertSections, type NumberedSection } from "../logs/log-table.ts";
@@ -13,7 +14,6 @@ import { copyFiles, syncTarget } from "./copy-files.ts";
 import { loadTables } from "./load-tables.ts";
 import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 import { DATA_PARTS } from "./parts.ts";
-import { MIGRATIONS } from "../../features/migrations.ts";
 
 /** Number of bytes from which sections are sent to PostgreSQL. */
 const INSERT_BYTES = 1024 * 1024;

@@ -4,11 +4,11 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { findDamage } from "../../core/storage/database-files.ts";
 import { DatabasePool, labelOf, type OpenDatabase } from "../../core/storage/database-pool.ts";
 import type { Layout } from "../../core/storage/layout.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
 import { toStoredText } from "../registries/values.ts";
 import { columnList, databaseOf, type TablePair, TablePairs, totalsInFile } from "./table-pairs.ts";
-import { MIGRATIONS } from "../../features/migrations.ts";
 
 export interface LoadOptions {
   /** The folder with the files, which are closed. They get the migrations that they lack. */

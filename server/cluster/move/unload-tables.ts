@@ -1,10 +1,10 @@
 import pg from "pg";
 import { DatabasePool, type OpenDatabase } from "../../core/storage/database-pool.ts";
 import type { Layout } from "../../core/storage/layout.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
 import { fromStoredText } from "../registries/values.ts";
 import { columnList, databaseOf, type TablePair, TablePairs, totalsInFile } from "./table-pairs.ts";
-import { MIGRATIONS } from "../../features/migrations.ts";
 
 const PAGE_ROWS = 500;
 const TRIGGERS = "SELECT name, sql FROM sqlite_schema WHERE type = 'trigger' ORDER BY rowid";

@@ -9,13 +9,13 @@ import { readCrashedLogs } from "../../core/storage/open-logs.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { applyRoomSection, openRoomLog, selectRoomEvents } from "../../core/storage/room-database.ts";
 import { identityOf } from "../../core/storage/session-database.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 import { insertEvents } from "../../features/rooms/room-logs.ts";
 import type { DataPart } from "../database/data-part.ts";
 import type { Query } from "../database/database.ts";
 import { readLog } from "../logs/log-table.ts";
 import { LOCAL_LOG, type LocalLog, restoreState } from "./copy-statements.ts";
 import { PAGE_EVENTS, readSavedEvents, SAVED_LOG, type SavedLog } from "./room-table.ts";
-import { MIGRATIONS } from "../../features/migrations.ts";
 
 const ADD_LOG = `
   INSERT INTO room_logs (id, tenant_id, room_id, epoch, saved_seq, pruned_seq, removed, orphaned_at) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`;

@@ -64,7 +64,7 @@ export interface Module {
   /** Lists what acts in a member's name. */
   holdingsOf?(tenantId: string, userId: string): Promise<readonly Holding[]>;
   /**
-   * Returns statements for the transaction that removes a member. Runs again soon after if `holdingsOf` still lists something.
+   * Returns statements for the transaction that removes a member. Store holdings with `transactAsMember`, so that it misses none.
    *
    * @param successor member who gets what is transferred
    */

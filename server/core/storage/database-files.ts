@@ -102,8 +102,7 @@ export function openForReading(path: string, kind: DatabaseKind, migrations: rea
   try {
     const version = Number(database.pragma("user_version", { simple: true }));
     // All versions of a session database are read alike.
-    if (version < (kind === "session" ? 1 : migrations.length))
-      throw new StorageError("outdated", "The database was not migrated yet.");
+    if (version < (kind === "session" ? 1 : migrations.length)) throw new StorageError("outdated", "The database was not migrated yet.");
     database.pragma(`cache_size = -${CACHE_KIB[kind]}`);
   } catch (error) {
     // On a full disk the writer reads the database, and requires that it is closed here.

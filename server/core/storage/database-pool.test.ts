@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
+import { MIGRATIONS } from "../../features/migrations.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { DatabasePool } from "./database-pool.ts";
 import { Layout } from "./layout.ts";
-import { MIGRATIONS } from "../../features/migrations.ts";
 
 test("idle databases are closed and opened again on demand, and no timer remains", async () => {
   const layout = new Layout(await temporaryFolder());

@@ -1,7 +1,7 @@
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
-import { LOOKUP_TABLES } from "./lookups-migration.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
+import { LOOKUP_TABLES } from "./lookups-migration.ts";
 
 function registryBeforeLookups(): Database.Database {
   const database = new Database(":memory:");

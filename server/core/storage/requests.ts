@@ -4,9 +4,9 @@ import type { DatabaseName } from "./database-pool.ts";
 import type { TransferredError } from "./fault.ts";
 import type { Folders } from "./layout.ts";
 import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
+import type { Migrations } from "./schema.ts";
 import type { HydratedSession } from "./session-database.ts";
 import type { WalPosition } from "./write-ahead-log.ts";
-import type { Migrations } from "./schema.ts";
 
 /** A SQL column value. */
 export type SqlValue = string | number | null;

@@ -29,7 +29,9 @@ export function orderMigrations(declared: readonly Migration[]): Migrations {
       if (part === 1) versions.push([]);
       const parts = versions.at(-1);
       if (version !== first.length + versions.length || parts?.length !== part - 1) {
-        throw new Error(`Version ${version}, part ${part} of the ${kind} is declared twice or follows a gap. Number migrations consecutively.`);
+        throw new Error(
+          `Version ${version}, part ${part} of the ${kind} is declared twice or follows a gap. Number migrations consecutively.`,
+        );
       }
       parts.push(sql);
     }

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
+import { MIGRATIONS } from "../../features/migrations.ts";
 import { openSharedRegistry } from "./shared-database.ts";
 import { TENANT, WriterStage } from "./testing/writer-stage.ts";
-import { MIGRATIONS } from "../../features/migrations.ts";
 
 test("a command syncs each of its commits, and can run the triggers of a registry", async () => {
   const stage = await WriterStage.set();

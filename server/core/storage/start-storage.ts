@@ -5,9 +5,9 @@ import { syncFault, type TransferredError } from "./fault.ts";
 import { type Folders, Layout } from "./layout.ts";
 import { OpenLogs } from "./open-logs.ts";
 import type { ReaderCalls, WriterCalls } from "./requests.ts";
+import type { Migrations } from "./schema.ts";
 import { type FaultListener, type StartThread, ThreadClient } from "./thread-client.ts";
 import { WriteAheadLog } from "./write-ahead-log.ts";
-import type { Migrations } from "./schema.ts";
 
 /** Share of the open databases available to the writer thread. The reader thread gets the rest. */
 const WRITER_SHARE = 0.75;

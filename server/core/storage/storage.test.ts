@@ -3,12 +3,12 @@ import { copyFile, mkdir, readdir, readFile, rename, rm, writeFile } from "node:
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { encodeBatch, SECTION } from "../../../packages/event-log/wal-format.ts";
+import { MIGRATIONS } from "../../features/migrations.ts";
 import { SessionLog } from "../../sessions/log/session-log.ts";
 import { BY_GATEWAY } from "./journal-entry.ts";
 import { Layout } from "./layout.ts";
 import { Storage } from "./storage.ts";
 import { openTestStorage, registerSession, storedEvents } from "./testing/test-storage.ts";
-import { MIGRATIONS } from "../../features/migrations.ts";
 
 const state = { type: "session_state", status: "activating", previous: "inactive" } as const;
 const delta = (text: string) => ({ type: "text_delta", turnId: "11111111-1111-4111-8111-111111111111", text }) as const;
@@ -108,7 +108,12 @@ test("an incomplete batch at the end of a write-ahead log is skipped, and earlie
     join(layout.journal, "00000050.journal"),
     Buffer.concat([encodeBatch([draft(1)]).bytes, torn.subarray(0, torn.length - 3)]),
   );
-  const { storage, unreadableBytes } = await Storage.open({ root: first.root, migrations: MIGRATIONS, openDatabases: 20, onFault: () => undefined });
+  const { storage, unreadableBytes } = await Storage.open({
+    root: first.root,
+    migrations: MIGRATIONS,
+    openDatabases: 20,
+    onFault: () => undefined,
+  });
   expect(unreadableBytes).toBe(torn.length - 3);
   expect(await storedEvents(storage, id)).toHaveLength(1);
   await storage.close();
@@ -312,7 +317,12 @@ test("corrupt parts of a write-ahead log are saved and reported, and earlier eve
   const damaged = draft(2);
   damaged[damaged.length - 1] = 0;
   await writeFile(join(layout.journal, "00000050.journal"), Buffer.concat([draft(1), damaged, draft(3)]));
-  const { storage, unreadableBytes } = await Storage.open({ root: first.root, migrations: MIGRATIONS, openDatabases: 20, onFault: () => undefined });
+  const { storage, unreadableBytes } = await Storage.open({
+    root: first.root,
+    migrations: MIGRATIONS,
+    openDatabases: 20,
+    onFault: () => undefined,
+  });
   expect(unreadableBytes).toBe(damaged.length + draft(3).length);
   expect(await storedEvents(storage, id)).toHaveLength(1);
   await storage.close();

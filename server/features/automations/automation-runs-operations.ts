@@ -6,6 +6,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { retryOnConflict } from "../../core/request/resource.ts";
+import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import { findAutomation, findRun, requireActing, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import { toRun } from "./present-automation.ts";
@@ -75,7 +76,7 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
       if (runsAhead(await runs.open(tenantId, { automationId: automation.id }), ignoresPause) >= OPEN_RUNS) throw queueIsFull();
       const repetition = { ...repetitionOf(run, uuidv7(), now()), ignoresPause };
       const answer = { status: 202, body: toRun(asAdded(automation, repetition)) } as const;
-      await storage.transact({ kind: "registry", tenantId }, [
+      await transactAsMember(storage, tenantId, call.membership.userId, [
         ...repeatRun(automation, run, repetition, call.actor),
         ...call.keepAnswer(answer),
       ]);

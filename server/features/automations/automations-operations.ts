@@ -20,6 +20,7 @@ import { checkPreconditions, created, rejectFixedFields, retryOnConflict, versio
 import { newToken } from "../../core/security/random-token.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "./automation.ts";
 import { findAutomation, requireActing, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import {
@@ -277,8 +278,8 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     return webhooks.seal(tenantId, automation.id, { path: known?.path ?? newToken(), ...omitUndefined({ signing }) });
   }
 
-  #transact({ membership: { tenantId } }: Call, statements: readonly Statement[]): Promise<unknown> {
-    return this.#options.storage.transact({ kind: "registry", tenantId }, statements);
+  #transact({ membership: { tenantId, userId } }: Call, statements: readonly Statement[]): Promise<void> {
+    return transactAsMember(this.#options.storage, tenantId, userId, statements);
   }
 }
 

@@ -8,6 +8,7 @@ import type { SecretOwner } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, type Row } from "../../core/storage/columns.ts";
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import { USE_INTERVAL_MS } from "./credentials.ts";
 
 /** A credential of a member. */
@@ -80,7 +81,7 @@ export class PersonalCredentials {
       }
       const written: PersonalCredential = { id, name, sealed, updatedAt: now(), lastUsedAt: current?.lastUsedAt ?? null };
       const states = { before: current === undefined ? null : { name }, after: { name } };
-      await storage.transact({ kind: "registry", tenantId }, [
+      await transactAsMember(storage, tenantId, userId, [
         current === undefined ? insertion(userId, written) : replacement(current.id, written),
         journalEntry(actor, { type: "personal_credential.changed", subject: `members/${userId}`, data: { name }, ...states }),
       ]);

@@ -35,7 +35,7 @@ test("the newest complete sign-in counts, and a new one replaces only those of i
 test("changes of sign-ins are recorded and reach agents, and a removal deletes only those up to its time", async () => {
   const { store, clock } = await open();
   const recorded: string[] = [];
-  const record = (place: string, [entry]: Statement[]) => recorded.push(`${place} ${entry?.params[1]}`);
+  const record = (place: string, statements: Statement[]) => recorded.push(`${place} ${statements.at(-1)?.params[1]}`);
   const onChange = vi.fn();
   const signIns = new StoredSignIns(
     stub({

@@ -8,6 +8,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { SignInChange, SignInKeeper } from "../../sessions/agent/agent-sign-ins.ts";
 import type { SignInStore, StoredSignIn } from "./sign-in-store.ts";
@@ -75,7 +76,13 @@ export class StoredSignIns implements SignInKeeper {
       throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "You are no longer a member of the tenant." }, { isSafe: true });
     }
     await store.write(owner, agentType, files);
-    await this.#changed(change, "created");
+    try {
+      await this.#changed(change, "created");
+    } catch (error) {
+      // A removal since the check above does not know these files.
+      if (error instanceof GatewayError && error.code === "FORBIDDEN") await store.delete(owner, agentType);
+      throw error;
+    }
   }
 
   /** @throws GatewayError NOT_FOUND */
@@ -100,6 +107,6 @@ export class StoredSignIns implements SignInKeeper {
       data: { agentType },
       ...states,
     });
-    await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [entry]);
+    await transactAsMember(storage, owner.tenantId, owner.userId, [entry]);
   }
 }

@@ -4,6 +4,7 @@ import { type Columns, fromRows, group, json } from "../../core/storage/columns.
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { Connection, IntegrationSettings } from "./integration.ts";
 
 declare module "../../core/storage/change-notifications.ts" {
@@ -111,7 +112,7 @@ export class IntegrationStore {
       before: existing === null ? null : { account: existing.account, ...existing.settings },
       after: { account, ...settings },
     });
-    await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);
+    await transactAsMember(this.#storage, tenantId, settings.strangers ?? null, [statement, entry]);
   }
 
   async delete(tenantId: string, { name, account, settings }: StoredConnection, actor: Actor): Promise<void> {

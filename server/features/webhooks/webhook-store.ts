@@ -3,6 +3,7 @@ import { type Columns, flag, fromRows, json, toSql } from "../../core/storage/co
 import { type Actor, BY_GATEWAY, type EntryDraft, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { DisabledReason, EndpointHealth } from "./endpoint-health.ts";
 
 /** Fields of a webhook that people choose. */
@@ -109,8 +110,10 @@ export class WebhookStore {
       sql: `INSERT INTO webhooks (${names}, id, secrets, after_sequence, created_by, created_at)
             SELECT ${placeholders}, ?, ?, ${LAST_SEQUENCE}, ?, ? WHERE (SELECT count(*) FROM webhooks) < ?`,
       params: [...values, id, sealed, createdBy, createdAt, most],
+      expectChanges: 1,
     };
-    await this.#change(tenantId, statement, actor, { ...entryOf(id, "webhook.created"), before: null, after: auditedState(webhook) });
+    const entry = journalEntry(actor, { ...entryOf(id, "webhook.created"), before: null, after: auditedState(webhook) });
+    await transactAsMember(this.#storage, tenantId, createdBy, [statement, entry]);
   }
 
   /**

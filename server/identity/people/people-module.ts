@@ -21,7 +21,7 @@ import { invitationMailer } from "./invitations/invitation-email.ts";
 import { deleteInvitation, forgetInvitationsFor, Invitations } from "./invitations/invitations.ts";
 import { InvitationsOperations } from "./invitations/invitations-operations.ts";
 import { claimAnswers } from "./members/address-claims.ts";
-import { Departures } from "./members/departures.ts";
+import { Departures, FORMER_REMOVAL_JOB } from "./members/departures.ts";
 import { type ErasableAccounts, Erasures } from "./members/erasures.ts";
 import { MemberDirectory } from "./members/member-directory.ts";
 import { MembersOperations } from "./members/members-operations.ts";
@@ -103,7 +103,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
   const changes = gateways.queue("members");
   const roleChanges = new RoleChanges({ members, broadcaster, access, operators });
   const onRemoved = (tenantId: string, userId: string) => void apiKeys.forgetOwner(tenantId, userId);
-  const departures = new Departures({ ...context, members, roleChanges, changes, onRemoved });
+  const departures = new Departures({ ...context, members, roleChanges, onRemoved });
   const erasures = new Erasures({ ...context, forgetInvitationsFor, members, accounts: identity, index });
   const service = new MembersService({
     storage,
@@ -184,7 +184,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
       directories: directory.operations,
     },
     messages: { members: service },
-    jobs: [departures.job, erasures.job],
+    jobs: [FORMER_REMOVAL_JOB, erasures.job],
     holdingsOf: async (tenantId, userId) => [
       ...(await keys.store.ofUser(tenantId, userId)).map(({ id, name }) => ({ kind: "apiKey", id, name, outcome: "deleted" }) as const),
       ...(await invitations.ofMember(tenantId, userId)).map(

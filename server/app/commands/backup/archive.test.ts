@@ -10,12 +10,12 @@ import { testWith } from "../../../../scripts/test/needs.ts";
 import { lockFolder } from "../../../core/storage/folder-lock.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { Storage } from "../../../core/storage/storage.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { folderItem, type Item, itemOf, writeArchive } from "./archive-writer.ts";
 import type { Manifest } from "./manifest.ts";
 import { restore } from "./restore.ts";
 import { backupOf, NEVER, newArchive, restored } from "./testing/backup-commands.ts";
-import { MIGRATIONS } from "../../../features/migrations.ts";
 
 const WORKSPACE = "sessions/one/workspace";
 

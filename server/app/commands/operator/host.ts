@@ -9,12 +9,12 @@ import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { openSharedPlatform, openSharedRegistry } from "../../../core/storage/shared-database.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 import { identityFolder } from "../../../identity/builtin/identity-folder.ts";
 import { FIRST_TENANT } from "../../../identity/builtin/operators.ts";
 import type { Accounts } from "../../../identity/provider/store/account-store.ts";
 import { DATABASE_FILE, SqliteAccounts } from "../../../identity/provider/store/sqlite-accounts.ts";
 import { CommandFailure } from "./command-failure.ts";
-import { MIGRATIONS } from "../../../features/migrations.ts";
 
 /** The data folder of a gateway on this host. */
 export interface Host {

@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 import { seededRandom } from "../../../test/fixtures/seeded-random.ts";
 import { testLog } from "../../observability/testing/test-log.ts";
 import { BY_GATEWAY, journalEntry } from "../../storage/journal-entry.ts";
@@ -7,7 +8,6 @@ import { addJob } from "../add-job.ts";
 import { JobError, LaterError } from "../job.ts";
 import { JobRunner } from "../job-runner.ts";
 import { JournalReaders } from "../journal-readers.ts";
-import { MIGRATIONS } from "../../../features/migrations.ts";
 
 /*
  * Changes that lead to journal entries, which lead to jobs, which have effects: `node server/core/jobs/testing/load.ts FOLDER SEED`. Some

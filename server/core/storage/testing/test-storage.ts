@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { onTestFinished } from "vitest";
 import { type Committed, EventLog } from "../../../../packages/event-log/event-log.ts";
 import { payloads } from "../../../../packages/event-log/text-frame.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 import { newRecord, type SessionRecord } from "../../../sessions/session-record.ts";
 import { insertSession } from "../../../sessions/session-store.ts";
 import { onPostgres } from "../../../test/fixtures/engine.ts";
@@ -9,7 +10,6 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Storage } from "../storage.ts";
 import type { FaultListener } from "../thread-client.ts";
 import { reuseThread } from "./reused-threads.ts";
-import { MIGRATIONS } from "../../../features/migrations.ts";
 
 export interface TestStorage {
   root: string;
@@ -26,7 +26,8 @@ export async function openTestStorage(root?: string, openDatabases = 20): Promis
   const faults: TestStorage["faults"] = [];
   const onFault: FaultListener = (fault) => faults.push(fault);
   const cluster = await (await onPostgres())?.openClusterOf(folder, onFault);
-  const { storage } = cluster ?? (await Storage.open({ root: folder, migrations: MIGRATIONS, openDatabases, onFault, startThread: reuseThread }));
+  const { storage } =
+    cluster ?? (await Storage.open({ root: folder, migrations: MIGRATIONS, openDatabases, onFault, startThread: reuseThread }));
   const published: Committed[] = [];
   const log = new EventLog({
     target: storage,

@@ -4,6 +4,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import { encodeBatch, SECTION, type SectionDraft } from "../../../../packages/event-log/wal-format.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { DatabasePool, type OpenDatabase } from "../database-pool.ts";
 import type { Fault } from "../fault.ts";
@@ -11,7 +12,6 @@ import { Layout, segmentName } from "../layout.ts";
 import { LogApplier } from "../log-applier.ts";
 import { removeTree } from "../remove-tree.ts";
 import type { WalPosition } from "../write-ahead-log.ts";
-import { MIGRATIONS } from "../../../features/migrations.ts";
 
 export const TENANT = "acme";
 const REFUSAL = Object.assign(new Error("EACCES: permission denied, rmdir"), { code: "EACCES" });

@@ -3,11 +3,11 @@ import { JobRunner } from "../../../core/jobs/job-runner.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import { Storage } from "../../../core/storage/storage.ts";
+import { MIGRATIONS } from "../../migrations.ts";
 import type { StoredAutomation } from "../automation.ts";
 import { AutomationStore, insertAutomation } from "../automation-store.ts";
 import { fireJob } from "../fire-job.ts";
 import { RUN_JOB } from "../run-store.ts";
-import { MIGRATIONS } from "../../migrations.ts";
 
 /*
  * An automation that is due every 20 ms: `node server/features/automations/testing/schedule.ts FOLDER`. Its runs only record that they happened. Prints a

@@ -3,6 +3,7 @@ import type { ArchivedAutomation } from "../../../../generated/gateway/types.ts"
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { newToken } from "../../../core/security/random-token.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { transactAsMember } from "../../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "../../automations/automation.ts";
 import { requireActing } from "../../automations/automation-access.ts";
 import { insertAutomation } from "../../automations/automation-store.ts";
@@ -56,8 +57,10 @@ export const automations: ArchivePart<"automations"> = {
         };
         const state = problem === null ? item.state : "paused";
         const sessionId = sessions.get(canonicalId(item.sessionId)) ?? null;
-        await storage.transact(
-          { kind: "registry", tenantId },
+        await transactAsMember(
+          storage,
+          tenantId,
+          by.userId,
           insertAutomation({ ...automation, state, problem, sessionId }, LIMITS.automations, by.origin),
         );
       };

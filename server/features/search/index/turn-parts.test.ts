@@ -5,9 +5,9 @@ import { Layout } from "../../../core/storage/layout.ts";
 import { CONVERSATION_TYPES, createSession } from "../../../core/storage/session-database.ts";
 import { readRows } from "../../../test/fixtures/disk-state.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { MIGRATIONS } from "../../migrations.ts";
 import { runStep } from "../sqlite/run-step.ts";
 import { PART_LENGTH } from "./turn-parts.ts";
-import { MIGRATIONS } from "../../migrations.ts";
 
 const STEP = { tenantId: "acme", loaded: [], applied: [], unavailable: ["skills", "settings"], upTo: 0, isAwaited: true };
 const FILLER = " ".repeat(PART_LENGTH);

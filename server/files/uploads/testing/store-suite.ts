@@ -10,13 +10,13 @@ import { TenantGate } from "../../../core/platform/tenant-gate.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import { Storage } from "../../../core/storage/storage.ts";
 import { reuseThread } from "../../../core/storage/testing/reused-threads.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import type { FileRow } from "../file-rows.ts";
 import { FileSweep } from "../file-sweep.ts";
 import { ResumableUploads } from "../resumable-uploads.ts";
 import { type NewFile, Uploads } from "../uploads.ts";
 import { ADA, hashOf, startFilesGateway } from "./files-gateway.ts";
-import { MIGRATIONS } from "../../../features/migrations.ts";
 
 const DAY = 24 * 60 * 60 * 1000;
 const TENANT = "acme";
@@ -24,7 +24,8 @@ const TENANT = "acme";
 /** Opens the files of a new data folder without a gateway, so that the test decides when they are swept. */
 export async function openUploads(bucket: BucketConfig | null) {
   const { storage } = await Storage.open({
-    root: await temporaryFolder(), migrations: MIGRATIONS,
+    root: await temporaryFolder(),
+    migrations: MIGRATIONS,
     openDatabases: 10,
     onFault: () => undefined,
     startThread: reuseThread,

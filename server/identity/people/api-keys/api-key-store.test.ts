@@ -24,7 +24,7 @@ test("a member who is removed while a key is made for them has none when they re
   const registry = { kind: "registry", tenantId: "acme" } as const;
   const add = "INSERT INTO members (user_id, role, created_at, updated_at, removed) VALUES ('eve', 'member', 1, 1, 1)";
   await storage.transact(registry, [{ sql: add, params: [] }]);
-  await expect(store.insert("acme", KEY, 2, BY_GATEWAY)).rejects.toMatchObject({ failure: "condition" });
+  await expect(store.insert("acme", KEY, 2, BY_GATEWAY)).rejects.toMatchObject({ code: "FORBIDDEN" });
   await storage.transact(registry, [{ sql: "UPDATE members SET removed = 0", params: [] }]);
   expect(await store.read("acme", KEY.id)).toBeNull();
   await store.insert("acme", KEY, 1, BY_GATEWAY);

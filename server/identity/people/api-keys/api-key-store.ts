@@ -3,6 +3,7 @@ import { type Columns, fromRows, json, toSql } from "../../../core/storage/colum
 import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import { transactAsMember } from "../members/holdings.ts";
 
 /** A stored API key. Times are in Unix milliseconds. */
 export interface StoredKey {
@@ -76,17 +77,18 @@ export class ApiKeyStore {
    * Stores a new key.
    *
    * @param most maximum number of keys of its owner
-   * @throws StorageError `condition` if the owner has that many, or was removed from the tenant
+   * @throws StorageError `condition` if the owner has that many
+   * @throws GatewayError FORBIDDEN if the owner was removed from the tenant
    */
   async insert(tenantId: string, key: Omit<StoredKey, "number">, most: number, actor: Actor): Promise<void> {
     const { names, placeholders, values } = toSql(COLUMNS, key);
-    // @reads members: a member who is removed at the same time must not keep a key.
     const statement = {
-      sql: `INSERT INTO api_keys (${names}) SELECT ${placeholders} FROM members
-            WHERE user_id = ? AND removed = 0 AND (SELECT count(*) FROM api_keys WHERE created_by = user_id) < ?`,
+      sql: `INSERT INTO api_keys (${names}) SELECT ${placeholders} WHERE (SELECT count(*) FROM api_keys WHERE created_by = ?) < ?`,
       params: [...values, key.createdBy, most],
+      expectChanges: 1,
     };
-    await this.#change(tenantId, statement, actor, { ...entryOf(key.id, "api_key.created"), before: null, after: auditedState(key) });
+    const entry = journalEntry(actor, { ...entryOf(key.id, "api_key.created"), before: null, after: auditedState(key) });
+    await transactAsMember(this.#storage, tenantId, key.createdBy, [statement, entry]);
   }
 
   /** @throws StorageError `condition` if the key has changed since it was read */

@@ -11,6 +11,7 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import type { Grounds } from "../../provider/claim-protocol.ts";
+import { transactAsMember } from "../members/holdings.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
 import { readMember, replaceMember, verifiedEmailOf } from "../members/member-store.ts";
 import type { RoleChanges } from "../members/role-changes.ts";
@@ -114,7 +115,7 @@ export class Invitations {
     });
     const expired = { sql: "DELETE FROM invitations WHERE accepted_by IS NULL AND expires_at <= ?", params: [createdAt] };
     try {
-      await storage.transact({ kind: "registry", tenantId }, [expired, insertion(row, secret), entry]);
+      await transactAsMember(storage, tenantId, createdBy, [expired, insertion(row, secret), entry]);
     } catch (error) {
       if (!isConditionFailure(error)) throw error;
       throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.openInvitations} open invitations already. Delete one first.`);

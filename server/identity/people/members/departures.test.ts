@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Holding } from "../../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { Storage } from "../../../core/storage/storage.ts";
 import { apiOf } from "../../../features/tenants/testing/test-tenants.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 
@@ -62,18 +63,45 @@ test("a removal deletes or transfers all that was listed, and the successor can 
   expect((await mia("POST", `${automation}/resume`)).body).toMatchObject({ state: "active" });
 });
 
-test("a removal also ends what is created meanwhile, but not a later invitation of the person", async () => {
-  const { gateway, ada, bob, holdings } = await start();
-  const create = () => [
-    bob("POST", "automations", { name: "Late", prompt: "go", agentType: "scripted" }),
-    bob("POST", "webhooks", { url: `${gateway.url}/late`, types: ["turn."] }),
-    bob("POST", "invitations", { role: "member" }),
-  ];
-  await Promise.all([...create(), ada("DELETE", `${BOB}?successor=mia`), ...create(), ...create()]);
-  const { id } = (await ada("POST", "invitations", { role: "member", email: "bob@example.com" })).body;
-  await expect.poll(holdings).toEqual([]);
-  expect((await ada("GET", "invitations")).body.items).toMatchObject([{ id }]);
-  for (const webhook of (await ada("GET", "webhooks")).body.items) expect(webhook).toMatchObject({ enabled: false, createdBy: "mia" });
+/** Runs a function just before the next transaction with an entry of a type. */
+function beforeEntry(type: string, run: () => Promise<unknown>): void {
+  const { transact } = Storage.prototype;
+  const spy = vi.spyOn(Storage.prototype, "transact").mockImplementation(async function (this: Storage, database, statements) {
+    if (statements.some(({ notification }) => notification?.type === "journal.entry_added" && notification.entryType === type)) {
+      spy.mockRestore();
+      await run();
+    }
+    return transact.call(this, database, statements);
+  });
+}
+
+const AUTOMATION = { name: "Late", prompt: "go", agentType: "scripted" };
+/** Requests that create a holding. Those for API keys wait in one queue with removals. */
+const CREATIONS = [
+  ["invitation.created", "POST", "invitations", { role: "member" }],
+  ["webhook.created", "POST", "webhooks", { url: "http://127.0.0.1:1/late", types: ["turn."] }],
+  ["automation.created", "POST", "automations", AUTOMATION],
+  ["personal_credential.changed", "PUT", "me/credentials/ANTHROPIC_API_KEY", { value: "a secret key" }],
+] as const;
+
+test.each(CREATIONS)("a removal just before %s rejects it, and one just after ends it", async (type, method, path, body) => {
+  const { ada, bob, holdings } = await start();
+  beforeEntry(type, () => ada("DELETE", BOB));
+  expect((await bob(method, path, body)).body).toMatchObject({ code: "FORBIDDEN" });
+  expect(await holdings()).toEqual([]);
+
+  await ada("POST", "members", { userId: "bob", role: "admin" });
+  beforeEntry("member.removed", async () => expect((await bob(method, path, body)).status).toBe(201));
+  expect((await ada("DELETE", BOB)).status).toBe(204);
+  expect(await holdings()).toEqual([]);
+});
+
+test("a run that a removed member has requested does not start in the name of the successor", async () => {
+  const { ada, bob } = await start();
+  const automation = `automations/${(await bob("POST", "automations", AUTOMATION)).body.id}`;
+  beforeEntry("automation_run.created", () => ada("DELETE", BOB));
+  expect((await bob("POST", `${automation}/run`)).body).toMatchObject({ code: "FORBIDDEN" });
+  expect((await ada("GET", `${automation}/runs`)).body.items).toEqual([]);
 });
 
 test("an erasure leaves no address, preference or device", async () => {

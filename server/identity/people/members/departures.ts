@@ -1,11 +1,10 @@
 import type { Holding, Permission } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
-import { addJob } from "../../../core/jobs/add-job.ts";
 import type { JobDefinition } from "../../../core/jobs/job.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import { transactRemoval } from "./holdings.ts";
 import { grantOf, type MemberDirectory } from "./member-directory.ts";
 import { lastOwner, notAMember } from "./member-errors.ts";
 import { type MemberRow, removeMember } from "./member-store.ts";
@@ -14,8 +13,6 @@ import type { RoleChanges } from "./role-changes.ts";
 export interface DeparturesOptions extends Pick<ModuleContext, "storage" | "now" | "modules"> {
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly roleChanges: Pick<RoleChanges, "applyRemoval">;
-  /** Runs changes of the members and roles of a tenant one after the other. */
-  readonly changes: Queue;
   /** Called after a member was removed. */
   readonly onRemoved: (tenantId: string, userId: string) => void;
 }
@@ -29,16 +26,13 @@ export interface Removal {
   readonly afterReply?: (close: () => void) => void;
 }
 
-/** A removal that has been committed. */
-interface Departure {
-  readonly userId: string;
-  readonly successor: string | undefined;
-  /** Stored under this name in the input of jobs. */
-  readonly origin: Actor;
-}
-
-/** Times after a removal at which it is repeated, in ms. The second one is for requests that wait for another service. */
-const REPEAT_AFTER_MS = [1000, 45_000];
+/** Earlier versions have stored jobs of this type with each removal. Nothing is left for them to do. */
+export const FORMER_REMOVAL_JOB: JobDefinition<unknown> = {
+  type: "member.finish_removal",
+  timeLimit: 120_000,
+  removeWhenDone: true,
+  run: async () => undefined,
+};
 
 /** Permissions that the creator of an automation needs. */
 export const SUCCESSOR_NEEDS: readonly Permission[] = ["automation:write", "session:create", "session:write"];
@@ -51,14 +45,6 @@ export class Departures {
     this.#options = options;
   }
 
-  /** Ends what a member's requests have created while the member was being removed. */
-  readonly job: JobDefinition<Departure> = {
-    type: "member.finish_removal",
-    timeLimit: 120_000,
-    removeWhenDone: true,
-    run: (departure, { tenantId }) => this.#options.changes.run(tenantId, () => this.#repeat(tenantId, departure)),
-  };
-
   /**
    * Removes a member in one transaction, which also adds the jobs for what is outside of the registry. Checks no permission. Call it in
    * the queue of the tenant's member changes.
@@ -70,32 +56,19 @@ export class Departures {
     const { further = [], afterReply = (close) => close() } = removal;
     const row = await members.read(tenantId, userId);
     if (row === undefined || row.removed === 1) throw notAMember();
-    const successor = removal.successor ?? (await this.defaultSuccessor(tenantId, userId));
+    const successor = removal.successor ?? (await this.defaultSuccessor(tenantId, userId)) ?? null;
     const entry = { type: "member.removed", subject: `members/${userId}`, data: {}, before: { role: row.role }, after: null } as const;
-    const statements = [removeMember(userId, now()), journalEntry(actor, entry)];
-    for (const module of modules) statements.push(...((await module.onMemberRemoval?.(tenantId, userId, actor, successor ?? null)) ?? []));
-    const repetition = { type: this.job.type, input: { userId, successor, origin: actor }, priority: "high" } as const;
-    for (const delay of REPEAT_AFTER_MS) statements.push(...addJob({ ...repetition, runAt: now() + delay }));
     try {
-      await storage.transact({ kind: "registry", tenantId }, [...statements, ...further]);
+      await transactRemoval(storage, tenantId, userId, async () => {
+        const statements = [removeMember(userId, now()), journalEntry(actor, entry)];
+        for (const module of modules) statements.push(...((await module.onMemberRemoval?.(tenantId, userId, actor, successor)) ?? []));
+        return [...statements, ...further];
+      });
     } catch (error) {
       throw isConditionFailure(error) && row.role === "owner" ? lastOwner() : error;
     }
     onRemoved(tenantId, userId);
     await roleChanges.applyRemoval(tenantId, userId, actor, afterReply);
-  }
-
-  async #repeat(tenantId: string, { userId, successor: preferred, origin: actor }: Departure): Promise<void> {
-    const { storage, members, modules } = this.#options;
-    if ((await members.read(tenantId, userId))?.removed !== 1) return;
-    const successor = (await this.defaultSuccessor(tenantId, userId, preferred)) ?? null;
-    for (const module of modules) {
-      if (module.onMemberRemoval === undefined) continue;
-      // A module that cannot list its holdings now may have some.
-      const holdings = await module.holdingsOf?.(tenantId, userId).catch(() => null);
-      if (holdings !== null && !holdings?.some(({ outcome }) => outcome !== "kept")) continue;
-      await storage.transact({ kind: "registry", tenantId }, await module.onMemberRemoval(tenantId, userId, actor, successor));
-    }
   }
 
   /** Lists what acts in a member's name. */

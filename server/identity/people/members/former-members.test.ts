@@ -3,7 +3,11 @@ import { Member } from "../../../core/request/membership.ts";
 import { customGrant } from "../../../core/request/role-grant.ts";
 import { outcomeOf, stub } from "../../../core/request/testing/access-checks.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
-import { callOf, openPeople } from "../testing/test-people.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { SignInStore } from "../../../features/credentials/sign-in-store.ts";
+import { StoredSignIns } from "../../../features/credentials/stored-sign-ins.ts";
+import { IntegrationStore } from "../../../features/integrations/integration-store.ts";
+import { callOf, openPeople, TEST_SECRETS } from "../testing/test-people.ts";
 import { canSucceed, SUCCESSOR_NEEDS } from "./departures.ts";
 import { makeOwner } from "./member-store.ts";
 import { RoleChanges } from "./role-changes.ts";
@@ -65,28 +69,17 @@ test("a removed owner does not count as one, keeps no role, and joins again as t
   expect(await roles()).toEqual({ ada: "owner", al: "owner", bob: "viewer" });
 });
 
-test("the successor is the caller if they are able, else the first other owner, and only a removal that holds is repeated", async () => {
-  const { people, modules, add, change } = await openPeople();
+test("the successor is the caller if they are able, else the first other owner", async () => {
+  const { people, modules, add } = await openPeople();
   const { departures } = people;
   for (const [userId, role] of Object.entries({ vic: "viewer", mia: "member", zoe: "owner", bob: "owner" } as const))
     await add(userId, role);
   const after = (userId: string, preferred: string) => departures.defaultSuccessor("acme", userId, preferred);
   expect([await after("bob", "mia"), await after("bob", "vic"), await after("ada", "ada")]).toEqual(["mia", "ada", "zoe"]);
   const ran: string[] = [];
-  const holding = (name: string, holdingsOf: () => Promise<object[]>) =>
-    stub({ holdingsOf, onMemberRemoval: async (...[, , , successor]: string[]) => ran.push(`${name} ${successor}`) && [] });
-  modules.push(
-    holding("kept", async () => [{ outcome: "kept" }]),
-    holding("left", async () => [{ outcome: "kept" }, { outcome: "deleted" }]),
-    holding("unknown", () => Promise.reject(new Error("not now"))),
-  );
+  modules.push(stub({ onMemberRemoval: async (...[, , , successor]: string[]) => ran.push(`${successor}`) && [] }));
   await people.operations.members.delete({ userId: "bob" }, callOf(new Member("zoe", "acme", "", "owner")));
-  expect(ran.splice(0)).toEqual(["kept zoe", "left zoe", "unknown zoe"]);
-  const repeat = () => departures.job.run({ userId: "bob", successor: "mia", origin: BY_GATEWAY }, JOB);
-  await repeat();
-  await change("UPDATE members SET removed = 0");
-  await repeat();
-  expect(ran).toEqual(["left mia", "unknown mia"]);
+  expect(ran).toEqual(["zoe"]);
 });
 
 test("a successor is a current member with every permission that automations need", () => {
@@ -154,4 +147,33 @@ test("new permissions of a role reach its members in that tenant only, and an un
   changes.redefine("acme", customGrant("support", ["audit:read"]), vi.fn());
   expect(held.map((member) => member.may("audit:read"))).toEqual([true, false, false]);
   expect(notified).toEqual([true, false, false]);
+});
+
+test.each<[string, (storage: Storage) => { create(): Promise<unknown>; list(): Promise<unknown[]> }]>([
+  [
+    "an integration whose strangers act as a member",
+    (storage) => {
+      const store = new IntegrationStore(storage, TEST_SECRETS);
+      const connection = { name: "slack", settings: { strangers: "bob" }, secrets: {} };
+      const create = () => store.write("acme", connection, "Acme", null, { actor: BY_GATEWAY, userId: "ada", now: 1 });
+      return { create, list: () => store.list("acme") };
+    },
+  ],
+  [
+    "a sign-in of an agent",
+    (storage) => {
+      const store = new SignInStore(storage.layout, Date.now);
+      const signIns = new StoredSignIns(stub({ store, storage, members: { current: async () => ({}) }, onChange: vi.fn() }));
+      const owner = { tenantId: "acme", userId: "bob" };
+      const create = () => signIns.keep({ owner, agentType: "a", actor: BY_GATEWAY }, new Map([["token", Buffer.from("word")]]));
+      return { create, list: () => store.list(owner) };
+    },
+  ],
+])("%s is not stored if the member was removed after the request was checked", async (_kind, prepare) => {
+  const { people, storage, add } = await openPeople();
+  const { create, list } = prepare(storage);
+  await add("bob", "member");
+  await people.departures.remove("acme", "bob", BY_GATEWAY);
+  await expect(create()).rejects.toMatchObject({ code: "FORBIDDEN" });
+  expect(await list()).toEqual([]);
 });

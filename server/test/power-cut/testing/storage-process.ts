@@ -6,7 +6,8 @@ import { MIGRATIONS } from "../../../features/migrations.ts";
 
 const [root = "", sync] = process.argv.slice(2);
 const { storage } = await Storage.open({
-  root, migrations: MIGRATIONS,
+  root,
+  migrations: MIGRATIONS,
   sync: sync as DataSync,
   openDatabases: 12,
   onFault({ error }) {

@@ -9,10 +9,10 @@ import { SECTION } from "../../../../packages/event-log/wal-format.ts";
 import { eventually } from "../../../../scripts/test/eventually.ts";
 import { Storage } from "../../../core/storage/storage.ts";
 import { storedEvents } from "../../../core/storage/testing/test-storage.ts";
+import { MIGRATIONS } from "../../../features/migrations.ts";
 import { newRecord } from "../../../sessions/session-record.ts";
 import { insertSession } from "../../../sessions/session-store.ts";
 import type { SimulatedDisk, Survival } from "./simulated-disk.ts";
-import { MIGRATIONS } from "../../../features/migrations.ts";
 
 const PLATFORM = { kind: "platform" } as const;
 const TABLE = { sql: "CREATE TABLE IF NOT EXISTS notes (text TEXT)", params: [] };
