@@ -58,6 +58,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     ],
   },
   {
+    reason: "Reads only the entries that were added while a removal was being prepared.",
+    statements: ["server/identity/people/members/holdings.ts: FROM journal WHERE sequence > ?"],
+  },
+  {
     reason: "Runs once for a person who is erased, in a job.",
     statements: ["server/features/notifications/inbox/inbox-store.ts: DELETE FROM inbox_items WHERE user_id"],
   },

@@ -81,7 +81,7 @@ const CREATIONS = [
   ["invitation.created", "POST", "invitations", { role: "member" }],
   ["webhook.created", "POST", "webhooks", { url: "http://127.0.0.1:1/late", types: ["turn."] }],
   ["automation.created", "POST", "automations", AUTOMATION],
-  ["personal_credential.changed", "PUT", "me/credentials/ANTHROPIC_API_KEY", { value: "a secret key" }],
+  ["personal_credential.changed", "PUT", "me/credentials/TOKEN", { value: "a secret key" }],
 ] as const;
 
 test.each(CREATIONS)("a removal just before %s rejects it, and one just after ends it", async (type, method, path, body) => {
