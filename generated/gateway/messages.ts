@@ -72,6 +72,8 @@ export interface MessageRow {
   /** Validates a message and fills in its defaults. */
   readonly validate: Validator;
   readonly permission: Permission | null;
+  /** Permissions that the sender needs in addition. */
+  readonly furtherPermissions?: readonly Permission[];
   /** Permissions by the value of a property, if they depend on one. */
   readonly permissionWhen: { readonly property: string; readonly byValue: Readonly<Record<string, Permission>> } | null;
   /** True if the spec states that the message requires no permission. */

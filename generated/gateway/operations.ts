@@ -3216,8 +3216,7 @@ export interface SessionsOperations<Call> {
 
 export interface TurnsOperations<Call> {
   /**
-   * Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`. The
-   * caller always needs `session:read`.
+   * Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`.
    *
    * The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
    * same turn, also while the first request is waiting and after a restart of the gateway.
@@ -3286,7 +3285,7 @@ export interface PrivateSessionsOperations<Call> {
 
   /**
    * Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
-   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`. For an attempt of a comparison,
+   * the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
    * first opens its `attemptOf`.
    */
   readonly open: (input: PrivateSessionsOpenInput, call: Call) => Promise<PrivateSessionsOpenResult>;
@@ -3476,8 +3475,7 @@ export interface SessionPullRequestsOperations<Call> {
 export interface ComparisonsOperations<Call> {
   /**
    * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
-   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created. Also requires
-   * `session:write`.
+   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
    */
   readonly create: (input: ComparisonsCreateInput, call: Call) => Promise<ComparisonsCreateResult>;
 
@@ -3508,7 +3506,7 @@ export interface ComparisonsOperations<Call> {
   /** Compares the attempts again. Uses their present files and the repository's present test command. */
   readonly retest: (input: ComparisonsRetestInput, call: Call) => Promise<ComparisonsRetestResult>;
 
-  /** Keeps an attempt. The sessions of the other attempts are archived. Also requires `session:write`. */
+  /** Keeps an attempt. The sessions of the other attempts are archived. */
   readonly keep: (input: ComparisonsKeepInput, call: Call) => Promise<ComparisonsKeepResult>;
 
   /** Stops a comparison. Ends the turns of its attempts and its test runs. */
@@ -3668,8 +3666,8 @@ export interface AgentMcpServersOperations<Call> {
   readonly list: (input: AgentMcpServersListInput, call: Call) => Promise<AgentMcpServersListResult>;
 
   /**
-   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
-   * the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start.
+   * Fails with `INVALID_MESSAGE` if the agent cannot use the server.
    */
   readonly write: (input: AgentMcpServersWriteInput, call: Call) => Promise<AgentMcpServersWriteResult>;
 
@@ -4146,7 +4144,7 @@ export interface WebhooksOperations<Call> {
   readonly list: (input: WebhooksListInput, call: Call) => Promise<WebhooksListResult>;
 
   /**
-   * Creates a webhook. The caller also needs `audit:read`, because webhooks receive entries about the whole tenant. The response is not stored, so a
+   * Creates a webhook. It receives entries about the whole tenant. The response is not stored, so a
    * repeated request creates another webhook. Fails with `CONFLICT` if the tenant has `webhooks` webhooks already.
    */
   readonly create: (input: WebhooksCreateInput, call: Call) => Promise<WebhooksCreateResult>;
@@ -4154,7 +4152,7 @@ export interface WebhooksOperations<Call> {
   /** Returns a webhook. */
   readonly read: (input: WebhooksReadInput, call: Call) => Promise<WebhooksReadResult>;
 
-  /** Updates a webhook. Omitted fields stay unchanged. The caller also needs `audit:read`. */
+  /** Updates a webhook. Omitted fields stay unchanged. */
   readonly update: (input: WebhooksUpdateInput, call: Call) => Promise<WebhooksUpdateResult>;
 
   /** Deletes a webhook with its deliveries. */

@@ -51,6 +51,7 @@ test("every permission that is asked for is one that some role has", () => {
   const asked = [
     ...GATEWAY.messages.flatMap(({ permission, permissionWhen }) => [permission, ...Object.values(permissionWhen?.byValue ?? {})]),
     ...GATEWAY.operations.map(({ permission }) => permission),
+    ...[...GATEWAY.messages, ...GATEWAY.operations].flatMap(({ furtherPermissions = [] }) => furtherPermissions),
     ...GATEWAY.accessTables.flatMap(({ rows }) => rows.flatMap(({ permissions }) => permissions)),
   ].filter((permission) => permission !== null);
   expect(asked.filter((permission) => !granted.has(permission))).toEqual([]);

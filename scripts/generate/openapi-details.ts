@@ -1,5 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import type { ErrorCodeModel, JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { permissionsSentence } from "./emit/needed-permissions.ts";
 import type { Examples } from "./examples.ts";
 import type { OpenApi, OpenApiOperation, OpenApiResponse } from "./openapi.ts";
 import { sampleOf } from "./samples.ts";
@@ -24,7 +25,7 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
     if (found === undefined)
       throw operationError(operation, `is missing in the OpenAPI document, as ${operation.method} ${operation.path}.`);
     found.summary ??= summaryOf(operation);
-    if (operation.permission !== null) found.description = `${operation.doc}\n\nRequires the permission \`${operation.permission}\`.`;
+    if (operation.permission !== null) found.description = `${operation.doc}\n\n${permissionsSentence(operation)}`;
     if (operation.forOperators) found.description = `${operation.doc}\n\nOnly for operators.`;
     // Without authentication, the official emitter writes a list with one empty option. Tools handle an empty list better.
     if (!operation.authenticated) found.security = [];

@@ -7,8 +7,12 @@ import { CONCORDANCE } from "../../spec/test/concordance-model.ts";
 import { GATEWAY } from "../../spec/test/gateway-model.ts";
 
 /** Returns the callers of an endpoint. A stored answer must hold no secret, so a `POST` that stores none is marked. */
-function accessTo({ authenticated, forOperators, permission, stepUp, method, idempotent }: RouteRow): string {
-  const callers = !authenticated ? "no token" : forOperators ? "operators" : (permission ?? "any token");
+function accessTo({ authenticated, forOperators, permission, furtherPermissions, stepUp, method, idempotent }: RouteRow): string {
+  const callers = !authenticated
+    ? "no token"
+    : forOperators
+      ? "operators"
+      : [permission ?? "any token", ...furtherPermissions].join(" and ");
   return `${callers}${stepUp ? ", recent sign-in" : ""}${method === "POST" && !idempotent ? ", answer not stored" : ""}`;
 }
 
@@ -19,8 +23,11 @@ function section(title: string, rows: (readonly [name: string, access: unknown])
 // `spec:diff` accepts wider access, because it breaks no client. After a change, run this file with `--update` and review the difference.
 test("access to every call is as reviewed", async () => {
   const rolesWith = (permission: string) => ROLES.filter((role) => (PERMISSIONS_OF[role] as readonly string[]).includes(permission));
-  const messages = Object.values(MESSAGES).map(({ type, permission, permissionWhen }) => {
-    return [type, permissionWhen === null ? (permission ?? "") : JSON.stringify(permissionWhen)] as const;
+  const messages = Object.values(MESSAGES).map(({ type, permission, furtherPermissions = [], permissionWhen }) => {
+    return [
+      type,
+      [permissionWhen === null ? (permission ?? "") : JSON.stringify(permissionWhen), ...furtherPermissions].join(" and "),
+    ] as const;
   });
   const sections = [
     section(

@@ -48,6 +48,7 @@ export function sample(): Sample {
         reply: "said",
         announces: [{ event: "said", topic: "room" }],
         permission: "room:write",
+        furtherPermissions: ["room:read"],
         permissionWhen: { property: "mood", byValue: { loud: "room:write" } },
         sessionProperty: "room",
         beforeAuthentication: true,

@@ -1,5 +1,6 @@
 import type { ParameterModel, ProtocolModel, SocketModel } from "@diminuendo/typespec-protocol/model";
 import type { ChangeKind, Changes } from "./change.ts";
+import { comparePermission } from "./demands.ts";
 import { compareLimits } from "./limits.ts";
 import { differences, paired } from "./pairs.ts";
 import type { SchemaComparison } from "./schemas.ts";
@@ -11,6 +12,7 @@ export function compareTables(changes: Changes, schemas: SchemaComparison, befor
   compareErrorCodes(changes, before, after);
   compareCloseCodes(changes, before, after);
   comparePermissions(changes, before, after);
+  compareFurtherPermissions(changes, before, after);
   compareRoles(changes, before, after);
   compareAccessTables(changes, before, after);
   compareLimits(changes, before, after);
@@ -71,6 +73,20 @@ function comparePermissions(changes: Changes, before: ProtocolModel, after: Prot
   for (const { name, value } of added) changes.keeps("permission-added", name, undefined, value, "no client uses it yet");
   for (const [old, now] of both) {
     if (old.value !== now.value) changes.breaks("permission-renamed", now.name, old.value, now.value, "clients refer to it by name");
+  }
+}
+
+function compareFurtherPermissions(changes: Changes, before: ProtocolModel, after: ProtocolModel): void {
+  const callsOf = ({ messages, operations }: ProtocolModel) => [
+    ...messages.map(({ type, furtherPermissions = [] }) => ({ name: type, furtherPermissions })),
+    ...operations.map(({ method, path, furtherPermissions = [] }) => ({ name: `${method} ${path}`, furtherPermissions })),
+  ];
+  // Up to version 0.2, the spec names them only in descriptions.
+  if (callsOf(before).every(({ furtherPermissions }) => furtherPermissions.length === 0)) return;
+  for (const [old, now] of paired(callsOf(before), callsOf(after), byName).both) {
+    const { removed, added } = differences(old.furtherPermissions, now.furtherPermissions);
+    for (const one of added) comparePermission(changes, now.name, null, one);
+    for (const one of removed) comparePermission(changes, now.name, one, null);
   }
 }
 

@@ -73,15 +73,12 @@ function codeOf({ code, message }: { code: string; message: string }): string {
     : code;
 }
 
-/** Second permissions, which the descriptions of the endpoints name. */
-const ALSO_NEEDED: Record<string, Permission> = { "POST /api/v1/sessions/{sessionId}/comparisons": "session:write" };
-
 const ENDPOINTS: readonly Ask[] = GATEWAY.operations.map((operation) => {
   const { method, path, permission, authenticated, sessionParameter, parameters, body, takesFiles, stepUp = false } = operation;
   return {
     name: `${method} ${path}`,
     // No role has the authority of an operator.
-    needs: permissions(operation.forOperators ? "operator" : permission, ALSO_NEEDED[`${method} ${path}`]),
+    needs: permissions(operation.forOperators ? "operator" : permission, ...(operation.furtherPermissions ?? [])),
     isScoped: sessionParameter !== null,
     isOpenToAll: !authenticated,
     // A write that needs no permission is for people who are no members yet.
@@ -114,10 +111,10 @@ const ENDPOINTS: readonly Ask[] = GATEWAY.operations.map((operation) => {
 });
 
 const MESSAGES: readonly Ask[] = GATEWAY.messages.flatMap(
-  ({ type, model, permission, permissionWhen, sessionProperty, beforeAuthentication }) => {
+  ({ type, model, permission, furtherPermissions = [], permissionWhen, sessionProperty, beforeAuthentication }) => {
     const ask = (needed: string | null, fields: Record<string, unknown>): Ask => ({
       name: `${type} ${Object.values(fields).join()}`.trim(),
-      needs: permissions(needed),
+      needs: permissions(needed, ...furtherPermissions),
       isScoped: sessionProperty !== null,
       isOpenToAll: beforeAuthentication,
       async send(gateway, token, sessionId, hear) {
@@ -250,8 +247,8 @@ test("every endpoint, message and method does for each caller what the table of 
       const may = isOpenToAll || (needs.every((permission) => had.includes(permission)) && !(isForPeople && caller === "key"));
       const refusal = !may ? "FORBIDDEN" : needsRecentSignIn && caller === "old sign-in" ? "STEP_UP_REQUIRED" : null;
       if (isScoped && may && !sessions.has(caller)) sessions.set(caller, await newSession(gateway));
-      // Members may delete their own sessions, so a refusal needs that of somebody else. A second permission is checked after the lookup.
-      const other = !may && (needs.includes("session:delete") || name in ALSO_NEEDED) ? await newSession(gateway) : randomUUID();
+      // Members may delete their own sessions, so a refusal needs that of somebody else.
+      const other = !may && needs.includes("session:delete") ? await newSession(gateway) : randomUUID();
       const code = await send(gateway, token, (isScoped && may ? sessions.get(caller) : undefined) ?? other);
       if (isScoped && may && /delete|archive/i.test(name)) sessions.delete(caller);
       if (refusal === null ? STOPPED.has(code) : code !== refusal) wrong.push(`${name} as ${caller}: ${code}`);

@@ -134,7 +134,7 @@ interface AutomationRuns {
   @summary("Repeats a run")
   @post
   @route("/{runId}/retry")
-  @permission(Permission.automationWrite)
+  @permission(Permission.automationWrite, Permission.sessionCreate, Permission.sessionWrite)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT)
   retry(@path runId: AutomationRunId, ...IdempotentRequest): Accepted<RecordedRun> | Problem;
 }

@@ -403,7 +403,7 @@ interface Automations {
    * the tenant has `automations` automations already.
    */
   @post
-  @permission(Permission.automationWrite)
+  @permission(Permission.automationWrite, Permission.sessionCreate, Permission.sessionWrite)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT,
     ErrorCode.CONFIG_UNAVAILABLE
@@ -430,7 +430,7 @@ interface Automations {
   /** Updates an automation of the caller. Nobody else can, because it acts for its creator. Runs that have started are not affected. */
   @patch(#{ implicitOptionality: false })
   @route("/{automationId}")
-  @permission(Permission.automationWrite)
+  @permission(Permission.automationWrite, Permission.sessionCreate, Permission.sessionWrite)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT,
     ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
@@ -449,7 +449,7 @@ interface Automations {
   @summary("Runs an automation")
   @post
   @route("/{automationId}/run")
-  @permission(Permission.automationWrite)
+  @permission(Permission.automationWrite, Permission.sessionCreate, Permission.sessionWrite)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   run(@path automationId: AutomationId, ...IdempotentRequest): Accepted<RecordedRun> | Problem;
 
@@ -468,7 +468,7 @@ interface Automations {
   @summary("Resumes an automation")
   @post
   @route("/{automationId}/resume")
-  @permission(Permission.automationWrite)
+  @permission(Permission.automationWrite, Permission.sessionCreate, Permission.sessionWrite)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   resume(@path automationId: AutomationId, ...IdempotentRequest): Automation | Problem;
 
@@ -479,7 +479,7 @@ interface Automations {
   @summary("Rotates an automation's webhook URL")
   @post
   @route("/{automationId}/rotate-url")
-  @permission(Permission.automationWrite)
+  @permission(Permission.automationWrite, Permission.sessionCreate, Permission.sessionWrite)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   rotateUrl(@path automationId: AutomationId): Automation | Problem;
 

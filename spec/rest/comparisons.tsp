@@ -372,12 +372,11 @@ model ComparisonEntries {
 interface Comparisons {
   /**
    * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
-   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created. Also requires
-   * `session:write`.
+   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
    */
   @post
   @route("/sessions/{sessionId}/comparisons")
-  @permission(Permission.sessionCreate)
+  @permission(Permission.sessionCreate, Permission.sessionWrite)
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.FILE_NOT_FOUND,
@@ -465,10 +464,10 @@ interface Comparisons {
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE)
   retest(@path comparisonId: ComparisonId, ...IdempotentRequest): Comparison | Problem;
 
-  /** Keeps an attempt. The sessions of the other attempts are archived. Also requires `session:write`. */
+  /** Keeps an attempt. The sessions of the other attempts are archived. */
   @post
   @route("/comparisons/{comparisonId}/keep")
-  @permission(Permission.sessionArchive)
+  @permission(Permission.sessionArchive, Permission.sessionWrite)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE)
   keep(@path comparisonId: ComparisonId, ...IdempotentRequest, @body body: AttemptReference): Comparison | Problem;
 

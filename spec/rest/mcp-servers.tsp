@@ -121,13 +121,13 @@ interface AgentMcpServers {
   list(@path agentType: AgentType, ...PageRequest): McpServerPage | Problem;
 
   /**
-   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
-   * the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start.
+   * Fails with `INVALID_MESSAGE` if the agent cannot use the server.
    */
   @summary("Adds or replaces an agent's MCP server")
   @put
   @route("/{name}")
-  @permission(Permission.configManage)
+  @permission(Permission.configManage, Permission.sessionWrite)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND)
   write(@path agentType: AgentType, @path name: McpServerName, @body body: McpServerConfig): McpServer | Problem;
 

@@ -62,13 +62,13 @@ interface PrivateSessions {
 
   /**
    * Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
-   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`. For an attempt of a comparison,
+   * the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
    * first opens its `attemptOf`.
    */
   @summary("Opens a private session of another user")
   @post
   @route("/{privateSessionId}/open")
-  @permission(Permission.sessionManage)
+  @permission(Permission.sessionManage, Permission.sessionRead)
   @stepUp
   @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   open(

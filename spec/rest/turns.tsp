@@ -115,8 +115,7 @@ model WaitingRequest {
 @tag("Sessions")
 interface Turns {
   /**
-   * Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`. The
-   * caller always needs `session:read`.
+   * Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`.
    *
    * The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
    * same turn, also while the first request is waiting and after a restart of the gateway.
@@ -125,7 +124,7 @@ interface Turns {
    * `turn` of the error then has the result so far.
    */
   @post
-  @permission(Permission.sessionWrite)
+  @permission(Permission.sessionWrite, Permission.sessionRead)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT,
     ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE,

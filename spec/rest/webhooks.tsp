@@ -200,11 +200,11 @@ interface Webhooks {
   list(...PageRequest): WebhookPage | Problem;
 
   /**
-   * Creates a webhook. The caller also needs `audit:read`, because webhooks receive entries about the whole tenant. The response is not stored, so a
+   * Creates a webhook. It receives entries about the whole tenant. The response is not stored, so a
    * repeated request creates another webhook. Fails with `CONFLICT` if the tenant has `webhooks` webhooks already.
    */
   @post
-  @permission(Permission.integrationManage)
+  @permission(Permission.integrationManage, Permission.auditRead)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFLICT)
   create(@body body: NewWebhook): Created<WebhookWithSecret> | Problem;
 
@@ -215,10 +215,10 @@ interface Webhooks {
   @raises(ErrorCode.NOT_FOUND)
   read(@path webhookId: WebhookId): Versioned<Webhook> | NotModified | Problem;
 
-  /** Updates a webhook. Omitted fields stay unchanged. The caller also needs `audit:read`. */
+  /** Updates a webhook. Omitted fields stay unchanged. */
   @patch(#{ implicitOptionality: false })
   @route("/{webhookId}")
-  @permission(Permission.integrationManage)
+  @permission(Permission.integrationManage, Permission.auditRead)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED
   )

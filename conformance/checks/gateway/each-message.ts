@@ -1,13 +1,13 @@
 import type { MessageModel } from "@diminuendo/typespec-protocol/model";
 import type { CheckContext } from "../../runner/check-context.ts";
+import { neededPermissions } from "../../target/needed-permissions.ts";
 import type { JsonObject } from "../../trace/format.ts";
 
-/** A valid message with the permission that it requires. */
+/** A valid message with the permissions that it requires. */
 export interface Sample {
   message: JsonObject & { type: string };
   reply: string;
-  /** Null if no permission is required. */
-  permission: string | null;
+  permissions: string[];
   isAboutSession: boolean;
   /** Whether the agent may reject the values of a valid message with `INVALID_MESSAGE`. */
   isForAgent: boolean;
@@ -58,15 +58,16 @@ export function eachMessage({ spec }: CheckContext, sessionId: string): Sample[]
   return [...samples.filter((sample) => !isLast(sample)), ...samples.filter(isLast)];
 }
 
-function samplesOf({ type, reply, permission, permissionWhen, sessionProperty }: MessageModel, sessionId: string): Sample[] {
+function samplesOf(model: MessageModel, sessionId: string): Sample[] {
+  const { type, reply, permissionWhen, sessionProperty } = model;
   const isAboutSession = sessionProperty !== null;
   const isForAgent = FOR_AGENTS.has(type);
   const bare = { type, ...(isAboutSession ? { [sessionProperty]: sessionId } : {}), ...FIELDS[type] };
-  if (permissionWhen === null) return [{ message: bare, reply, permission, isAboutSession, isForAgent }];
+  if (permissionWhen === null) return [{ message: bare, reply, permissions: neededPermissions(model), isAboutSession, isForAgent }];
   return Object.entries(permissionWhen.byValue).map(([value, needed]) => ({
     message: { ...bare, [permissionWhen.property]: value, ...ACTIONS[value] },
     reply,
-    permission: needed,
+    permissions: neededPermissions({ ...model, permission: needed }),
     isAboutSession,
     isForAgent,
   }));

@@ -102,13 +102,13 @@ export const MESSAGE_CHECKS: readonly Check[] = [
         const owner = await context.connect();
         const sessionId = await createSession(owner, "echo");
         const connection = await context.connect(role);
-        const samples = eachMessage(context, sessionId).filter(({ permission }) => permission !== null);
-        const isGranted = ({ permission }: (typeof samples)[number]) => permission !== null && granted.includes(permission);
+        const samples = eachMessage(context, sessionId).filter(({ permissions }) => permissions.length > 0);
+        const isGranted = ({ permissions }: (typeof samples)[number]) => permissions.every((permission) => granted.includes(permission));
         const before = await stateOf(context, sessionId);
-        for (const { message, permission } of samples.filter((sample) => !isGranted(sample))) {
+        for (const { message, permissions } of samples.filter((sample) => !isGranted(sample))) {
           const answer = await connection.ask(message, "WS-ROLE-1");
           verifyMatch({ type: "error", code: "FORBIDDEN", messageType: message.type }, answer, "WS-ROLE-1");
-          verify(!connection.isClosed, "WS-ROLE-1", `The connection was closed because ${String(permission)} is missing.`);
+          verify(!connection.isClosed, "WS-ROLE-1", `The connection was closed because ${permissions.join(" or ")} is missing.`);
         }
         verifyEqual(await stateOf(context, sessionId), before, "WS-ROLE-1", "A rejected message had an effect.");
         for (const { message, isForAgent } of samples.filter(isGranted)) {

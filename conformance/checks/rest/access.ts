@@ -1,6 +1,7 @@
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
+import { neededPermissions } from "../../target/needed-permissions.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { authenticatedOperations, callEndpoint, type PathIds } from "./endpoints.ts";
 
@@ -46,7 +47,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
       const before = await stateOf(context, place);
       for (const { name: role, permissions } of context.spec.gateway.roles) {
         for (const operation of authenticatedOperations(context)) {
-          const isAllowed = operation.permission === null || permissions.includes(operation.permission);
+          const isAllowed = neededPermissions(operation).every((permission) => permissions.includes(permission));
           const what = `${role}: ${operation.method} ${operation.path}`;
           if (isAllowed) {
             // Call endpoints that the role may use with unknown ids, so that they have no effect.

@@ -2,6 +2,7 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { operationOf } from "../../monitors/rest-shape.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
+import { neededPermissions } from "../needed-permissions.ts";
 
 /** Effect of a message or a request on a gateway. */
 export interface Action {
@@ -26,7 +27,7 @@ export function actionOfMessage({ messages }: ProtocolModel, message: JsonObject
   const model = messages.find(({ type }) => type === message["type"]);
   if (model === undefined || model.type === "ping") return HARMLESS;
   if (model.type === "authenticate") return { ...HARMLESS, token: message["token"] };
-  const permissions = model.permission === null ? [] : [model.permission];
+  const permissions = neededPermissions(model);
   if (model.type !== "create_session") return { isConfined: model.sessionProperty !== null, permissions };
   // Without a `ref`, the reply looks like the announcement of somebody else's session.
   return { isConfined: "ref" in message, permissions, creates: true, agentType: message["agentType"] ?? null };
@@ -52,7 +53,7 @@ export function actionOfRequest(protocol: ProtocolModel, method: string, path: s
   const operation = operationOf(protocol, method, path);
   if (operation === undefined) return HARMLESS;
   const endpoint = `${method} ${operation.path}`;
-  const permissions = operation.permission === null ? [] : [operation.permission];
+  const permissions = neededPermissions(operation);
   if (endpoint === "POST /api/v1/sessions") {
     return { isConfined: true, permissions, creates: true, agentType: membersOf(body)["agentType"] ?? null };
   }

@@ -2,6 +2,7 @@ import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/type
 import { docComment, literal, lowerFirst, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { typeOf } from "../../../spec/protocol/src/emit/types.ts";
 import { operationError, SpecError } from "../spec-error.ts";
+import { permissionsText } from "./needed-permissions.ts";
 import { operationName } from "./operations.ts";
 import { sourceFile } from "./source-file.ts";
 
@@ -106,8 +107,9 @@ function method(protocol: ProtocolModel, operation: OperationModel): string {
   return `${head}: Promise<Answer<${type}>> {\n    return this.#rest.request<${type}>(${route}, input, options);\n  }\n`;
 }
 
-function methodDoc({ doc, permission, method: verb, path }: OperationModel): string {
-  return `${doc}\n\n${permission === null ? "" : `Requires \`${permission}\`. `}\`${verb} ${path}\`.`.trimStart();
+function methodDoc(operation: OperationModel): string {
+  const { doc, permission, method: verb, path } = operation;
+  return `${doc}\n\n${permission === null ? "" : `Requires ${permissionsText(operation)}. `}\`${verb} ${path}\`.`.trimStart();
 }
 
 /** Returns the properties of an endpoint that the transport needs, without those that do not apply. */

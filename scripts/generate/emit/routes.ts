@@ -20,6 +20,12 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
     authenticated,
     { name: "permission", type: "Permission | null", of: ({ permission }) => literal(permission) },
     {
+      name: "furtherPermissions",
+      type: "readonly Permission[]",
+      doc: "Permissions that the caller needs in addition.",
+      of: ({ furtherPermissions = [] }) => `[${furtherPermissions.map(literal).join(", ")}]`,
+    },
+    {
       name: "isPublic",
       type: "boolean",
       doc: "The spec states that it requires no permission.",

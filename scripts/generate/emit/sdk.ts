@@ -1,6 +1,7 @@
 import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { camelCase, docComment, literal, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { SpecError } from "../spec-error.ts";
+import { messagePermissionsText } from "./needed-permissions.ts";
 import { sourceFile } from "./source-file.ts";
 
 /** Emits a map of all events by `type`. */
@@ -71,9 +72,9 @@ ${methods.join("\n")}}`,
   );
 }
 
-function methodDoc({ doc, permission, permissionWhen, reply }: MessageModel): string {
-  const conditional = Object.entries(permissionWhen?.byValue ?? {}).map(([value, name]) => `\`${name}\` to ${value.replaceAll("_", " ")}`);
-  const needed = permissionWhen ? conditional.join(", ") : permission && `\`${permission}\``;
+function methodDoc(message: MessageModel): string {
+  const { doc, reply } = message;
+  const needed = messagePermissionsText(message);
   return `${doc}\n\n${needed ? `Requires ${needed}. ` : ""}The reply is \`${reply}\`.`;
 }
 

@@ -1,4 +1,5 @@
 import type { EventModel, MessageModel, ProtocolModel, SocketModel } from "@diminuendo/typespec-protocol/model";
+import { permissionsSentence } from "../emit/needed-permissions.ts";
 import type { Examples } from "../examples.ts";
 import { fieldTable } from "./fields.ts";
 import { code, heading, jsonBlock, list, page } from "./markdown.ts";
@@ -36,11 +37,11 @@ const RECIPIENTS: Readonly<Record<string, string>> = {
 };
 
 function messageSection(protocol: ProtocolModel, message: MessageModel, full: Examples): string {
-  const { type, model, doc, reply, announces, permission, permissionWhen, beforeAuthentication } = message;
+  const { type, model, doc, reply, announces, permissionWhen, beforeAuthentication } = message;
   const facts = [
     `Reply: ${toEvent(reply)} or ${toEvent("error")}.`,
     ...announces.map(({ event, topic }) => `Also sent: ${toEvent(event)}, to ${RECIPIENTS[topic] ?? topic}.`),
-    permission === null ? "" : `Requires the permission ${toPermission(permission)}.`,
+    permissionsSentence(message, toPermission),
     permissionWhen === null
       ? ""
       : `Required permission, depending on ${code(permissionWhen.property)}: ${Object.entries(permissionWhen.byValue)

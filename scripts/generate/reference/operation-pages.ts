@@ -1,5 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import type { OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
+import { permissionsSentence } from "../emit/needed-permissions.ts";
 import type { Examples } from "../examples.ts";
 import { sampleOf } from "../samples.ts";
 import { meaning, typeText } from "./fields.ts";
@@ -25,7 +26,7 @@ export function operationHeading({ method, path }: OperationModel): string {
 }
 
 function operationSection(protocol: ProtocolModel, operation: OperationModel, full: Examples): string {
-  const { doc, permission, publicAccess, forOperators, access, authenticated, parameters, body, responses, errors } = operation;
+  const { doc, publicAccess, forOperators, access, authenticated, parameters, body, responses, errors } = operation;
   return page(
     heading(2, operationHeading(operation)),
     doc,
@@ -34,7 +35,7 @@ function operationSection(protocol: ProtocolModel, operation: OperationModel, fu
         authenticated ? "" : "No token required.",
         publicAccess ? "Requires a token, but no permission." : "",
         forOperators ? "Only for operators." : "",
-        permission === null ? "" : `Requires the permission ${toPermission(permission)}.`,
+        permissionsSentence(operation, toPermission),
         access === null || access === "none" ? "" : `Requires a key with ${access} access.`,
         body === null ? "" : `Body: ${typeText(body)}.`,
         ...responses.map(responseText),

@@ -18,6 +18,12 @@ export const ENDPOINT_CASES: Case[] = [
   },
   { name: "an endpoint named otherwise", edit: set(endpoint, { name: "post" }), told: [["endpoint-renamed", POST, false]] },
   {
+    name: "an endpoint with a further permission",
+    edit: set(endpoint, { furtherPermissions: ["room:read"] }),
+    told: [["permission-required", POST, true]],
+    undo: [["permission-dropped", POST, false]],
+  },
+  {
     name: "an endpoint without permission",
     edit: set(endpoint, { permission: null }),
     told: [["permission-dropped", POST, false]],

@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { MESSAGES } from "../../../generated/gateway/messages.ts";
+import { ROUTES } from "../../../generated/gateway/routes.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { authorize, checkPermission, mayManageOwners, requirePermissionOrOwn, requireRecentSignIn } from "./authorize.ts";
 import { CredentialAccess, Member, type Membership } from "./membership.ts";
-import { keyWithout, memberWithout, outcomeOf, pass } from "./testing/access-checks.ts";
+import { expectNeeds, keyWithout, memberWithout, outcomeOf, pass } from "./testing/access-checks.ts";
 
 test("messages accept a session ID in upper case, and replies have it in lower case", async () => {
   const gateway = await useGateway();
@@ -90,4 +91,14 @@ test("an owner's API key manages owners also without the permissions of later ve
 test("a caller without the permission does not learn whether a session exists", async () => {
   const join = (caller: Membership) => outcomeOf(() => authorize(MESSAGES.join_session, { sessionId: "a" }, caller, { findFor: pass }));
   expect([await join(memberWithout("session:read")), await join(OWNER)]).toEqual([expect.stringMatching(/^FORBIDDEN/), "passed"]);
+});
+
+test.each([
+  ["Comparisons.create", ["session:create", "session:write"]],
+  ["Comparisons.keep", ["session:write"]],
+  ["Webhooks.create", ["integration:manage", "audit:read"]],
+  ["Webhooks.update", ["integration:manage", "audit:read"]],
+] as const)("%s needs each of %j", async (name, needed) => {
+  const [rule] = ROUTES.filter(({ operation }) => operation === name);
+  await expectNeeds(needed, (member) => rule && checkPermission(rule, {}, member));
 });

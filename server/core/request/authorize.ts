@@ -10,6 +10,8 @@ import { NO_ROLE, neededToGrant } from "./role-grant.ts";
 /** Access rule of a message or endpoint, as defined in the spec. */
 export interface AccessRule {
   readonly permission: Permission | null;
+  /** Permissions that the caller needs in addition. */
+  readonly furtherPermissions?: readonly Permission[];
   readonly permissionWhen?: { readonly property: string; readonly byValue: Readonly<Record<string, Permission>> } | null;
   /** Whether the spec states that it requires no permission. */
   readonly isPublic: boolean;
@@ -33,7 +35,7 @@ export function requiredPermission(rule: AccessRule, request: Readonly<Record<st
 }
 
 /**
- * Checks that the caller has the permission that a request requires. Rejects everybody if the rule has none and is not public, so that
+ * Checks that the caller has the permissions that a request requires. Rejects everybody if the rule has none and is not public, so that
  * a mistake in the spec opens nothing.
  *
  * @throws GatewayError FORBIDDEN
@@ -42,6 +44,7 @@ export function checkPermission(rule: AccessRule, request: Readonly<Record<strin
   const permission = requiredPermission(rule, request);
   if (permission !== null) requirePermissionOrOwn(membership, permission);
   else if (!rule.isPublic && rule.forOperators !== true) throw new GatewayError("FORBIDDEN", "No permission allows this request.");
+  for (const further of rule.furtherPermissions ?? []) requirePermission(membership, further);
   if (rule.stepUp === true) requireRecentSignIn(membership, Date.now());
 }
 

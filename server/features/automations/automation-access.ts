@@ -20,13 +20,6 @@ export async function findRun(runs: Pick<RunStore, "read">, tenantId: string, id
   return found(await runs.read(tenantId, id), "run");
 }
 
-/** Checks that a caller may do what automations do, because theirs act for them. @throws GatewayError FORBIDDEN */
-export function requireActing(membership: Membership): void {
-  const reason = "An automation acts for its creator. ";
-  requirePermission(membership, "session:create", reason);
-  requirePermission(membership, "session:write", reason);
-}
-
 /** Checks that a caller may decide what an automation does: nobody but its creator. @throws GatewayError FORBIDDEN */
 export function requireOwn({ createdBy }: StoredAutomation, { userId }: Membership): void {
   if (createdBy === userId) return;

@@ -7,7 +7,7 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { retryOnConflict } from "../../core/request/resource.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
-import { findAutomation, findRun, requireActing, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
+import { findAutomation, findRun, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import { toRun } from "./present-automation.ts";
 import { obstacleToRepeat, queueIsFull, repeatRun, repetitionOf } from "./repeats/repeat-run.ts";
@@ -69,7 +69,6 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
       const run = await findRun(runs, tenantId, runId);
       const automation = await findAutomation(automations, tenantId, run.automationId);
       requireOwn(automation, call.membership);
-      requireActing(call.membership);
       const obstacle = obstacleToRepeat(run);
       if (obstacle !== null) throw new GatewayError("INVALID_STATE", obstacle);
       const ignoresPause = automation.state === "paused";

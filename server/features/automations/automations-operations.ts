@@ -22,7 +22,7 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "./automation.ts";
-import { findAutomation, requireActing, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
+import { findAutomation, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import {
   type AutomationChange,
   type AutomationStore,
@@ -69,7 +69,6 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     const { tenantId, userId } = call.membership;
     const { name, webhookSecret, overlap = defaultOverlap(body.triggers), ...settings } = body;
     const definition = { policy: {}, ...settings, overlap };
-    requireActing(call.membership);
     await checkDefinition(definition, definition, tenantId, this.#options);
     await checkCostLimit(definition, null, tenantId, this.#options);
     await checkHosts(definition, tenantId, this.#options);
@@ -108,7 +107,6 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       const { now } = this.#options;
       const { tenantId } = call.membership;
       requireOwn(automation, call.membership);
-      requireActing(call.membership);
       checkPreconditions(preconditions, automation.version, "automation");
       rejectFixedFields(body, automation, { state: "Use the automation's endpoint /pause or /resume." });
       const { name = automation.name, webhookSecret, ...given } = body;
@@ -149,7 +147,6 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     return retryOnConflict(async () => {
       const automation = await this.#find(automationId, call);
       requireOwn(automation, call.membership);
-      requireActing(call.membership);
       const open = await runs.open(call.membership.tenantId, { automationId });
       const ignoresPause = automation.state === "paused";
       const isSkipped = runsAhead(open, ignoresPause) >= mostOpenRuns(automation.definition);
@@ -176,7 +173,6 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     return retryOnConflict(async () => {
       const automation = await this.#find(automationId, call);
       requireOwn(automation, call.membership);
-      requireActing(call.membership);
       return this.#setState(automation, "active", call);
     });
   }
@@ -187,7 +183,6 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       const { tenantId } = call.membership;
       const automation = await this.#find(automationId, call);
       requireOwn(automation, call.membership);
-      requireActing(call.membership);
       if (!hasWebhook(automation.definition)) throw new GatewayError("CONFLICT", "The automation has no webhook trigger.");
       const known = await webhooks.open(tenantId, automation);
       const secrets = await webhooks.seal(tenantId, automation.id, { ...known, path: newToken() });

@@ -4,7 +4,6 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Comparison } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { addJob } from "../../core/jobs/add-job.ts";
-import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { listed, pageNewestFirst } from "../../core/request/paging.ts";
 import { created, found, versioned } from "../../core/request/resource.ts";
@@ -135,7 +134,6 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
   async keep({ comparisonId, body: { sessionId } }: rest.ComparisonsKeepInput, call: SessionCall) {
     const comparison = await this.#findWhole(comparisonId, call);
     attemptOf(comparison.progress, sessionId);
-    requirePermission(call.membership, "session:write", "Keeping an attempt stops the others. ");
     return this.#end(call, comparison, { type: "comparison.kept", ...aboutAttempt(comparison, sessionId) }, (progress) =>
       keep(progress, sessionId),
     );

@@ -26,15 +26,14 @@ async function prepared(permissions: "ask" | "allow", role = "member") {
     session,
     create: (membership: Member) => operations.create(stub({ sessionId, body }), stub({ membership, session })),
     feedback: (membership: Member) => operations.feedback(input, stub({ membership })),
-    keep: (membership: Member) => operations.keep(input, stub({ membership })),
   };
 }
 
-test("starting a comparison, keeping an attempt and each later step need session:write", async () => {
-  const { session, create, keep } = await prepared("ask");
+test("each later step of a comparison needs session:write", async () => {
+  const { session } = await prepared("ask");
   const step = (member: Member) =>
     callFor(stub({ members: { current: async () => member } }), stub({}), { userId: "bob", isAutomatic: false }, session);
-  for (const call of [create, keep, step]) await expectNeeds(["session:write"], call);
+  await expectNeeds(["session:write"], step);
   session.record.visibility = "private";
   expect(await outcomeOf(() => step(memberWithout()))).toMatch(/^SESSION_NOT_FOUND/);
 });

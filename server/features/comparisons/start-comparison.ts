@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
 import type { NewComparison } from "../../../generated/gateway/types.ts";
-import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -21,7 +20,6 @@ export async function checkNewComparison(
 ): Promise<void> {
   const { membership, session } = call;
   const { tenantId, userId } = membership;
-  requirePermission(membership, "session:write");
   session.assertChangeable();
   const last = session.log.committedSeq;
   if ((body.seq ?? 0) > last) throw invalidField("/seq", `must not exceed ${last}, the last event of the session`);

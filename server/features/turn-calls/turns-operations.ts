@@ -36,7 +36,6 @@ export class TurnsOperations implements rest.TurnsOperations<SessionCall> {
   async run({ prefer, body }: rest.TurnsRunInput, call: SessionCall): Promise<rest.TurnsRunResult> {
     const { directory, calls } = this.#options;
     const { outputSchema, permissions, questions, maxCorrections, timeLimitMs } = body;
-    requirePermission(call.membership, "session:read");
     const schema = outputSchema === undefined ? null : JSON.stringify(outputSchema);
     const start = await call.startOnce(() => this.#start(body, schema, call));
     const inSession = call.forSession(await directory.findFor(call.membership, start.sessionId));

@@ -4,7 +4,6 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Webhook, WebhookDelivery } from "../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { listed, pageNewestFirst } from "../../core/request/paging.ts";
@@ -44,7 +43,7 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
   async create({ body }: rest.WebhooksCreateInput, call: Call) {
     const { tenantId, userId: createdBy } = call.membership;
     const { url, types, description = null } = body;
-    this.#check(body, call);
+    this.#check(body);
     const webhook = { id: randomUUID(), url, types, description, isEnabled: true, createdBy, createdAt: this.#options.now() };
     const secret = newSecret();
     try {
@@ -65,7 +64,7 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
       const webhook = await this.#find(webhookId, call);
       checkPreconditions(preconditions, webhook.version, "webhook");
       const { url = webhook.url, types = webhook.types, description = webhook.description, enabled = webhook.isEnabled } = body;
-      this.#check(body, call);
+      this.#check(body);
       const settings: WebhookSettings = { url, types, description, isEnabled: enabled };
       // Whatever waits because the old URL has failed is sent to the new one.
       const then = webhook.isEnabled && !enabled ? cancelAll(webhook.id) : url === webhook.url ? [] : [sendNow(webhook.id)];
@@ -140,13 +139,8 @@ export class WebhooksOperations implements rest.WebhooksOperations<Call> {
     return found(await this.#options.deliveries.read(membership.tenantId, webhookId, id), "delivery");
   }
 
-  /**
-   * Checks the settings that a request contains.
-   *
-   * @throws GatewayError INVALID_MESSAGE, FORBIDDEN
-   */
-  #check({ url, types }: { readonly url?: string; readonly types?: readonly string[] }, { membership }: Call): void {
-    requirePermission(membership, "audit:read");
+  /** Checks the settings that a request contains. @throws GatewayError INVALID_MESSAGE */
+  #check({ url, types }: { readonly url?: string; readonly types?: readonly string[] }): void {
     if (types !== undefined) checkEntryTypes(types, "/types");
     if (url === undefined) return;
     if (!URL.canParse(url)) throw invalidField("/url", "must be a URL");

@@ -2,7 +2,6 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { PrivateSession } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { requirePermission } from "../../core/request/authorize.ts";
 import { encodeCursor } from "../../core/request/cursor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { keyInCursor, listed, paginate } from "../../core/request/paging.ts";
@@ -76,7 +75,6 @@ export class PrivateSessionsOperations implements rest.PrivateSessionsOperations
 
   /** The only request that reaches a session which its caller cannot see. */
   async open({ privateSessionId }: rest.PrivateSessionsOpenInput, call: SessionCall) {
-    requirePermission(call.membership, "session:read");
     const { session, version } = found(await this.#open(privateSessionId, call), "session");
     return versioned(version, session);
   }

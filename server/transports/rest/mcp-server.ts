@@ -46,7 +46,10 @@ export async function serveMcp(
 function createServer(call: SessionCall, options: McpOptions): Server {
   const server = new Server({ name: "diminuendo", title: "Diminuendo", version: options.version }, { capabilities: { tools: {} } });
   server.setRequestHandler("tools/list", () => {
-    const permitted = TOOLS.filter(({ row }) => row.permission === null || call.membership.may(row.permission));
+    const permitted = TOOLS.filter(
+      ({ row }) =>
+        row.permission === null || [row.permission, ...row.furtherPermissions].every((permission) => call.membership.may(permission)),
+    );
     return { tools: permitted.map(({ definition }) => definition as Tool) };
   });
   server.setRequestHandler("tools/call", async ({ params }) => {

@@ -26,8 +26,8 @@ extern dec roles(target: Enum);
 /** Permissions of a role. */
 extern dec grants(target: EnumMember, ...permissions: EnumMember[]);
 
-/** Permission that a message or operation requires. */
-extern dec permission(target: Model | Operation, permission: EnumMember);
+/** Permissions that a message or operation requires. A caller needs all of them. */
+extern dec permission(target: Model | Operation, permission: EnumMember, ...further: EnumMember[]);
 
 /** Permission that a message requires if a property has a certain value. */
 extern dec permissionWhen(

@@ -76,7 +76,7 @@ export const accessLevels = stateOf<string>(stateKeys.access);
 export const permissionEnums = stateOf<true>(stateKeys.permissions);
 export const roleEnums = stateOf<true>(stateKeys.roles);
 export const roleGrants = stateOf<EnumMember[]>(stateKeys.grants);
-export const requiredPermissions = stateOf<EnumMember>(stateKeys.permission);
+export const requiredPermissions = stateOf<EnumMember[]>(stateKeys.permission);
 export const conditionalPermissions = stateOf<ConditionalPermission[]>(stateKeys.permissionWhen);
 export const publicAccesses = stateOf<true>(stateKeys.publicAccess);
 export const stepUps = stateOf<true>(stateKeys.stepUp);
@@ -146,8 +146,8 @@ export const $decorators = {
     permissions: (context: Context, target: Enum) => permissionEnums.set(context.program, target, true),
     roles: (context: Context, target: Enum) => roleEnums.set(context.program, target, true),
     grants: (context: Context, target: EnumMember, ...granted: EnumMember[]) => roleGrants.set(context.program, target, granted),
-    permission: (context: Context, target: Model | Operation, permission: EnumMember) =>
-      requiredPermissions.set(context.program, target, permission),
+    permission: (context: Context, target: Model | Operation, ...permissions: EnumMember[]) =>
+      requiredPermissions.set(context.program, target, permissions),
     permissionWhen: (context: Context, target: Model, property: string, value: string, permission: EnumMember) => {
       const list = conditionalPermissions.get(context.program, target) ?? [];
       conditionalPermissions.set(context.program, target, [{ property, value, permission }, ...list]);

@@ -194,7 +194,7 @@ export const $lib = createTypeSpecLibrary({
     permissions: { description: "permission enums" },
     roles: { description: "role enums" },
     grants: { description: "permissions of a role" },
-    permission: { description: "permission of a message or operation" },
+    permission: { description: "permissions of a message or operation" },
     permissionWhen: { description: "permissions that depend on a property" },
     publicAccess: { description: "messages and operations that require no permission" },
     stepUp: { description: "operations that require a recent sign-in" },

@@ -11,7 +11,7 @@ const DEFAULT_SERVICE = "messages";
 
 export function messageModel(program: Program, schemas: SchemaWriter, model: Model): MessageModel {
   const conditional = decorated.conditionalPermissions.get(program, model);
-  const permission = decorated.requiredPermissions.get(program, model);
+  const [permission = null, ...further] = (decorated.requiredPermissions.get(program, model) ?? []).map(wireName);
   const sessionProperty = decorated.sessionProperties.get(program, model);
   return {
     ...named(program, schemas, model),
@@ -21,7 +21,8 @@ export function messageModel(program: Program, schemas: SchemaWriter, model: Mod
       event: tagOf(program, event)?.value ?? "",
       topic,
     })),
-    permission: permission ? wireName(permission) : null,
+    permission,
+    ...(further.length > 0 ? { furtherPermissions: further } : {}),
     permissionWhen: conditional
       ? {
           property: propertyOnWire(program, model, conditional[0]?.property ?? ""),

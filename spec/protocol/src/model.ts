@@ -68,6 +68,8 @@ export interface MessageModel extends Named {
   replies?: string[];
   announces: { event: string; topic: string }[];
   permission: string | null;
+  /** Permissions that a caller needs in addition to `permission`. */
+  furtherPermissions?: string[];
   permissionWhen: ConditionalPermissions | null;
   /** True if every authenticated caller can send it. */
   publicAccess?: true;
@@ -188,6 +190,8 @@ export interface OperationModel {
   method: string;
   path: string;
   permission: string | null;
+  /** Permissions that a caller needs in addition to `permission`. */
+  furtherPermissions?: string[];
   /** True if every authenticated caller can call it. */
   publicAccess?: true;
   /** True if only people can call it, and only after a recent sign-in. */

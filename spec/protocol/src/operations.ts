@@ -12,6 +12,7 @@ import * as decorated from "./decorators.ts";
 import type { SchemaWriter } from "./json-schema.ts";
 import type { JsonSchema, OperationModel, ParameterModel, ResponseModel } from "./model.ts";
 import { errorsOf } from "./raised-errors.ts";
+import { wireName } from "./wire-name.ts";
 
 /** Returns the HTTP operations of a service namespace. */
 export function operationsOf(program: Program, namespace: Namespace, schemas: SchemaWriter): OperationModel[] {
@@ -22,7 +23,7 @@ export function operationsOf(program: Program, namespace: Namespace, schemas: Sc
 function operationModel(program: Program, namespace: Namespace, schemas: SchemaWriter, http: HttpOperation): OperationModel {
   const { operation } = http;
   const error = errorSchema(schemas, http);
-  const permission = decorated.requiredPermissions.get(program, operation);
+  const [permission = null, ...further] = (decorated.requiredPermissions.get(program, operation) ?? []).map(wireName);
   const tool = decorated.tools.get(program, operation);
   return {
     resource: operation.interface?.name ?? "",
@@ -30,7 +31,8 @@ function operationModel(program: Program, namespace: Namespace, schemas: SchemaW
     doc: getDoc(program, operation) ?? "",
     method: http.verb.toUpperCase(),
     path: http.path,
-    permission: permission ? String(permission.value ?? permission.name) : null,
+    permission,
+    ...(further.length > 0 ? { furtherPermissions: further } : {}),
     ...(decorated.publicAccesses.get(program, operation) ? { publicAccess: true } : {}),
     ...(decorated.stepUps.get(program, operation) ? { stepUp: true } : {}),
     ...(decorated.operatorsOnly.get(program, operation) ? { forOperators: true } : {}),

@@ -2796,8 +2796,7 @@ export class TurnsRest {
   }
 
   /**
-   * Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`. The
-   * caller always needs `session:read`.
+   * Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`.
    *
    * The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
    * same turn, also while the first request is waiting and after a restart of the gateway.
@@ -2805,7 +2804,7 @@ export class TurnsRest {
    * If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
    * `turn` of the error then has the result so far.
    *
-   * Requires `session:write`. `POST /api/v1/turns`.
+   * Requires `session:write` and `session:read`. `POST /api/v1/turns`.
    */
   run(input: TurnsRunParams, options?: RequestOptions): Promise<Answer<TurnResult>> {
     return this.#rest.request<TurnResult>({"method":"POST","path":"/api/v1/turns","body":"json","headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[200,202]}, input, options);
@@ -2930,10 +2929,10 @@ export class PrivateSessionsRest {
 
   /**
    * Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
-   * the audit log. Has no effect if the caller can see the session already. Also requires `session:read`. For an attempt of a comparison,
+   * the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
    * first opens its `attemptOf`.
    *
-   * Requires `session:manage`. `POST /api/v1/private-sessions/{privateSessionId}/open`.
+   * Requires `session:manage` and `session:read`. `POST /api/v1/private-sessions/{privateSessionId}/open`.
    */
   open(input: PrivateSessionsOpenParams, options?: RequestOptions): Promise<Answer<Session>> {
     return this.#rest.request<Session>({"method":"POST","path":"/api/v1/private-sessions/{privateSessionId}/open","body":"json"}, input, options);
@@ -3370,10 +3369,9 @@ export class ComparisonsRest {
 
   /**
    * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
-   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created. Also requires
-   * `session:write`.
+   * first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
    *
-   * Requires `session:create`. `POST /api/v1/sessions/{sessionId}/comparisons`.
+   * Requires `session:create` and `session:write`. `POST /api/v1/sessions/{sessionId}/comparisons`.
    */
   create(input: ComparisonsCreateParams, options?: RequestOptions): Promise<Answer<Comparison>> {
     return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/sessions/{sessionId}/comparisons","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
@@ -3453,9 +3451,9 @@ export class ComparisonsRest {
   }
 
   /**
-   * Keeps an attempt. The sessions of the other attempts are archived. Also requires `session:write`.
+   * Keeps an attempt. The sessions of the other attempts are archived.
    *
-   * Requires `session:archive`. `POST /api/v1/comparisons/{comparisonId}/keep`.
+   * Requires `session:archive` and `session:write`. `POST /api/v1/comparisons/{comparisonId}/keep`.
    */
   keep(input: ComparisonsKeepParams, options?: RequestOptions): Promise<Answer<Comparison>> {
     return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/comparisons/{comparisonId}/keep","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
@@ -3830,10 +3828,10 @@ export class AgentMcpServersRest {
   }
 
   /**
-   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
-   * the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start.
+   * Fails with `INVALID_MESSAGE` if the agent cannot use the server.
    *
-   * Requires `config:manage`. `PUT /api/v1/agents/{agentType}/mcp-servers/{name}`.
+   * Requires `config:manage` and `session:write`. `PUT /api/v1/agents/{agentType}/mcp-servers/{name}`.
    */
   write(input: AgentMcpServersWriteParams, options?: RequestOptions): Promise<Answer<McpServer>> {
     return this.#rest.request<McpServer>({"method":"PUT","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"json"}, input, options);
@@ -5024,10 +5022,10 @@ export class WebhooksRest {
   }
 
   /**
-   * Creates a webhook. The caller also needs `audit:read`, because webhooks receive entries about the whole tenant. The response is not stored, so a
+   * Creates a webhook. It receives entries about the whole tenant. The response is not stored, so a
    * repeated request creates another webhook. Fails with `CONFLICT` if the tenant has `webhooks` webhooks already.
    *
-   * Requires `integration:manage`. `POST /api/v1/webhooks`.
+   * Requires `integration:manage` and `audit:read`. `POST /api/v1/webhooks`.
    */
   create(input: WebhooksCreateParams, options?: RequestOptions): Promise<Answer<WebhookWithSecret>> {
     return this.#rest.request<WebhookWithSecret>({"method":"POST","path":"/api/v1/webhooks","body":"json","statuses":[201]}, input, options);
@@ -5043,9 +5041,9 @@ export class WebhooksRest {
   }
 
   /**
-   * Updates a webhook. Omitted fields stay unchanged. The caller also needs `audit:read`.
+   * Updates a webhook. Omitted fields stay unchanged.
    *
-   * Requires `integration:manage`. `PATCH /api/v1/webhooks/{webhookId}`.
+   * Requires `integration:manage` and `audit:read`. `PATCH /api/v1/webhooks/{webhookId}`.
    */
   update(input: WebhooksUpdateParams, options?: RequestOptions): Promise<Answer<Webhook>> {
     return this.#rest.request<Webhook>({"method":"PATCH","path":"/api/v1/webhooks/{webhookId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
@@ -5407,7 +5405,7 @@ export class AutomationsRest {
    * Creates an automation. It acts for the caller, who therefore also needs `session:create` and `session:write`. Fails with `CONFLICT` if
    * the tenant has `automations` automations already.
    *
-   * Requires `automation:write`. `POST /api/v1/automations`.
+   * Requires `automation:write` and `session:create` and `session:write`. `POST /api/v1/automations`.
    */
   create(input: AutomationsCreateParams, options?: RequestOptions): Promise<Answer<Automation>> {
     return this.#rest.request<Automation>({"method":"POST","path":"/api/v1/automations","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
@@ -5434,7 +5432,7 @@ export class AutomationsRest {
   /**
    * Updates an automation of the caller. Nobody else can, because it acts for its creator. Runs that have started are not affected.
    *
-   * Requires `automation:write`. `PATCH /api/v1/automations/{automationId}`.
+   * Requires `automation:write` and `session:create` and `session:write`. `PATCH /api/v1/automations/{automationId}`.
    */
   update(input: AutomationsUpdateParams, options?: RequestOptions): Promise<Answer<Automation>> {
     return this.#rest.request<Automation>({"method":"PATCH","path":"/api/v1/automations/{automationId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
@@ -5452,7 +5450,7 @@ export class AutomationsRest {
   /**
    * Starts a run of an automation of the caller, even if it is paused. The policy `overlap` applies.
    *
-   * Requires `automation:write`. `POST /api/v1/automations/{automationId}/run`.
+   * Requires `automation:write` and `session:create` and `session:write`. `POST /api/v1/automations/{automationId}/run`.
    */
   run(input: AutomationsRunParams, options?: RequestOptions): Promise<Answer<RecordedRun>> {
     return this.#rest.request<RecordedRun>({"method":"POST","path":"/api/v1/automations/{automationId}/run","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
@@ -5471,7 +5469,7 @@ export class AutomationsRest {
   /**
    * Resumes a paused automation of the caller, with its queued runs. Runs that were due in the meantime are not made up for.
    *
-   * Requires `automation:write`. `POST /api/v1/automations/{automationId}/resume`.
+   * Requires `automation:write` and `session:create` and `session:write`. `POST /api/v1/automations/{automationId}/resume`.
    */
   resume(input: AutomationsResumeParams, options?: RequestOptions): Promise<Answer<Automation>> {
     return this.#rest.request<Automation>({"method":"POST","path":"/api/v1/automations/{automationId}/resume","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
@@ -5481,7 +5479,7 @@ export class AutomationsRest {
    * Replaces the secret in `webhookUrl` of an automation of the caller. The previous URL stops working at once. The response is not stored, so a
    * repeated request replaces the secret again.
    *
-   * Requires `automation:write`. `POST /api/v1/automations/{automationId}/rotate-url`.
+   * Requires `automation:write` and `session:create` and `session:write`. `POST /api/v1/automations/{automationId}/rotate-url`.
    */
   rotateUrl(input: AutomationsRotateUrlParams, options?: RequestOptions): Promise<Answer<Automation>> {
     return this.#rest.request<Automation>({"method":"POST","path":"/api/v1/automations/{automationId}/rotate-url","body":"json"}, input, options);
@@ -5537,7 +5535,7 @@ export class AutomationRunsRest {
    * the automation is paused. A workflow keeps the steps that have succeeded, unless they were changed. Only the creator of the automation
    * can repeat a run. Fails with `INVALID_STATE` if the run is not `retryable`, and with `RATE_LIMITED` if the queue is full.
    *
-   * Requires `automation:write`. `POST /api/v1/automation-runs/{runId}/retry`.
+   * Requires `automation:write` and `session:create` and `session:write`. `POST /api/v1/automation-runs/{runId}/retry`.
    */
   retry(input: AutomationRunsRetryParams, options?: RequestOptions): Promise<Answer<RecordedRun>> {
     return this.#rest.request<RecordedRun>({"method":"POST","path":"/api/v1/automation-runs/{runId}/retry","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);

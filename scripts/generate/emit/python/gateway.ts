@@ -1,5 +1,6 @@
 import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { SpecError } from "../../spec-error.ts";
+import { messagePermissionsText } from "../needed-permissions.ts";
 import { argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn } from "./types.ts";
@@ -74,9 +75,9 @@ ${docString("Messages without side effects, which can be sent again if their rep
   );
 }
 
-function docOf({ doc, permission, permissionWhen, reply }: MessageModel): string {
-  const conditional = Object.entries(permissionWhen?.byValue ?? {}).map(([value, name]) => `\`${name}\` to ${value.replaceAll("_", " ")}`);
-  const needed = permissionWhen ? conditional.join(", ") : permission && `\`${permission}\``;
+function docOf(message: MessageModel): string {
+  const { doc, reply } = message;
+  const needed = messagePermissionsText(message);
   return `${doc}\n\n${needed ? `Requires ${needed}. ` : ""}The reply is \`${reply}\`.`;
 }
 

@@ -1,5 +1,6 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { operationError } from "../../spec-error.ts";
+import { permissionsText } from "../needed-permissions.ts";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, sourceOf } from "./source.ts";
 import { namesIn, pythonType } from "./types.ts";
@@ -247,6 +248,7 @@ function itemTypeOf(protocol: ProtocolModel, operation: OperationModel): string 
   return items === undefined || nextCursor === undefined ? null : pythonType(items.items ?? {});
 }
 
-function docOf({ doc, permission, method, path }: OperationModel): string {
-  return `${doc}\n\n\`${method} ${path}\`.${permission === null ? "" : ` Requires \`${permission}\`.`}`;
+function docOf(operation: OperationModel): string {
+  const { doc, permission, method, path } = operation;
+  return `${doc}\n\n\`${method} ${path}\`.${permission === null ? "" : ` Requires ${permissionsText(operation)}.`}`;
 }

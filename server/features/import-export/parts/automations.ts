@@ -5,7 +5,6 @@ import { newToken } from "../../../core/security/random-token.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { transactAsMember } from "../../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "../../automations/automation.ts";
-import { requireActing } from "../../automations/automation-access.ts";
 import { insertAutomation } from "../../automations/automation-store.ts";
 import { unlimitedAgents } from "../../automations/check-cost-limit.ts";
 import { checkDefinition } from "../../automations/check-definition.ts";
@@ -36,7 +35,8 @@ export const automations: ArchivePart<"automations"> = {
     let count = (await store.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.automations)).length;
     return async (item, { warn }) => {
       requirePermission(membership, "automation:write");
-      requireActing(membership);
+      for (const needed of ["session:create", "session:write"] as const)
+        requirePermission(membership, needed, "An automation acts for its creator. ");
       const id = canonicalId(item.id);
       if ((await store.read(tenantId, id)) !== null) return null;
       // The validator has filled in the defaults.

@@ -193,9 +193,10 @@ function reply(protocol: ProtocolModel, message: MessageModel, socket: SocketMod
 }
 
 /** Returns the required permissions. */
-function needs({ permission, permissionWhen }: MessageModel): object {
-  if (permissionWhen !== null) return { "x-permission-when": permissionWhen };
-  return permission === null ? {} : { "x-permission": permission };
+function needs({ permission, furtherPermissions, permissionWhen }: MessageModel): object {
+  const further = furtherPermissions && { "x-further-permissions": furtherPermissions };
+  if (permissionWhen !== null) return { "x-permission-when": permissionWhen, ...further };
+  return permission === null ? {} : { "x-permission": permission, ...further };
 }
 
 function sent(protocol: ProtocolModel, event: EventModel, socket: SocketModel): object {

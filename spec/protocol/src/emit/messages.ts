@@ -90,10 +90,11 @@ export function emitDispatch(protocol: ProtocolModel): string {
     const conditional = message.permissionWhen
       ? `{ property: ${literal(message.permissionWhen.property)}, byValue: ${literal(message.permissionWhen.byValue)} }`
       : "null";
+    const further = message.furtherPermissions?.map(literal).join(", ");
     return `  ${propertyName(message.type)}: {
     type: ${literal(message.type)},
     validate: validators.${message.model},
-    permission: ${literal(message.permission)},
+    permission: ${literal(message.permission)},${further ? `\n    furtherPermissions: [${further}],` : ""}
     permissionWhen: ${conditional},
     isPublic: ${message.publicAccess === true || message.beforeAuthentication},
     sessionScoped: ${message.sessionProperty !== null},
@@ -122,6 +123,8 @@ export interface MessageRow {
   /** Validates a message and fills in its defaults. */
   readonly validate: Validator;
   readonly permission: ${permission.name} | null;
+  /** Permissions that the sender needs in addition. */
+  readonly furtherPermissions?: readonly ${permission.name}[];
   /** Permissions by the value of a property, if they depend on one. */
   readonly permissionWhen: { readonly property: string; readonly byValue: Readonly<Record<string, ${permission.name}>> } | null;
   /** True if the spec states that the message requires no permission. */

@@ -1541,8 +1541,7 @@ class SyncTurnsOperations:
         questions: Optional[Literal["dismiss", "ask"]] = None,
         time_limit_ms: Optional[int] = None,
     ) -> TurnResult:
-        """Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`. The
-        caller always needs `session:read`.
+        """Runs a turn to its end and returns its result. Without `sessionId`, it first creates a session, which requires `session:create`.
 
         The turn continues if the client disconnects. A request that is repeated with the same `Idempotency-Key` starts nothing: it waits for the
         same turn, also while the first request is waiting and after a restart of the gateway.
@@ -1550,7 +1549,7 @@ class SyncTurnsOperations:
         If the turn fails, so does the request, with the code of `turn_error`, or with `TURN_STOPPED`, `TURN_TIMED_OUT` or `OUTPUT_INVALID`. The field
         `turn` of the error then has the result so far.
 
-        `POST /api/v1/turns`. Requires `session:write`.
+        `POST /api/v1/turns`. Requires `session:write` and `session:read`.
 
         Arguments:
 
@@ -2051,10 +2050,10 @@ class SyncPrivateSessionsOperations:
         private_session_id: SessionId,
     ) -> Versioned[Session]:
         """Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
-        the audit log. Has no effect if the caller can see the session already. Also requires `session:read`. For an attempt of a comparison,
+        the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
         first opens its `attemptOf`.
 
-        `POST /api/v1/private-sessions/{privateSessionId}/open`. Requires `session:manage`.
+        `POST /api/v1/private-sessions/{privateSessionId}/open`. Requires `session:manage` and `session:read`.
 
         Arguments:
 
@@ -3492,10 +3491,9 @@ class SyncComparisonsOperations:
         permissions: Optional[Literal["ask", "allow", "reject"]] = None,
     ) -> Versioned[Comparison]:
         """Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
-        first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created. Also requires
-        `session:write`.
+        first. If an agent is unknown, or credits or a budget do not cover all attempts together, nothing is created.
 
-        `POST /api/v1/sessions/{sessionId}/comparisons`. Requires `session:create`.
+        `POST /api/v1/sessions/{sessionId}/comparisons`. Requires `session:create` and `session:write`.
 
         Arguments:
 
@@ -3874,9 +3872,9 @@ class SyncComparisonsOperations:
         session_id: SessionId,
         idempotency_key: Optional[str] = None,
     ) -> Comparison:
-        """Keeps an attempt. The sessions of the other attempts are archived. Also requires `session:write`.
+        """Keeps an attempt. The sessions of the other attempts are archived.
 
-        `POST /api/v1/comparisons/{comparisonId}/keep`. Requires `session:archive`.
+        `POST /api/v1/comparisons/{comparisonId}/keep`. Requires `session:archive` and `session:write`.
 
         Arguments:
 
@@ -5142,10 +5140,10 @@ class SyncAgentMcpServersOperations:
         headers: Optional[Mapping[str, McpServerValue]] = None,
         type: Optional[McpTransport] = None,
     ) -> McpServer:
-        """Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
-        the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+        """Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start.
+        Fails with `INVALID_MESSAGE` if the agent cannot use the server.
 
-        `PUT /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+        `PUT /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage` and `session:write`.
 
         Arguments:
 
@@ -9216,10 +9214,10 @@ class SyncWebhooksOperations:
         types: EntryTypePrefixes,
         description: Optional[WebhookDescription] = None,
     ) -> Versioned[WebhookWithSecret]:
-        """Creates a webhook. The caller also needs `audit:read`, because webhooks receive entries about the whole tenant. The response is not stored, so a
+        """Creates a webhook. It receives entries about the whole tenant. The response is not stored, so a
         repeated request creates another webhook. Fails with `CONFLICT` if the tenant has `webhooks` webhooks already.
 
-        `POST /api/v1/webhooks`. Requires `integration:manage`.
+        `POST /api/v1/webhooks`. Requires `integration:manage` and `audit:read`.
         """
         request = Request(
             "POST",
@@ -9268,9 +9266,9 @@ class SyncWebhooksOperations:
         description: Union[Optional[WebhookDescription], Unset] = UNSET,
         enabled: Optional[bool] = None,
     ) -> Versioned[Webhook]:
-        """Updates a webhook. Omitted fields stay unchanged. The caller also needs `audit:read`.
+        """Updates a webhook. Omitted fields stay unchanged.
 
-        `PATCH /api/v1/webhooks/{webhookId}`. Requires `integration:manage`.
+        `PATCH /api/v1/webhooks/{webhookId}`. Requires `integration:manage` and `audit:read`.
 
         Arguments:
 
@@ -10614,7 +10612,7 @@ class SyncAutomationsOperations:
         """Creates an automation. It acts for the caller, who therefore also needs `session:create` and `session:write`. Fails with `CONFLICT` if
         the tenant has `automations` automations already.
 
-        `POST /api/v1/automations`. Requires `automation:write`.
+        `POST /api/v1/automations`. Requires `automation:write` and `session:create` and `session:write`.
 
         Arguments:
 
@@ -10754,7 +10752,7 @@ class SyncAutomationsOperations:
     ) -> Versioned[Automation]:
         """Updates an automation of the caller. Nobody else can, because it acts for its creator. Runs that have started are not affected.
 
-        `PATCH /api/v1/automations/{automationId}`. Requires `automation:write`.
+        `PATCH /api/v1/automations/{automationId}`. Requires `automation:write` and `session:create` and `session:write`.
 
         Arguments:
 
@@ -10858,7 +10856,7 @@ class SyncAutomationsOperations:
     ) -> RecordedRun:
         """Starts a run of an automation of the caller, even if it is paused. The policy `overlap` applies.
 
-        `POST /api/v1/automations/{automationId}/run`. Requires `automation:write`.
+        `POST /api/v1/automations/{automationId}/run`. Requires `automation:write` and `session:create` and `session:write`.
 
         Arguments:
 
@@ -10928,7 +10926,7 @@ class SyncAutomationsOperations:
     ) -> Automation:
         """Resumes a paused automation of the caller, with its queued runs. Runs that were due in the meantime are not made up for.
 
-        `POST /api/v1/automations/{automationId}/resume`. Requires `automation:write`.
+        `POST /api/v1/automations/{automationId}/resume`. Requires `automation:write` and `session:create` and `session:write`.
 
         Arguments:
 
@@ -10962,7 +10960,7 @@ class SyncAutomationsOperations:
         """Replaces the secret in `webhookUrl` of an automation of the caller. The previous URL stops working at once. The response is not stored, so a
         repeated request replaces the secret again.
 
-        `POST /api/v1/automations/{automationId}/rotate-url`. Requires `automation:write`.
+        `POST /api/v1/automations/{automationId}/rotate-url`. Requires `automation:write` and `session:create` and `session:write`.
         """
         request = Request(
             "POST",
@@ -11132,7 +11130,7 @@ class SyncAutomationRunsOperations:
         the automation is paused. A workflow keeps the steps that have succeeded, unless they were changed. Only the creator of the automation
         can repeat a run. Fails with `INVALID_STATE` if the run is not `retryable`, and with `RATE_LIMITED` if the queue is full.
 
-        `POST /api/v1/automation-runs/{runId}/retry`. Requires `automation:write`.
+        `POST /api/v1/automation-runs/{runId}/retry`. Requires `automation:write` and `session:create` and `session:write`.
 
         Arguments:
 
