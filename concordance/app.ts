@@ -25,7 +25,7 @@ import { dataLost } from "./errors/errors.ts";
 import { ConcordanceNode } from "./node/node.ts";
 import type { Logger } from "./observability/logger.ts";
 import { NodeMetrics } from "./observability/metrics.ts";
-import { Repeats } from "./observability/repeats.ts";
+import { RepeatFilter } from "./observability/repeats.ts";
 import { PeerNetwork } from "./peers/peer-network.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { announce } from "./startup/announce.ts";
@@ -88,7 +88,7 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
   });
   const { id, cluster } = opened.raft;
   const createdAt = opened.isNewCluster ? performance.now() : null;
-  const repeats = new Repeats();
+  const repeats = new RepeatFilter();
   const members = new MembersKeeper(options.dataDir, opened.raft, log);
   const peers = new PeerNetwork({
     nodeId: id,

@@ -5,7 +5,7 @@ import { HELP } from "./command/help.ts";
 import { type NodeOptions, OptionsError, readOptions } from "./config/options.ts";
 import { isDiskFull } from "./errors/disk-full.ts";
 import { createLogger, type Logger } from "./observability/logger.ts";
-import { untilRoom } from "./startup/disk-room.ts";
+import { waitForDiskSpace } from "./startup/disk-room.ts";
 import { Installation } from "./startup/installation.ts";
 import { StartupError } from "./startup/open-node.ts";
 
@@ -45,7 +45,7 @@ export async function serve(args: readonly string[]): Promise<void> {
     process.stdout.write(`Concordance node ${app.nodeId} listens on http://${app.address} (cluster ${app.cluster})\n`);
     if (!isDiskFull(await app.writeFailure)) return;
     log.warn("disk is full, the node continues when there is room");
-    await untilRoom(options.dataDir, stopped.signal);
+    await waitForDiskSpace(options.dataDir, stopped.signal);
     if (stopped.signal.aborted) return;
     log.info("disk has space again, restarting the node");
     await app.close();

@@ -64,7 +64,7 @@ export class Entries implements KvMethods<unknown> {
 
   readonly set = (params: KvSetReceived): Promise<StoredEntry> => {
     const here = () => {
-      const operations = [setOf(params, this.#node.nowForLives)];
+      const operations = [toSetOperation(params, this.#node.nowForLives)];
       return this.#write(operations, params.actor, ({ results }) => results[0]?.change as StoredEntry);
     };
     return this.#forwarder.call("kv/set", params, here, storedEntry);
@@ -72,7 +72,7 @@ export class Entries implements KvMethods<unknown> {
 
   readonly delete = (params: KvDeleteReceived): Promise<DeleteResult> => {
     const here = () => {
-      const operations = [operationOf({ op: "delete", ...params }, this.#node.nowForLives)];
+      const operations = [toStoreOperation({ op: "delete", ...params }, this.#node.nowForLives)];
       return this.#write(operations, params.actor, ({ results: [deletion], revision }) => {
         return { deleted: deletion?.deleted === true, version: deletion?.version ?? 0, revision };
       });
@@ -83,7 +83,7 @@ export class Entries implements KvMethods<unknown> {
   readonly batch = (params: KvBatchReceived): Promise<BatchResult> => {
     const here = () => {
       const now = this.#node.nowForLives;
-      const operations = params.operations.map((operation) => operationOf(operation, now));
+      const operations = params.operations.map((operation) => toStoreOperation(operation, now));
       const resultOf = ({ results, revision }: Applied): BatchResult => ({
         revision,
         results: results.map(({ version, deleted }, at) => {
@@ -162,13 +162,13 @@ function limitPageBytes(items: readonly Change[]): StoredEntry[] {
 }
 
 /** @param now time of the store, from which a time to live counts */
-function operationOf(given: GivenOperation, now: number): Operation {
+function toStoreOperation(given: GivenOperation, now: number): Operation {
   const { op, namespace, key, cas } = given;
-  if (op === "set") return setOf(given, now);
+  if (op === "set") return toSetOperation(given, now);
   return op === "check" ? { op, namespace, key, cas } : { op, namespace, key, cas };
 }
 
-function setOf({ namespace, key, value, cas, expiresAt, ttlMs }: Omit<SetOperation, "op">, now: number): Operation {
+function toSetOperation({ namespace, key, value, cas, expiresAt, ttlMs }: Omit<SetOperation, "op">, now: number): Operation {
   const at = ttlMs === undefined ? expiresAt : Math.min(now + ttlMs, Number.MAX_SAFE_INTEGER);
   return { op: "set", namespace, key, value: JSON.stringify(value), cas, expiresAt: at };
 }

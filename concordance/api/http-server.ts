@@ -6,7 +6,7 @@ import type { ByteStream, OperationResult } from "../../generated/runtime/operat
 import { RequestCall } from "./http-call.ts";
 import { jsonHeaders, sendError, toKnownError } from "./http-errors.ts";
 import { receiveBody } from "./request-body.ts";
-import { execute, findEndpoint, type HttpServerOptions, needsBody, type RequestedEndpoint, textOf } from "./request-steps.ts";
+import { execute, findEndpoint, type HttpServerOptions, needsBody, type RequestedEndpoint, serializeResult } from "./request-steps.ts";
 
 /** Serves the REST API of a node: the endpoints of the spec. */
 export function createRequestListener(options: HttpServerOptions): RequestListener {
@@ -35,7 +35,7 @@ async function send(row: RouteRow, result: OperationResult, response: ServerResp
     await pipeline(Readable.from(body as ByteStream, { objectMode: false }), response);
     return;
   }
-  const text = textOf(row, result);
+  const text = serializeResult(row, result);
   if (text === undefined) response.writeHead(status, headers).end();
   else response.writeHead(status, { ...headers, ...jsonHeaders(text) }).end(text);
 }

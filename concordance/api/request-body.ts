@@ -4,7 +4,7 @@ import { ConcordanceError } from "../errors/concordance-error.ts";
 import { parseJson } from "../wire/json.ts";
 import type { RequestHead } from "./http-call.ts";
 
-const JSON_TYPE = /^\s*application\/json\s*(;|$)/i;
+const JSON_CONTENT_TYPE = /^\s*application\/json\s*(;|$)/i;
 
 /**
  * Returns whether a request has a JSON body to read. Many clients send a content type with every request, so it has no meaning
@@ -17,7 +17,7 @@ export function hasJsonBody({ method, headers }: RequestHead, isRequired: boolea
   const type = headers["content-type"];
   const isEmpty = headers["transfer-encoding"] === undefined && Number(headers["content-length"] ?? 0) === 0;
   if (isEmpty && (type === undefined || !isRequired)) return false;
-  if (type !== undefined && JSON_TYPE.test(type)) return true;
+  if (type !== undefined && JSON_CONTENT_TYPE.test(type)) return true;
   throw new ConcordanceError("INVALID_REQUEST", "Send the body as application/json.", {
     details: [{ path: "/headers/content-type", message: "must be application/json" }],
   });

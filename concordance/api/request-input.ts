@@ -27,16 +27,16 @@ export function readInput(row: RouteRow, { path, query, headers, body }: Request
     query: readQuery(query),
     header: headersOf(row, headers),
   };
-  check(validators.path, places.path, "/path");
-  check(validators.query, places.query, "/query");
-  check(validators.header, places.header, "/headers");
+  checkAgainstSchema(validators.path, places.path, "/path");
+  checkAgainstSchema(validators.query, places.query, "/query");
+  checkAgainstSchema(validators.header, places.header, "/headers");
   const input: Record<string, unknown> = {};
   for (const { name, wireName, in: place } of parameters) {
     const value = places[place][wireName];
     if (value !== undefined) input[name] = value;
   }
   if (validators.body !== undefined) {
-    check(validators.body, body, "/body");
+    checkAgainstSchema(validators.body, body, "/body");
     input["body"] = body;
   }
   return input;
@@ -66,6 +66,6 @@ function readQuery(query: string): Record<string, unknown> {
   return { ...parse(escaped) };
 }
 
-function check(validate: Validator | undefined, value: unknown, place: string): void {
+function checkAgainstSchema(validate: Validator | undefined, value: unknown, place: string): void {
   if (validate !== undefined && !validate(value)) throw validationError(validate.errors, place);
 }

@@ -65,7 +65,7 @@ export function execute(
 }
 
 /** Serializes the body of a result that is not a stream. Undefined if there is none. */
-export function textOf({ serializers }: RouteRow, { status, body }: OperationResult): string | undefined {
+export function serializeResult({ serializers }: RouteRow, { status, body }: OperationResult): string | undefined {
   if (body === undefined) return undefined;
   const serialize = serializers[status];
   return serialize ? serialize(body as never) : JSON.stringify(body);

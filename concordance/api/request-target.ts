@@ -1,10 +1,10 @@
 /** Scheme and host of a request target in absolute form, which clients send to proxies. */
-const ORIGIN = /^https?:\/\/[^/?#]*/i;
+const TARGET_ORIGIN = /^https?:\/\/[^/?#]*/i;
 
 /** Returns the path and the query of a request target, unchanged. */
 export function localTarget(target: string | undefined): string {
   if (target === undefined || target.startsWith("/")) return target ?? "/";
-  return target.replace(ORIGIN, "");
+  return target.replace(TARGET_ORIGIN, "");
 }
 
 /** Splits a request target into the path and the query, which is empty if there is none. */

@@ -2,7 +2,7 @@ import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import type { HttpCall } from "./http-call.ts";
 import { errorResponse, toKnownError } from "./http-errors.ts";
-import { execute, findEndpoint, type HttpServerOptions, needsBody, type RequestedEndpoint, textOf } from "./request-steps.ts";
+import { execute, findEndpoint, type HttpServerOptions, needsBody, type RequestedEndpoint, serializeResult } from "./request-steps.ts";
 import { KEEP_ALIVE_MS } from "./server-options.ts";
 import { type SimpleRequest, SimpleRequestReader } from "./simple-request.ts";
 import { encodeResponse } from "./simple-response.ts";
@@ -117,7 +117,7 @@ class Connection implements HttpCall {
       const body = needsBody(endpoint, request, options) ? request.body : null;
       const result = await execute(endpoint, request, body, this, options);
       status = result.status;
-      text = encodeResponse(status, result.headers, textOf(row, result));
+      text = encodeResponse(status, result.headers, serializeResult(row, result));
     } catch (error) {
       const response = errorResponse(toKnownError(error, options.log, path), request.url);
       status = response.status;

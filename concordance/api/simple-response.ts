@@ -5,7 +5,7 @@ import { KEEP_ALIVE_MS } from "./server-options.ts";
 const { STATUS_CODES } = process.getBuiltinModule("node:http");
 
 /** Headers of a connection that stays open. */
-const KEPT = `Connection: keep-alive\r\nKeep-Alive: timeout=${KEEP_ALIVE_MS / 1000}\r\n`;
+const KEEP_ALIVE_HEADERS = `Connection: keep-alive\r\nKeep-Alive: timeout=${KEEP_ALIVE_MS / 1000}\r\n`;
 const SECOND_MS = 1000;
 
 let currentSecond = 0;
@@ -30,6 +30,6 @@ function dateLine(): string {
 export function encodeResponse(status: number, headers: Readonly<Record<string, string>> | undefined, json: string | undefined): string {
   let lines = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n`;
   for (const name in headers) lines += `${name}: ${headers[name]}\r\n`;
-  if (json === undefined) return `${lines}${dateLine()}${KEPT}\r\n`;
-  return `${lines}content-type: ${JSON_TYPE}\r\ncontent-length: ${Buffer.byteLength(json)}\r\n${dateLine()}${KEPT}\r\n${json}`;
+  if (json === undefined) return `${lines}${dateLine()}${KEEP_ALIVE_HEADERS}\r\n`;
+  return `${lines}content-type: ${JSON_TYPE}\r\ncontent-length: ${Buffer.byteLength(json)}\r\n${dateLine()}${KEEP_ALIVE_HEADERS}\r\n${json}`;
 }

@@ -4,7 +4,7 @@ import { testWith } from "../../scripts/test/needs.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
 import type { FaultName } from "./faults/faults.ts";
-import { describe } from "./report.ts";
+import { formatReport } from "./report.ts";
 import { runChaos } from "./run.ts";
 
 /** One fault of each kind, except for slow ones. */
@@ -36,7 +36,7 @@ testWith("prlimit")(
       thinkMs: sample.size(40, 3),
     });
     const problems = report.results.flatMap(({ claim, problems }) => problems.map((problem) => `${claim}: ${problem}`));
-    expect(problems, describe(report)).toEqual([]);
+    expect(problems, formatReport(report)).toEqual([]);
     // Make sure that the run was meaningful, even on a slow machine.
     expect(report.operations).toBeGreaterThan(10 * SECONDS);
     expect([...report.faults.values()].reduce((sum, count) => sum + count, 0)).toBeGreaterThanOrEqual(SECONDS / 10);

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { measureFailover } from "./failover.ts";
 import { FAULT_NAMES, FAULTS, type FaultName } from "./faults/faults.ts";
-import { describe, isPassed } from "./report.ts";
+import { formatReport, isPassed } from "./report.ts";
 import { runChaos } from "./run.ts";
 
 const USAGE = `Usage: npm run concordance:chaos -- [--seconds 60] [--history FILE] [--seed N] [--faults LIST] …
@@ -102,7 +102,7 @@ async function main(): Promise<number> {
 async function chaos(options: Parameters<typeof runChaos>[0]): Promise<boolean> {
   try {
     const report = await runChaos(options);
-    print(describe(report));
+    print(formatReport(report));
     if (isPassed(report)) return true;
   } catch (error) {
     print(`seed ${options.seed}: the run failed: ${(error as Error).stack}`);

@@ -30,7 +30,7 @@ export function isPassed({ results }: Report): boolean {
 }
 
 /** Formats the report. */
-export function describe(report: Report): string {
+export function formatReport(report: Report): string {
   const { seed, seconds, operations, unknown, outcomes, faults, failovers, snapshotsInstalled, changes, watchers, results } = report;
   return [
     `seed ${seed}: ${seconds} s, ${operations} operations in the history, ${unknown} with unknown outcome; ${changes} changes`,

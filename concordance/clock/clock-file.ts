@@ -26,7 +26,7 @@ interface StoredClock {
 export class ClockFile {
   readonly #path: string;
   readonly #clocks: MachineClocks;
-  readonly #boot = textOf(BOOT_ID)?.trim() ?? null;
+  readonly #boot = tryReadText(BOOT_ID)?.trim() ?? null;
 
   constructor(folder: string, clocks: MachineClocks) {
     this.#path = join(folder, FILE);
@@ -35,7 +35,7 @@ export class ClockFile {
 
   /** Returns the current time of the store, or null if it is not known. */
   read(): number | null {
-    const stored = parsed(textOf(this.#path));
+    const stored = parseStoredClock(tryReadText(this.#path));
     return stored === null || stored.boot !== this.#boot ? null : stored.offset + this.#clocks.elapsed() - RESOLUTION_MS;
   }
 
@@ -47,7 +47,7 @@ export class ClockFile {
   }
 }
 
-function textOf(path: string): string | null {
+function tryReadText(path: string): string | null {
   try {
     return readFileSync(path, "utf8");
   } catch {
@@ -56,7 +56,7 @@ function textOf(path: string): string | null {
 }
 
 /** Returns null for a file of another format, and for an incomplete one, which a crash can leave. */
-function parsed(text: string | null): StoredClock | null {
+function parseStoredClock(text: string | null): StoredClock | null {
   try {
     const { format, boot, offset } = JSON.parse(text ?? "{}") as Partial<StoredClock>;
     return format === FORMAT && typeof boot === "string" && Number.isSafeInteger(offset)

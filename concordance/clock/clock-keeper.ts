@@ -2,7 +2,7 @@ import type { Logger } from "../observability/logger.ts";
 import { ClockFile } from "./clock-file.ts";
 import { type MachineClocks, StoreClock, TOLERANCE_MS } from "./store-clock.ts";
 
-const INTERVAL_MS = 1_000;
+const CHECK_INTERVAL_MS = 1_000;
 
 /** State of the node that decides how the time of the store is kept. */
 export interface ClockDuty {
@@ -33,7 +33,7 @@ export class ClockKeeper {
 
   start(duty: () => ClockDuty): void {
     this.#check(duty());
-    this.#timer = setInterval(() => this.#check(duty()), INTERVAL_MS).unref();
+    this.#timer = setInterval(() => this.#check(duty()), CHECK_INTERVAL_MS).unref();
   }
 
   stop(): void {

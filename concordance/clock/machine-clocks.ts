@@ -2,8 +2,8 @@ import { uptime } from "node:os";
 import type { MachineClocks } from "./store-clock.ts";
 
 /** Interval after which the uptime is read again, and the deviation from which it is taken over, in ms. It is measured in seconds on some systems. */
-const READ_AFTER_MS = 1_000;
-const DEVIATION_MS = 2_000;
+const UPTIME_READ_INTERVAL_MS = 1_000;
+const MAX_UPTIME_DEVIATION_MS = 2_000;
 
 /**
  * Returns the clocks of this machine. The elapsed time is the time since the machine was started, which unlike `performance.now`
@@ -16,10 +16,10 @@ export function machineClocks(): MachineClocks {
   return {
     elapsed: () => {
       const now = performance.now();
-      if (now - read > READ_AFTER_MS) {
+      if (now - read > UPTIME_READ_INTERVAL_MS) {
         read = now;
         const measured = uptime() * 1000 - now;
-        if (Math.abs(measured - offset) > DEVIATION_MS) offset = measured;
+        if (Math.abs(measured - offset) > MAX_UPTIME_DEVIATION_MS) offset = measured;
       }
       return now + offset;
     },

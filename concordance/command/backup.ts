@@ -54,14 +54,14 @@ async function download(addresses: readonly string[], apiKey: string, file: stri
       () => null,
     );
     if (response === null) continue;
-    if (!response.ok || response.body === null) throw await errorOf(response);
+    if (!response.ok || response.body === null) throw await readErrorResponse(response);
     await pipeline(response.body, createWriteStream(file, { flush: true }));
     return;
   }
   throw new ConnectionError(`No node could be reached for the backup: ${addresses.join(", ")}.`);
 }
 
-async function errorOf(response: Response): Promise<Error> {
+async function readErrorResponse(response: Response): Promise<Error> {
   const body = (await response.json().catch(() => null)) as ErrorResponse | null;
   if (body === null) return new Error(`The node responded with status ${response.status}.`);
   const { code, message, ...data } = body.error;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ClusterMember, ClusterStatus } from "#concordance-client";
-import { tableOf, viewOf } from "./status-view.ts";
+import { clusterView, statusTable } from "./status-view.ts";
 
 const IDS = ["n1", "n2", "n3"];
 
@@ -37,8 +37,8 @@ const LEADER = status("n2", {
 const plain = (_style: string, text: string) => text;
 
 test("the table shows the leader, lag and unreachable nodes", () => {
-  const view = viewOf(status("n1"), [status("n1"), LEADER, null]);
-  expect(tableOf(view, plain).split("\n")).toEqual([
+  const view = clusterView(status("n1"), [status("n1"), LEADER, null]);
+  expect(statusTable(view, plain).split("\n")).toEqual([
     "Cluster c: n2 leads in term 3, revision 50",
     "",
     "   NODE  ADDRESS  ROLE         VOTER         TERM  MATCH  LAG  LAST CONTACT",
@@ -50,29 +50,29 @@ test("the table shows the leader, lag and unreachable nodes", () => {
 
 test("without a leader, the remedy is shown, but no lag or revision", () => {
   const nobody = { leader: null, role: "candidate" } as const;
-  const view = viewOf(status("n1", nobody), [status("n1", nobody), null, status("n3", { ...nobody, term: 4 })]);
+  const view = clusterView(status("n1", nobody), [status("n1", nobody), null, status("n3", { ...nobody, term: 4 })]);
   expect(view).toMatchObject({ leader: null, term: 4 });
   expect(view.nodes.map(({ role, matchIndex, lag }) => [role, matchIndex, lag])).toEqual([
     ["candidate", null, null],
     [null, null, null],
     ["candidate", null, null],
   ]);
-  expect(tableOf(view, plain)).toMatch(/no leader in term 4, revision unknown\n.*Start the other nodes.*`recover`/s);
+  expect(statusTable(view, plain)).toMatch(/no leader in term 4, revision unknown\n.*Start the other nodes.*`recover`/s);
 });
 
 test("if two nodes claim to be the leader, the higher term counts", () => {
   const old = status("n1", { role: "leader", leader: "n1", term: 2 });
-  expect(viewOf(old, [old, LEADER, null]).leader).toBe("n2");
+  expect(clusterView(old, [old, LEADER, null]).leader).toBe("n2");
 });
 
 test("shows members that the first node does not know", () => {
   const asked = status("n1", { members: [member("n1")] });
-  expect(viewOf(asked, [asked]).nodes).toHaveLength(1);
-  expect(viewOf(asked, [LEADER]).nodes.map(({ nodeId }) => nodeId)).toEqual(IDS);
+  expect(clusterView(asked, [asked]).nodes).toHaveLength(1);
+  expect(clusterView(asked, [LEADER]).nodes.map(({ nodeId }) => nodeId)).toEqual(IDS);
 });
 
 test("colors enclose complete lines, so that columns stay aligned", () => {
-  const marked = tableOf(viewOf(status("n1"), [status("n1"), LEADER, null]), (style, text) => `<${style}>${text}</>`).split("\n");
+  const marked = statusTable(clusterView(status("n1"), [status("n1"), LEADER, null]), (style, text) => `<${style}>${text}</>`).split("\n");
   expect(marked[4]).toMatch(/^<bold>\* {2}n2 .*<\/>$/);
   expect(marked[5]).toMatch(/^<red>! {2}n3 .*<\/>$/);
 });

@@ -39,7 +39,7 @@ type Styled = (style: "bold" | "dim" | "red" | "green", text: string) => string;
  * @param asked report of the node that was asked first
  * @param own reports of its members, in the order of the members; null for those without a response
  */
-export function viewOf(asked: ClusterStatus, own: readonly (ClusterStatus | null)[]): ClusterView {
+export function clusterView(asked: ClusterStatus, own: readonly (ClusterStatus | null)[]): ClusterView {
   const reports = own.filter((status) => status?.clusterId === asked.clusterId) as ClusterStatus[];
   const statuses = [asked, ...reports].sort((a, b) => b.term - a.term);
   // If two nodes claim to be the leader, the one with the higher term is right.
@@ -89,7 +89,7 @@ const HEADINGS = ["", "NODE", "ADDRESS", "ROLE", "VOTER", "TERM", "MATCH", "LAG"
 const NUMBERS = new Set([5, 6, 7]);
 
 /** Formats the view as a table, without a line break at the end. */
-export function tableOf(view: ClusterView, styled: Styled): string {
+export function statusTable(view: ClusterView, styled: Styled): string {
   const { clusterId, leader, term, revision, nodes } = view;
   const rows = nodes.map((node) => [
     node.nodeId === leader ? "*" : node.isReachable && node.problem === null ? "" : "!",

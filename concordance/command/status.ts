@@ -2,7 +2,7 @@ import type { ClusterStatus } from "#concordance-client";
 import { directFetch } from "../../packages/network/fetch.ts";
 import type { Run } from "./command.ts";
 import { EXIT } from "./exit-codes.ts";
-import { type ClusterView, tableOf, viewOf } from "./status-view.ts";
+import { type ClusterView, clusterView, statusTable } from "./status-view.ts";
 import { withClient } from "./with-client.ts";
 
 /** Timeout for the status of a node, in ms. A busy leader that misses it is reported as no leader. */
@@ -11,9 +11,9 @@ const ASK_MS = 5000;
 export const status: Run = async (line, terminal) => {
   const { members, ...asked } = await withClient(line, (client) => client.status());
   const own = await Promise.all(members.map(({ address }) => ask(address, line.apiKey)));
-  const view = viewOf({ ...asked, members }, own);
+  const view = clusterView({ ...asked, members }, own);
   if (line.has("--json")) await terminal.print(JSON.stringify(view));
-  else await terminal.print(tableOf(view, (style, text) => terminal.styled(style, text)));
+  else await terminal.print(statusTable(view, (style, text) => terminal.styled(style, text)));
   return problemOf(view) === null ? EXIT.DONE : ended(problemOf(view) ?? "", terminal.printError);
 };
 

@@ -3,7 +3,7 @@ import { styleText } from "node:util";
 import { EXIT } from "./exit-codes.ts";
 
 /** Text styles for terminals. */
-type Style = "bold" | "dim" | "red" | "green";
+type TextStyle = "bold" | "dim" | "red" | "green";
 
 /** Output of a command. */
 export class Terminal {
@@ -23,7 +23,7 @@ export class Terminal {
   }
 
   /** Styles a text if standard output is a terminal that supports it and `NO_COLOR` is not set. */
-  styled(style: Style, text: string): string {
+  styled(style: TextStyle, text: string): string {
     return styleText(style, text, { stream: process.stdout });
   }
 }

@@ -1,6 +1,6 @@
 import type { BatchResult, Change, Entry, EntryPage, ErrorCode, Operation } from "../../generated/concordance/types.ts";
 import type { Answer, Event, FoundEntry } from "./outcome.ts";
-import { type EntryAddress, type Guess, nameOf, type Step, type Write } from "./sequence.ts";
+import { type EntryAddress, entryName, type Guess, type Step, type Write } from "./sequence.ts";
 import { END, type StoreDriver, type Watch } from "./store-driver.ts";
 
 /** An interface of Concordance. */
@@ -105,7 +105,7 @@ export class ConcordanceDriver implements StoreDriver {
 
   /** Converts a guess to a version. Versions continue after a deletion. */
   #guessed(place: EntryAddress, guess: Guess): number {
-    const { last = 0, isThere = false } = this.#versions.get(nameOf(place)) ?? {};
+    const { last = 0, isThere = false } = this.#versions.get(entryName(place)) ?? {};
     switch (guess) {
       case "current":
         return isThere ? last : 0;
@@ -119,8 +119,8 @@ export class ConcordanceDriver implements StoreDriver {
   }
 
   #saw({ op, place }: Write, version: number): void {
-    const tombstone = op === "delete" ? version : (this.#versions.get(nameOf(place))?.tombstone ?? 0);
-    this.#versions.set(nameOf(place), { last: version, tombstone, isThere: op === "put" });
+    const tombstone = op === "delete" ? version : (this.#versions.get(entryName(place))?.tombstone ?? 0);
+    this.#versions.set(entryName(place), { last: version, tombstone, isThere: op === "put" });
   }
 
   async #pages({ namespace, prefix, limit }: Extract<Step, { kind: "list" }>): Promise<FoundEntry[][]> {
@@ -137,7 +137,7 @@ export class ConcordanceDriver implements StoreDriver {
 
   #found(entry: Entry): FoundEntry {
     const place = this.#place(entry);
-    const writes = entry.version - (this.#versions.get(nameOf(place))?.tombstone ?? 0);
+    const writes = entry.version - (this.#versions.get(entryName(place))?.tombstone ?? 0);
     return { ...place, value: entry.value, writes, revision: entry.revision - this.#base };
   }
 

@@ -12,7 +12,7 @@ import { Etcd } from "./etcd.ts";
 import { EtcdDriver } from "./etcd-driver.ts";
 import type { Outcome } from "./outcome.ts";
 import { FEWEST_STEPS, type Step, sequence } from "./sequence.ts";
-import { outcomeOf } from "./store-driver.ts";
+import { runSequence } from "./store-driver.ts";
 import { restTransport, streamTransport } from "./transports.ts";
 
 /*
@@ -66,8 +66,8 @@ function newRoot(): string {
 /** Runs a sequence on etcd and on Concordance through some transports. */
 async function outcomes(steps: readonly Step[], roads: readonly Transport[]): Promise<[theirs: Outcome, ...ours: Outcome[]]> {
   const root = newRoot();
-  const theirs = EtcdDriver.begin(etcd, root).then((side) => outcomeOf(side, steps));
-  const ours = roads.map((road) => ConcordanceDriver.begin(road, root).then((side) => outcomeOf(side, steps)));
+  const theirs = EtcdDriver.begin(etcd, root).then((side) => runSequence(side, steps));
+  const ours = roads.map((road) => ConcordanceDriver.begin(road, root).then((side) => runSequence(side, steps)));
   return await Promise.all([theirs, ...ours]);
 }
 

@@ -1,6 +1,6 @@
 import type { Etcd, EtcdEntry, EtcdEvent } from "./etcd.ts";
 import type { Answer, Event, FoundEntry } from "./outcome.ts";
-import { type EntryAddress, type Guess, nameOf, type Step, type Write } from "./sequence.ts";
+import { type EntryAddress, entryName, type Guess, type Step, type Write } from "./sequence.ts";
 import { END, type StoreDriver, type Watch } from "./store-driver.ts";
 
 interface Header {
@@ -87,13 +87,14 @@ export class EtcdDriver implements StoreDriver {
     const { succeeded = false, responses = [], header } = await this.#etcd.call<Txn>("/v3/kv/txn", { compare, success });
     if (!succeeded) return { kind: "conflict" };
     this.revision = Number(header.revision) - this.#base;
-    for (const { op, place } of writes) this.#versions.set(nameOf(place), op === "put" ? (this.#versions.get(nameOf(place)) ?? 0) + 1 : 0);
+    for (const { op, place } of writes)
+      this.#versions.set(entryName(place), op === "put" ? (this.#versions.get(entryName(place)) ?? 0) + 1 : 0);
     const deleted = responses.reduce((sum, { response_delete_range }) => sum + Number(response_delete_range?.deleted ?? 0), 0);
     return { kind: "written", deleted, revision: this.revision };
   }
 
   #guessed(place: EntryAddress, guess: Guess): number {
-    const version = this.#versions.get(nameOf(place)) ?? 0;
+    const version = this.#versions.get(entryName(place)) ?? 0;
     switch (guess) {
       case "current":
         return version;

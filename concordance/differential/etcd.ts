@@ -4,7 +4,7 @@ import { request } from "node:http";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 
-const TIMEOUT_MS = 30_000;
+const ETCD_TIMEOUT_MS = 30_000;
 
 export interface EtcdEntry {
   readonly key: string;
@@ -47,7 +47,7 @@ export class Etcd {
       { stdio: "ignore" },
     );
     const etcd = new Etcd(port, child);
-    const deadline = performance.now() + TIMEOUT_MS;
+    const deadline = performance.now() + ETCD_TIMEOUT_MS;
     while ((await etcd.call("/v3/kv/range", { key: "AA==" }).catch(() => null)) === null) {
       if (performance.now() > deadline || child.exitCode !== null) throw new Error("etcd does not respond.");
       await delay(50);

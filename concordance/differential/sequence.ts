@@ -56,7 +56,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
       .record({
         kind: fc.constant("batch" as const),
         checks: fc.array(fc.record({ place, guess }), { maxLength: 2 }),
-        writes: fc.uniqueArray(write(rarely), { maxLength: 5, selector: (one) => nameOf(one.place) }),
+        writes: fc.uniqueArray(write(rarely), { maxLength: 5, selector: (one) => entryName(one.place) }),
       })
       .filter(({ checks, writes }) => checks.length + writes.length > 0),
   },
@@ -74,6 +74,6 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 /** A sequence of steps. */
 export const sequence = fc.array(step, { minLength: FEWEST_STEPS, maxLength: MAX_STEPS });
 
-export function nameOf({ namespace, key }: EntryAddress): string {
+export function entryName({ namespace, key }: EntryAddress): string {
   return `${namespace}\0${key}`;
 }

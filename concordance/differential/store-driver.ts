@@ -21,7 +21,7 @@ export interface Watch {
 export const END = "the end";
 
 /** Runs a sequence on a store. */
-export async function outcomeOf(side: StoreDriver, steps: readonly Step[]): Promise<Outcome> {
+export async function runSequence(side: StoreDriver, steps: readonly Step[]): Promise<Outcome> {
   const watcher = await side.watch(0);
   const answers: Answer[] = [];
   let half = 0;

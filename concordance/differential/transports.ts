@@ -20,18 +20,18 @@ export function restTransport(address: string): Transport {
         case "kv/set":
           return ask("PUT", kv(namespace, key), others);
         case "kv/delete":
-          return ask("DELETE", `${kv(namespace, key)}?${query(others)}`);
+          return ask("DELETE", `${kv(namespace, key)}?${queryString(others)}`);
         case "kv/batch":
           return ask("POST", "/api/v1/batch", others);
         default:
-          return ask("GET", `${kv(namespace, key)}?${query(others)}`);
+          return ask("GET", `${kv(namespace, key)}?${queryString(others)}`);
       }
     },
     watch: async (namespace, since, onChange) => {
       let isOver = false;
       const poll = async () => {
         for (let from = since; !isOver; ) {
-          const path = `/api/v1/changes?${query({ namespace, since: from, limit: 3, waitMs: LONG_POLL_MS })}`;
+          const path = `/api/v1/changes?${queryString({ namespace, since: from, limit: 3, waitMs: LONG_POLL_MS })}`;
           const { changes, revision } = (await rest(address, "GET", path)).body as ChangePage;
           for (const change of changes) onChange(change);
           from = revision;
@@ -75,6 +75,6 @@ async function revisionOf(address: string): Promise<number> {
   return ((await rest(address, "GET", `${kv("any")}?consistency=linearizable`)).body as EntryPage).revision;
 }
 
-function query(params: Params): string {
+function queryString(params: Params): string {
   return new URLSearchParams(Object.entries(params).map(([name, value]) => [name, String(value)])).toString();
 }

@@ -17,13 +17,13 @@ export class LogError extends Error {
   }
 }
 
-const REMEDY =
+const DAMAGE_REMEDY =
   "Acknowledged writes may be lost, so this node must not rejoin the cluster with this folder. Remove it from the cluster and let it join again with an empty folder, or start a new cluster from a backup.";
 
 export function damaged(what: string): LogError {
-  return new LogError("damaged", `${what}. ${REMEDY}`);
+  return new LogError("damaged", `${what}. ${DAMAGE_REMEDY}`);
 }
 
 export function missing(what: string): LogError {
-  return new LogError("missing", `${what}. ${REMEDY}`);
+  return new LogError("missing", `${what}. ${DAMAGE_REMEDY}`);
 }

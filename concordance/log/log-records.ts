@@ -3,7 +3,7 @@ import type { Persist } from "../raft/output.ts";
 import type { Base, LogContents } from "./contract.ts";
 import { type FrameBuilder, RECORD } from "./frame.ts";
 import { identityText } from "./log-replay.ts";
-import { textOf } from "./payloads.ts";
+import { encodePayload } from "./payloads.ts";
 
 /** Converts writes of the core to records, and checks that they fit the log. */
 export class LogRecords {
@@ -49,7 +49,7 @@ export class LogRecords {
   append(frame: FrameBuilder, entry: Entry): void {
     const { index, term, kind } = entry;
     if (index !== this.lastIndex + 1) throw new Error(`Entry ${index} does not follow entry ${this.lastIndex}.`);
-    frame.add(RECORD[kind], index, term, textOf(entry));
+    frame.add(RECORD[kind], index, term, encodePayload(entry));
     this.lastIndex = index;
   }
 

@@ -2,7 +2,7 @@ import type { Entry, HardState } from "../raft/entry.ts";
 import type { Base, Identity, LogContents } from "./contract.ts";
 import { RECORD } from "./frame.ts";
 import { damaged, LogError } from "./log-error.ts";
-import { entryOf } from "./payloads.ts";
+import { decodeEntry } from "./payloads.ts";
 
 /** Format version. Increase it when old and new versions cannot read each other's files. */
 const FORMAT = 2;
@@ -33,7 +33,7 @@ export class LogReplay {
       case RECORD.command:
       case RECORD.membership:
         if (index !== this.lastIndex + 1) throw damaged(`${file}: entry ${index} follows entry ${this.lastIndex}`);
-        this.#entries.push(entryOf(index, term, kind, text));
+        this.#entries.push(decodeEntry(index, term, kind, text));
         break;
       case RECORD.hardState:
         this.#hardState = { term, vote: text === "" ? null : text };

@@ -5,7 +5,7 @@ import { EncodedCommand } from "../store/command.ts";
 export const KIND = { noop: 0, command: 1, membership: 2 } as const;
 
 /** Returns the text that is stored for an entry. */
-export function textOf(entry: Entry): string {
+export function encodePayload(entry: Entry): string {
   switch (entry.kind) {
     case "noop":
       return "";
@@ -17,7 +17,7 @@ export function textOf(entry: Entry): string {
 }
 
 /** Creates an entry from its stored kind and text. */
-export function entryOf(index: number, term: number, kind: number, text: string): Entry {
+export function decodeEntry(index: number, term: number, kind: number, text: string): Entry {
   if (kind === KIND.command) return { index, term, kind: "command", payload: EncodedCommand.stored(text) };
   if (kind === KIND.membership) return { index, term, kind: "membership", payload: JSON.parse(text) as Membership };
   return { index, term, kind: "noop", payload: null };

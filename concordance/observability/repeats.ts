@@ -3,7 +3,7 @@ const INTERVAL_MS = 60_000;
 const MAX_KEPT = 100;
 
 /** Finds messages that repeat, so that a peer that retries all the time does not fill the log. */
-export class Repeats {
+export class RepeatFilter {
   readonly #loggedAt = new Map<string, number>();
 
   /** Returns true if the message was not logged in the last minute. */

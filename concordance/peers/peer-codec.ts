@@ -9,7 +9,8 @@ import type { NodeAddress } from "./address-book.ts";
 /** Encodes a message for sending. @param addresses current addresses of members, added to the messages of elections */
 export function encodeMessage(message: Message, addresses: readonly NodeAddress[] = []): string {
   if (isElection(message)) return JSON.stringify({ ...message, addresses });
-  if (message.kind === "append_request") return JSON.stringify({ ...message, entries: message.entries.map(toWire) } satisfies PeerMessage);
+  if (message.kind === "append_request")
+    return JSON.stringify({ ...message, entries: message.entries.map(toWireEntry) } satisfies PeerMessage);
   if (message.kind === "snapshot_chunk") return JSON.stringify({ ...message, data: (message.data as Buffer).toString("base64") });
   return JSON.stringify(message);
 }
@@ -36,17 +37,17 @@ export function decodeMessage(text: string): ReceivedMessage {
 }
 
 function fromWireMessage(message: Exclude<PeerMessage, { kind: "vote_request" | "vote_response" }>): Message {
-  if (message.kind === "append_request") return { ...message, entries: message.entries.map(fromWire) };
+  if (message.kind === "append_request") return { ...message, entries: message.entries.map(fromWireEntry) };
   if (message.kind === "snapshot_chunk") return { ...message, data: Buffer.from(message.data, "base64") };
   return message;
 }
 
-function toWire(entry: Entry): PeerEntry {
+function toWireEntry(entry: Entry): PeerEntry {
   if (entry.kind !== "command") return entry as PeerEntry;
   const { index, term, kind, payload } = entry;
   return { index, term, kind, payload: (payload as EncodedCommand).text };
 }
 
-function fromWire(entry: PeerEntry): Entry {
+function fromWireEntry(entry: PeerEntry): Entry {
   return entry.kind === "command" ? { ...entry, payload: new EncodedCommand(entry.payload) } : entry;
 }

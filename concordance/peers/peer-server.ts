@@ -4,7 +4,7 @@ import { WebSocketServer } from "ws";
 import { CLOSE_CODES } from "../../generated/concordance/close-codes.ts";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { Logger } from "../observability/logger.ts";
-import { Repeats } from "../observability/repeats.ts";
+import { RepeatFilter } from "../observability/repeats.ts";
 import { CorkedSocket } from "../wire/corked-socket.ts";
 import { MisdirectedMessageError, type PeerNetwork } from "./peer-network.ts";
 
@@ -12,7 +12,7 @@ import { MisdirectedMessageError, type PeerNetwork } from "./peer-network.ts";
 export class PeerServer {
   readonly #network: PeerNetwork;
   readonly #log: Logger;
-  readonly #repeats = new Repeats();
+  readonly #repeats = new RepeatFilter();
   readonly #webSockets = new WebSocketServer({ noServer: true, perMessageDeflate: false, maxPayload: LIMITS.peerFrameBytes });
 
   constructor(network: PeerNetwork, log: Logger) {

@@ -4,9 +4,9 @@ import { maySlowDown, recordSlowing } from "./slowing.ts";
 import type { CatchUp, Progress, RaftState } from "./state.ts";
 
 /** Part of a node's own speed at which it may fall behind. It then halves its lag in each round. */
-const SHARE = 1 / 2;
+const CATCH_UP_SHARE = 1 / 2;
 /** Lowest speed to which proposals are slowed down for a node that catches up, in bytes per ms. */
-const MINIMUM_SPEED = 64;
+const MIN_PROPOSAL_SPEED = 64;
 
 export function newCatchUp({ log, now }: Pick<RaftState, "log" | "now">): CatchUp {
   return { target: log.lastIndex, startedAt: now, done: false, stored: null };
@@ -49,7 +49,7 @@ export function speedForCatchUp(raft: RaftState): number {
     const makesProgress = now - stored.advancedAt <= options.electionTimeoutMaxMs;
     if (elapsed <= options.electionTimeoutMinMs || !makesProgress || !maySlowDown(raft, id, progress)) continue;
     recordSlowing(raft, id, progress);
-    speed = Math.min(speed, Math.max(MINIMUM_SPEED, (SHARE * stored.bytes) / elapsed));
+    speed = Math.min(speed, Math.max(MIN_PROPOSAL_SPEED, (CATCH_UP_SHARE * stored.bytes) / elapsed));
   }
   return speed;
 }

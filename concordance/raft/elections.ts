@@ -3,7 +3,7 @@ import { hearsLeader } from "./hears-leader.ts";
 import { startLeading } from "./leader.ts";
 import { isVoter, majority, voterIds } from "./membership.ts";
 import type { TimeoutNow, VoteRequest, VoteResponse } from "./messages.ts";
-import { becomeMorePatient, suspect } from "./patience.ts";
+import { lengthenTimeouts, suspectLeader } from "./patience.ts";
 import { becomeFollower, enterTerm, resetElectionDeadline, setLeader } from "./roles.ts";
 import { hasKeptEntries, isLogUpToDate } from "./rules.ts";
 import { send, sendWhenDurable } from "./send.ts";
@@ -11,9 +11,9 @@ import type { RaftState } from "./state.ts";
 
 /** Called when no leader was heard within the election timeout. */
 export function onElectionTimeout(raft: RaftState): void {
-  if (raft.leader !== null) suspect(raft, raft.leader);
+  if (raft.leader !== null) suspectLeader(raft, raft.leader);
   // Votes may have been late, for example because disks are slow.
-  if (raft.role === "candidate") becomeMorePatient(raft);
+  if (raft.role === "candidate") lengthenTimeouts(raft);
   resetElectionDeadline(raft);
   setLeader(raft, null);
   if (mayCampaign(raft)) campaign(raft, true);

@@ -25,7 +25,7 @@ export function finishStep(raft: RaftState): void {
   const write = raft.writes.take(raft.term, durableVote(raft), raft.log.lastIndex);
   if (write !== null) raft.outputs.push(write);
   restoreInstalled(raft);
-  apply(raft);
+  applyCommitted(raft);
   if (raft.outcomes.length > 0) {
     raft.outputs.push({ kind: "proposals", outcomes: raft.outcomes });
     raft.outcomes = [];
@@ -40,7 +40,7 @@ export function finishStep(raft: RaftState): void {
  * Applies committed entries. They are durable on a majority, so that clients need not wait for the disk of this node. The state in
  * memory may therefore be ahead of the log on the disk, but snapshots are not.
  */
-function apply(raft: RaftState): void {
+function applyCommitted(raft: RaftState): void {
   if (raft.restoring !== null) return;
   const isAhead = appliesBeforeDurable(raft) && !awaitsSnapshot(raft);
   const upTo = isAhead ? raft.commit : Math.min(raft.commit, raft.writes.durableIndex);

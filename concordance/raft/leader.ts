@@ -4,7 +4,7 @@ import { recordProgress } from "./data-loss.ts";
 import type { Member, NodeId } from "./entry.ts";
 import { reachedByMajority, voterIds } from "./membership.ts";
 import type { AppendResponse, HeartbeatResponse, Message } from "./messages.ts";
-import { electionTimeouts, heardFromLeader, suspect } from "./patience.ts";
+import { electionTimeouts, heardFromLeader, suspectLeader } from "./patience.ts";
 import { acknowledge, newProgress, probe } from "./progress.ts";
 import { confirmRounds, joinRound } from "./reads.ts";
 import { becomeFollower } from "./roles.ts";
@@ -124,7 +124,7 @@ export function checkQuorum(raft: RaftState): void {
   const voters = voterIds(raft.memberships.current);
   const heardAt = reachedByMajority(voters.map((id) => (id === raft.id ? raft.now : (raft.progress.get(id)?.heardAt ?? 0))));
   if (raft.now - heardAt <= electionTimeouts(raft).max) return;
-  suspect(raft, raft.id);
+  suspectLeader(raft, raft.id);
   becomeFollower(raft, raft.term, null);
 }
 

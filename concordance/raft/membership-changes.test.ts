@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { MembershipChange } from "./input.ts";
-import { changed } from "./membership.ts";
+import { changedMembership } from "./membership.ts";
 import { shape, TestCluster, voters } from "./testing/test-cluster.ts";
 
 const add = (id: string, as: "voter" | "learner" = "voter") => ({ kind: "add", id, address: `${id}:4100`, as }) as const;
@@ -19,16 +19,16 @@ test.each([
   { claim: "a stranger cannot be removed", wanted: remove("x"), after: "unknown_member" },
   { claim: "a voter cannot be promoted", wanted: { kind: "promote", id: "a" } as const, after: "already_voter" },
 ])("$claim", ({ wanted, after }) => {
-  const next = changed([...voters("a", "b"), { id: "l", address: "l:4100", role: "learner" }], wanted);
+  const next = changedMembership([...voters("a", "b"), { id: "l", address: "l:4100", role: "learner" }], wanted);
   expect(typeof next === "string" ? next : next.map(({ id, role }) => `${id} ${role}`)).toEqual(after);
 });
 
 test("the last voter cannot be removed", () => {
-  expect(changed(voters("a"), remove("a"))).toBe("last_voter");
+  expect(changedMembership(voters("a"), remove("a"))).toBe("last_voter");
 });
 
 test("adding a member again changes its address", () => {
-  const next = changed(voters("a"), { kind: "add", id: "a", address: "elsewhere:1", as: "voter" });
+  const next = changedMembership(voters("a"), { kind: "add", id: "a", address: "elsewhere:1", as: "voter" });
   expect(next).toEqual([{ id: "a", address: "elsewhere:1", role: "voter" }]);
 });
 

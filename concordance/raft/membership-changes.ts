@@ -3,7 +3,7 @@ import { appendMembership } from "./append.ts";
 import type { Membership, NodeId } from "./entry.ts";
 import type { MembershipChange, RequestId } from "./input.ts";
 import { sendHeartbeat } from "./leader.ts";
-import { changed, isVoter, memberOf } from "./membership.ts";
+import { changedMembership, isVoter, memberOf } from "./membership.ts";
 import type { RejectionReason } from "./output.ts";
 import { newProgress } from "./progress.ts";
 import { becomeFollower } from "./roles.ts";
@@ -33,7 +33,7 @@ function afterChange(raft: RaftState, change: MembershipChange): Membership | Re
   const lags = change.kind === "promote" && raft.progress.has(change.id) && !isCaughtUp(raft, change.id);
   if (lags) return "not_caught_up";
   const { current } = raft.memberships;
-  const next = changed(current, correctsAddresses(raft) ? change : withOldAddress(raft, change));
+  const next = changedMembership(current, correctsAddresses(raft) ? change : withOldAddress(raft, change));
   if (next !== "address_in_use" || change.kind !== "add" || keepsAddressesApart(raft)) return next;
   return [...current, { id: change.id, address: change.address, role: "joining" }];
 }
@@ -87,7 +87,7 @@ function promoteCaughtUp(raft: RaftState): void {
   const { current } = raft.memberships;
   const member = current.find(({ id, role }) => role === "joining" && isCaughtUp(raft, id));
   if (member === undefined || raft.transferring !== null || reasonToWait(raft) !== null) return;
-  const next = changed(current, { kind: "promote", id: member.id });
+  const next = changedMembership(current, { kind: "promote", id: member.id });
   if (typeof next !== "string") appendChange(raft, next);
 }
 

@@ -26,7 +26,7 @@ export function reachedByMajority(values: number[]): number {
 }
 
 /** Returns the membership after one change, or the reason why the change is not possible. */
-export function changed(membership: Membership, change: MembershipChange): Membership | RejectionReason {
+export function changedMembership(membership: Membership, change: MembershipChange): Membership | RejectionReason {
   const member = memberOf(membership, change.id);
   if (change.kind === "add") {
     // Members may swap their addresses, so only new ones are rejected.

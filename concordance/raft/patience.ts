@@ -15,17 +15,17 @@ const CALM_MS = 30_000;
 /** Election timeouts of this node, in ms. */
 export function electionTimeouts(raft: RaftState): { readonly min: number; readonly max: number } {
   const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max } = raft.options;
-  const factor = factorOf(raft);
+  const factor = timeoutFactor(raft);
   return { min: min * factor, max: max * factor };
 }
 
 /** Called when a timeout has proved too short. */
-export function becomeMorePatient(raft: RaftState): void {
-  if (adaptsTimeouts(raft)) raft.patience = { factor: Math.min(2 * factorOf(raft), MAX_FACTOR), since: raft.now };
+export function lengthenTimeouts(raft: RaftState): void {
+  if (adaptsTimeouts(raft)) raft.patience = { factor: Math.min(2 * timeoutFactor(raft), MAX_FACTOR), since: raft.now };
 }
 
 /** Called when this node gives up a leader, possibly itself, because it has not heard enough from others. */
-export function suspect(raft: RaftState, leader: NodeId): void {
+export function suspectLeader(raft: RaftState, leader: NodeId): void {
   raft.suspected = { leader, term: raft.term, since: raft.now };
 }
 
@@ -35,9 +35,9 @@ export function heardFromLeader(raft: RaftState, leader: NodeId, term: number): 
   if (suspected === null || suspected.leader !== leader || suspected.term !== term) return;
   raft.suspected = null;
   // After a longer silence, no timeout would have been long enough.
-  if (raft.now - suspected.since <= MAX_FACTOR * raft.options.electionTimeoutMaxMs) becomeMorePatient(raft);
+  if (raft.now - suspected.since <= MAX_FACTOR * raft.options.electionTimeoutMaxMs) lengthenTimeouts(raft);
 }
 
-function factorOf({ patience: { factor, since }, now }: RaftState): number {
+function timeoutFactor({ patience: { factor, since }, now }: RaftState): number {
   return Math.max(1, factor / 2 ** Math.floor((now - since) / CALM_MS));
 }

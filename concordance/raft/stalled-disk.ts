@@ -4,7 +4,7 @@ import type { RaftState } from "./state.ts";
 import { onTransfer } from "./transfer.ts";
 
 /** Time without progress after which a disk counts as stalled, in ms. */
-const TIMEOUT_MS = 1_000;
+const STALLED_DISK_MS = 1_000;
 
 /**
  * Transfers leadership to another node if the disk of the leader does not respond, while a majority continues without it. Nothing can
@@ -16,7 +16,7 @@ export function leaveStalledDisk(raft: RaftState): void {
   const progress = writes.durableIndex + snapshot.index;
   if (!isDelayed || progress !== stall.progress) {
     raft.stall = { progress, since: now };
-  } else if (now - stall.since > TIMEOUT_MS && raft.transferring === null && leavesStalledDisk(raft)) {
+  } else if (now - stall.since > STALLED_DISK_MS && raft.transferring === null && leavesStalledDisk(raft)) {
     raft.stall = { progress, since: now };
     onTransfer(raft, null);
   }

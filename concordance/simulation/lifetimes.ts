@@ -3,10 +3,10 @@ import type { KvMachine } from "../store/kv-machine.ts";
 import { Violation } from "./invariants.ts";
 
 /** A follower's time is behind the leader's by the delay of a message, and so is its time when it becomes leader. */
-const PRECISION_MS = 25;
+const EXPIRY_PRECISION_MS = 25;
 
 /** Time by which an entry may expire late without faults: until the leader looks, and until the expiry is committed. */
-const LATE_MS = 1000;
+const MAX_EXPIRY_DELAY_MS = 1000;
 
 /** Checks that entries expire when their time is over: not before, and not much later. */
 export class Lifetimes {
@@ -31,14 +31,14 @@ export class Lifetimes {
       if (end !== undefined) this.#ends.set(`${key} ${version}`, end);
       if (op !== "expire") continue;
       const before = this.#ends.get(`${key} ${version - 1}`) ?? 0;
-      if (now < before - PRECISION_MS) {
+      if (now < before - EXPIRY_PRECISION_MS) {
         throw new Violation("entries live as long as promised", `${key} expired ${Math.round(before - now)} ms too early`);
       }
       // Only the first node counts. Others may be behind, or apply their log again.
       if (this.#expired.has(`${key} ${version}`)) continue;
       this.#expired.add(`${key} ${version}`);
       const late = now - Math.max(before, this.#calmSince);
-      if (late > LATE_MS) throw new Violation("entries expire", `${key} expired ${Math.round(late)} ms too late`);
+      if (late > MAX_EXPIRY_DELAY_MS) throw new Violation("entries expire", `${key} expired ${Math.round(late)} ms too late`);
     }
   }
 

@@ -9,12 +9,12 @@ const INTERVAL_MS = 2_000;
 const PROBE = "room.tmp";
 
 /** Resolves when a folder has enough space for a node to start. */
-export async function untilRoom(folder: string, stopped: AbortSignal): Promise<void> {
-  while (!stopped.aborted && !(await hasRoom(folder))) await delay(INTERVAL_MS, undefined, { signal: stopped }).catch(() => undefined);
+export async function waitForDiskSpace(folder: string, stopped: AbortSignal): Promise<void> {
+  while (!stopped.aborted && !(await hasDiskSpace(folder))) await delay(INTERVAL_MS, undefined, { signal: stopped }).catch(() => undefined);
 }
 
 /** Quotas and limits are visible only to a write. */
-async function hasRoom(folder: string): Promise<boolean> {
+async function hasDiskSpace(folder: string): Promise<boolean> {
   const path = join(folder, PROBE);
   try {
     const { bavail, bsize } = await statfs(folder);

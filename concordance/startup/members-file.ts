@@ -12,24 +12,24 @@ export interface StoredMembers {
   readonly dataLoss: DataLoss | null;
 }
 
-interface Content extends Identity, StoredMembers {
+interface MembersFileContent extends Identity, StoredMembers {
   readonly format: typeof FORMAT;
 }
 
 const FILE = "members.json";
 const FORMAT = 1;
-const NOTHING: StoredMembers = { acknowledgements: [], dataLoss: null };
+const NO_STORED_MEMBERS: StoredMembers = { acknowledgements: [], dataLoss: null };
 
 /** Reads what a node has stored about the members. Nothing if the file is missing, damaged, or that of another node. */
 export function readMembers(folder: string, { cluster, node }: Identity): StoredMembers {
   try {
-    const { checksum, content } = JSON.parse(readFileSync(join(folder, FILE), "utf8")) as { checksum: number; content: Content };
-    if (checksum !== metaChecksum(FILE, JSON.stringify(content))) return NOTHING;
-    if (content.format !== FORMAT || content.cluster !== cluster || content.node !== node) return NOTHING;
+    const { checksum, content } = JSON.parse(readFileSync(join(folder, FILE), "utf8")) as { checksum: number; content: MembersFileContent };
+    if (checksum !== metaChecksum(FILE, JSON.stringify(content))) return NO_STORED_MEMBERS;
+    if (content.format !== FORMAT || content.cluster !== cluster || content.node !== node) return NO_STORED_MEMBERS;
     // Only the others can prove that this node has lost data: a cluster of one node may be put back from any copy.
     return { acknowledgements: content.acknowledgements.filter(({ id }) => id !== node), dataLoss: content.dataLoss };
   } catch {
-    return NOTHING;
+    return NO_STORED_MEMBERS;
   }
 }
 
@@ -43,7 +43,7 @@ export async function writeMembers(
   { cluster, node }: Identity,
   { acknowledgements, dataLoss }: StoredMembers,
 ): Promise<void> {
-  const content: Content = { format: FORMAT, cluster, node, acknowledgements, dataLoss };
+  const content: MembersFileContent = { format: FORMAT, cluster, node, acknowledgements, dataLoss };
   const text = `${JSON.stringify({ checksum: metaChecksum(FILE, JSON.stringify(content)), content })}\n`;
   const file = await open(join(folder, FILE), constants.O_RDWR | constants.O_CREAT, 0o644);
   try {

@@ -3,14 +3,14 @@ import type { RaftState } from "../raft/state.ts";
 import { writeMembers } from "./members-file.ts";
 
 /** Interval at which changes are stored, in ms. */
-const STORE_MS = 500;
+const STORE_INTERVAL_MS = 500;
 
 /** Stores what the Raft core knows about the members, so that it survives a restart of the whole cluster. */
 export class MembersKeeper {
   readonly #folder: string;
   readonly #raft: RaftState;
   readonly #log: Logger;
-  readonly #timer = setInterval(() => this.store(), STORE_MS).unref();
+  readonly #timer = setInterval(() => this.store(), STORE_INTERVAL_MS).unref();
   #storedVersion: number;
   #storedLoss: RaftState["dataLoss"];
   #hasFailed = false;

@@ -23,7 +23,7 @@ export type BatchOutcome =
   | { readonly conflict: null; readonly results: readonly OperationResult[]; readonly changes: readonly Change[] };
 
 /** Fields common to all changes of a batch. */
-export interface Origin {
+export interface BatchStamp {
   readonly revision: number;
   readonly updatedBy: string;
   readonly updatedAt: number;
@@ -38,26 +38,26 @@ export type LastChange = Pick<Change, "op" | "namespace" | "key" | "version">;
 export type LastOf = (namespace: string, key: string) => LastChange | undefined;
 
 /** Computes the changes of a batch without applying them. Each operation sees the effect of the ones before it. */
-export function evaluateBatch(operations: readonly Operation[], origin: Origin, lastOf: LastOf): BatchOutcome {
+export function evaluateBatch(operations: readonly Operation[], origin: BatchStamp, lastOf: LastOf): BatchOutcome {
   const results: OperationResult[] = [];
   const changes: Change[] = [];
   const overlay = operations.length > 1 ? new Map<string, Change>() : null;
   for (const operation of operations) {
     const { namespace, key, cas } = operation;
-    const last = overlay?.get(nameOf(operation)) ?? lastOf(namespace, key);
+    const last = overlay?.get(entryId(operation)) ?? lastOf(namespace, key);
     const currentVersion = last?.op === "set" ? last.version : 0;
     if (cas !== undefined && cas !== currentVersion) return { conflict: { operation: results.length, currentVersion } };
-    const change = changeOf(operation, last, changes.length, origin);
+    const change = resultingChange(operation, last, changes.length, origin);
     if (change !== null) {
       changes.push(change);
-      overlay?.set(nameOf(operation), change);
+      overlay?.set(entryId(operation), change);
     }
     results.push({ deleted: change?.op === "delete", version: change?.version ?? last?.version ?? 0, change });
   }
   return { conflict: null, results, changes };
 }
 
-function changeOf(operation: Operation, last: LastChange | undefined, position: number, origin: Origin): Change | null {
+function resultingChange(operation: Operation, last: LastChange | undefined, position: number, origin: BatchStamp): Change | null {
   if (operation.op === "check" || (operation.op === "delete" && last?.op !== "set")) return null;
   const isSet = operation.op === "set";
   return {
@@ -75,6 +75,6 @@ function changeOf(operation: Operation, last: LastChange | undefined, position: 
 }
 
 /** Unique name of a key. The length prefix prevents collisions, whatever characters the parts contain. */
-function nameOf({ namespace, key }: Operation): string {
+function entryId({ namespace, key }: Operation): string {
   return `${namespace.length} ${namespace}${key}`;
 }

@@ -53,14 +53,14 @@ export class EncodedCommand {
    *   being written to a file
    */
   static of(command: Command): EncodedCommand {
-    const encoded = new EncodedCommand(textOf(command));
+    const encoded = new EncodedCommand(encodeCommand(command));
     encoded.#command = command;
     return encoded;
   }
 
   /** @throws {TypeError} with the reason, if the text is not a command */
   decode(): Command {
-    this.#command ??= commandOf(this.text);
+    this.#command ??= decodeCommand(this.text);
     return this.#command;
   }
 
@@ -78,11 +78,11 @@ export class EncodedCommand {
  * serialized again. For 100 bytes this takes a third of the time of parsing it.
  */
 
-function textOf({ at, actor, operations }: Command): string {
-  return JSON.stringify([integer(at, "at"), string(actor, "actor"), operations.map(fieldsOf)]);
+function encodeCommand({ at, actor, operations }: Command): string {
+  return JSON.stringify([integer(at, "at"), string(actor, "actor"), operations.map(encodeOperation)]);
 }
 
-function fieldsOf(operation: Operation): unknown[] {
+function encodeOperation(operation: Operation): unknown[] {
   const { op, cas = null } = operation;
   const namespace = string(operation.namespace, "namespace");
   const key = string(operation.key, "key");
@@ -91,12 +91,12 @@ function fieldsOf(operation: Operation): unknown[] {
   return [op, namespace, key, integerOrNull(cas, "cas"), string(value, "value"), integerOrNull(expiresAt, "expiresAt")];
 }
 
-function commandOf(text: string): Command {
+function decodeCommand(text: string): Command {
   const fields = parsed(text);
   if (!Array.isArray(fields) || fields.length !== 3) throw new TypeError("Invalid command: expected an array of three.");
   const [at, actor, operations] = fields as [unknown, unknown, unknown];
   if (!Array.isArray(operations)) throw new TypeError("Invalid command: the operations are not an array.");
-  return { at: integer(at, "at"), actor: string(actor, "actor"), operations: operations.map(operationOf) };
+  return { at: integer(at, "at"), actor: string(actor, "actor"), operations: operations.map(decodeOperation) };
 }
 
 function parsed(text: string): unknown {
@@ -107,7 +107,7 @@ function parsed(text: string): unknown {
   }
 }
 
-function operationOf(fields: unknown): Operation {
+function decodeOperation(fields: unknown): Operation {
   if (!Array.isArray(fields)) throw new TypeError("Invalid command: an operation is not an array.");
   const [op] = fields as unknown[];
   const namespace = string(fields[1], "namespace");

@@ -2,7 +2,7 @@ import { type Conflict, evaluateBatch, type LastChange, type OperationResult } f
 import type { Change } from "./change.ts";
 import { ChangeLog, type ChangeLogBounds, type ChangesPage, type ChangesQuery } from "./change-log.ts";
 import type { Command } from "./command.ts";
-import { digestOf } from "./digest.ts";
+import { stateDigest } from "./digest.ts";
 import { ExpiryIndex } from "./expiry-index.ts";
 import type { MachineMeta } from "./machine-meta.ts";
 import { type KeyRange, NamespaceEntries } from "./namespace-entries.ts";
@@ -182,7 +182,7 @@ export class KvMachine {
 
   /** SHA-256 hash of the complete state, including the change log, in hexadecimal. Reads every record. */
   digest(): string {
-    return digestOf(this.records(), this);
+    return stateDigest(this.records(), this);
   }
 
   #restored(id: RecordId, record: Pick<Change, "namespace" | "key" | "expiresAt">): void {

@@ -1,5 +1,5 @@
 /** Maximum number of remembered strings. With more distinct strings than this, sharing is not worth the memory. */
-const MAX_STRINGS = 10_000;
+const MAX_POOLED_STRINGS = 10_000;
 
 /** Returns the same object for equal strings, so that they share memory. */
 export class StringPool {
@@ -15,7 +15,7 @@ export class StringPool {
   #known(text: string): string {
     const known = this.#texts.get(text);
     if (known !== undefined) return known;
-    if (this.#texts.size >= MAX_STRINGS) this.#texts.clear();
+    if (this.#texts.size >= MAX_POOLED_STRINGS) this.#texts.clear();
     this.#texts.set(text, text);
     return text;
   }

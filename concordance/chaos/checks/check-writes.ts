@@ -48,16 +48,16 @@ function* checkEach(asked: readonly Asked[], log: readonly Change[]): Generator<
         if (write.op === "check" || (write.op === "delete" && deleted === false)) continue;
         const change = byPlace.get(`${write.namespace} ${write.key} ${version}`);
         const isThere = change?.op === write.op && (write.op === "delete" || JSON.stringify(change.value) === JSON.stringify(write.value));
-        if (!isThere) yield `Acknowledged but not in the log: ${JSON.stringify(write)} with version ${version} (${nameOf(entry)}).`;
+        if (!isThere) yield `Acknowledged but not in the log: ${JSON.stringify(write)} with version ${version} (${describeWrite(entry)}).`;
         else if (change.revision !== entry.revision)
-          yield `Acknowledged with revision ${entry.revision}, but in the log with ${change.revision}: ${nameOf(entry)}.`;
+          yield `Acknowledged with revision ${entry.revision}, but in the log with ${change.revision}: ${describeWrite(entry)}.`;
       }
     } else if (entry.result !== "unknown") {
-      for (const change of happened) yield `Rejected but in the log: ${JSON.stringify(change)} (${nameOf(entry)}).`;
+      for (const change of happened) yield `Rejected but in the log: ${JSON.stringify(change)} (${describeWrite(entry)}).`;
     } else if (happened.length !== 0 && happened.length !== sets.length) {
-      yield `A batch is only partly in the log: ${happened.length} of ${sets.length} values (${nameOf(entry)}).`;
+      yield `A batch is only partly in the log: ${happened.length} of ${sets.length} values (${describeWrite(entry)}).`;
     } else if (new Set(happened.map(({ revision }) => revision)).size > 1) {
-      yield `The changes of a batch have several revisions (${nameOf(entry)}).`;
+      yield `The changes of a batch have several revisions (${describeWrite(entry)}).`;
     }
   }
 }
@@ -84,7 +84,7 @@ function* checkTime(asked: readonly Asked[]): Generator<string> {
       if ((other.revision ?? 0) > (latest?.revision ?? 0)) latest = other;
     }
     if (latest !== undefined && (entry.revision ?? 0) <= (latest.revision ?? 0)) {
-      yield `Revision ${entry.revision} was assigned after revision ${latest.revision}: ${nameOf(entry)} began after ${nameOf(latest)} had ended.`;
+      yield `Revision ${entry.revision} was assigned after revision ${latest.revision}: ${describeWrite(entry)} began after ${describeWrite(latest)} had ended.`;
     }
   }
 }
@@ -93,6 +93,6 @@ function changedSomething({ writes, results }: Asked): boolean {
   return results !== null && writes.some(({ op }, at) => op === "set" || (op === "delete" && results[at]?.deleted === true));
 }
 
-function nameOf({ op, process, start }: Entry): string {
+function describeWrite({ op, process, start }: Entry): string {
   return `${op} of process ${process} at ${start}`;
 }

@@ -39,7 +39,7 @@ export async function compareEntries(cluster: Compared, log: readonly Change[]):
   for (const { name, address } of cluster.nodes) {
     let count = 0;
     for (const namespace of namespaces) {
-      for await (const { key, version, value } of entriesOf(address, namespace)) {
+      for await (const { key, version, value } of readEntries(address, namespace)) {
         count += 1;
         const change = expected.get(`${namespace} ${key}`);
         if (change?.version === version && JSON.stringify(change.value) === JSON.stringify(value)) continue;
@@ -51,7 +51,7 @@ export async function compareEntries(cluster: Compared, log: readonly Change[]):
   return problems;
 }
 
-async function* entriesOf(address: string, namespace: string): AsyncGenerator<EntryPage["items"][number]> {
+async function* readEntries(address: string, namespace: string): AsyncGenerator<EntryPage["items"][number]> {
   let cursor = "";
   do {
     const { body } = await rest(address, "GET", `${kv(namespace)}?limit=1000${cursor}`);

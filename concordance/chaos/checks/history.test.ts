@@ -6,7 +6,7 @@ import { checkText } from "../../simulation/linearizability/check-file.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import type { Reply } from "../load/connection.ts";
 import { History } from "../load/history.ts";
-import { entriesOf } from "../load/history-entries.ts";
+import { historyEntries } from "../load/history-entries.ts";
 import type { PlannedOperation } from "../load/plan.ts";
 import { expiriesOf } from "./expiries.ts";
 import { changeOf } from "./testing/changes.ts";
@@ -25,7 +25,7 @@ async function verdictOf(told: readonly Exchange[]): Promise<string> {
   const path = join(await temporaryFolder(), "history.jsonl");
   const history = new History(path);
   for (const [at, [plan, reply]] of told.entries()) {
-    for (const one of entriesOf(plan, reply, { process: 1, start: at * 10, end: at * 10 + 5 })) history.record(one);
+    for (const one of historyEntries(plan, reply, { process: 1, start: at * 10, end: at * 10 + 5 })) history.record(one);
   }
   await history.close();
   return checkText(await readFile(path, "utf8")).verdict;
@@ -134,9 +134,9 @@ test.each<[string, Exchange[]]>([
 
 test("the history omits local reads and unsent operations", () => {
   const occasion = { process: 1, start: 0, end: 1 };
-  expect(entriesOf({ op: "get", isLocal: true, ...place }, result(entry("a", 1)), occasion)).toEqual([]);
-  expect(entriesOf(get, { kind: "unsent" }, occasion)).toEqual([]);
-  expect(entriesOf(set("a"), error("PROPOSAL_TIMEOUT"), occasion)).toMatchObject([{ result: "unknown" }]);
+  expect(historyEntries({ op: "get", isLocal: true, ...place }, result(entry("a", 1)), occasion)).toEqual([]);
+  expect(historyEntries(get, { kind: "unsent" }, occasion)).toEqual([]);
+  expect(historyEntries(set("a"), error("PROPOSAL_TIMEOUT"), occasion)).toMatchObject([{ result: "unknown" }]);
 });
 
 test("an expiry lasts from the expiry time of the entry until it is observed", async () => {

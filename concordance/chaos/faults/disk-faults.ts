@@ -6,8 +6,8 @@ import type { FaultContext } from "./context.ts";
 /** Maximum remaining space in bytes: enough for a few commits after a log restart. One of them may be cut off in the middle. */
 const MAX_FREE_BYTES = 30_000;
 /** Number of checks, and the pause between them in ms. Other faults may have stopped the cluster, so that nothing is written. */
-const ATTEMPTS = 800;
-const PAUSE_MS = 25;
+const FULL_DISK_CHECKS = 800;
+const FULL_DISK_PAUSE_MS = 25;
 
 /** Simulates a full disk. The node must report it and stop serving. After a restart with free space it must work again. */
 export async function fillDisk(context: FaultContext, node: ChaosNode): Promise<boolean> {
@@ -22,23 +22,23 @@ export async function fillDisk(context: FaultContext, node: ChaosNode): Promise<
 }
 
 /** From hardly noticeable to longer than an election, in ms. */
-const DELAYS = [20, 200, 1_000];
+const DISK_DELAYS_MS = [20, 200, 1_000];
 
 /** Slows down the disk of a node. Clients must not notice it as long as the disks of the others are fast. */
 export async function slowDisk(context: FaultContext, node: ChaosNode): Promise<boolean> {
   return await context.useExclusively([node], async () => {
-    node.delayCommits(context.random.pick(DELAYS));
+    node.delayCommits(context.random.pick(DISK_DELAYS_MS));
     await context.waitDuration();
     node.delayCommits(0);
   });
 }
 
 async function reportsFailure(node: ChaosNode): Promise<boolean> {
-  for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
+  for (let attempt = 0; attempt < FULL_DISK_CHECKS; attempt += 1) {
     const answer = await rest(node.address, "GET", "/api/v1/kv/chaos/any").catch(() => null);
     if ((answer?.body as { error?: { code: string } } | undefined)?.error?.code === "STORAGE_FAILED") return true;
     if (!node.isUp) return false;
-    await delay(PAUSE_MS);
+    await delay(FULL_DISK_PAUSE_MS);
   }
   return false;
 }

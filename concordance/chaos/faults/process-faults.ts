@@ -2,7 +2,7 @@ import type { ChaosNode } from "../cluster/chaos-node.ts";
 import type { FaultContext } from "./context.ts";
 
 /** Exit code after a graceful shutdown. */
-const IN_ORDER = 0;
+const GRACEFUL_EXIT_CODE = 0;
 
 /** Kills processes and restarts them after a while. @returns false if nothing was done */
 export async function kill(context: FaultContext, nodes: readonly ChaosNode[]): Promise<boolean> {
@@ -26,7 +26,7 @@ export async function stop(context: FaultContext, nodes: readonly ChaosNode[]): 
 export async function terminate(context: FaultContext, node: ChaosNode): Promise<boolean> {
   return await context.useExclusively([node], async () => {
     const code = await node.end("SIGTERM");
-    if (code !== IN_ORDER) context.problems.push(`${node.name} exited with ${code} after SIGTERM.`);
+    if (code !== GRACEFUL_EXIT_CODE) context.problems.push(`${node.name} exited with ${code} after SIGTERM.`);
     await context.waitDuration();
     await context.restart(node);
   });

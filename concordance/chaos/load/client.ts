@@ -6,7 +6,7 @@ import type { ChaosNode } from "../cluster/chaos-node.ts";
 import { type ConditionalWrite, requestConditionally } from "./conditional-request.ts";
 import { Connection, type Reply } from "./connection.ts";
 import type { History } from "./history.ts";
-import { entriesOf, isUnknown } from "./history-entries.ts";
+import { historyEntries, isUnknown } from "./history-entries.ts";
 import { type PlannedOperation, Planner } from "./plan.ts";
 
 /** Behavior of a client. */
@@ -74,7 +74,7 @@ export class Client {
         ? await requestConditionally(this.#node.address, plan, timeoutMs)
         : await connection.call(...callOf(plan, forward), timeoutMs);
     const occasion = { process: this.#process, start, end: this.#history.now() };
-    for (const entry of entriesOf(plan, reply, occasion)) {
+    for (const entry of historyEntries(plan, reply, occasion)) {
       this.#history.record(entry);
       const { result } = entry;
       if (typeof result === "object" && "version" in result && result.version !== undefined) this.#planner.saw(entry, result.version);

@@ -14,7 +14,7 @@ export async function requestConditionally(address: string, write: ConditionalWr
   const late = Promise.withResolvers<Reply>();
   const timer = setTimeout(() => late.resolve({ kind: "lost" }), timeoutMs);
   const answered = rest(address, op === "set" ? "PUT" : "DELETE", kv(namespace, key), request).then(
-    ({ status, body }): Reply => (status === 200 ? { kind: "result", result: body } : errorOf((body as ErrorBody).error)),
+    ({ status, body }): Reply => (status === 200 ? { kind: "result", result: body } : errorReply((body as ErrorBody).error)),
     (error: NodeJS.ErrnoException): Reply => ({ kind: error.code === "ECONNREFUSED" ? "unsent" : "lost" }),
   );
   const reply = await Promise.race([answered, late.promise]);
@@ -23,6 +23,6 @@ export async function requestConditionally(address: string, write: ConditionalWr
 }
 
 /** A condition that is not met means the same as a conflict of versions. */
-function errorOf(data: ErrorData): Reply {
+function errorReply(data: ErrorData): Reply {
   return { kind: "error", code: data.code === "PRECONDITION_FAILED" ? "CAS_CONFLICT" : data.code, data };
 }

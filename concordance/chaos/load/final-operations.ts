@@ -1,8 +1,8 @@
 import type { ChaosCluster } from "../cluster/chaos-cluster.ts";
 import { Connection } from "./connection.ts";
 import type { History } from "./history.ts";
-import { entriesOf } from "./history-entries.ts";
-import { type EntryAddress, nameOf, type PlannedOperation, ROOT } from "./plan.ts";
+import { historyEntries } from "./history-entries.ts";
+import { type EntryAddress, entryName, type PlannedOperation, ROOT } from "./plan.ts";
 
 const TIMEOUT_MS = 10_000;
 /** Number of keys per call. */
@@ -27,7 +27,7 @@ export async function readEverything(cluster: ChaosCluster, history: History): P
   for (const { op, namespace, key, args } of history.operations) {
     if (op === "list") continue;
     for (const place of op === "batch" ? args.operations : [{ namespace, key }])
-      places.set(nameOf(place), { namespace: place.namespace, key: place.key });
+      places.set(entryName(place), { namespace: place.namespace, key: place.key });
   }
   const all = [...places.values()];
   for (const { address } of cluster.nodes) {
@@ -45,5 +45,5 @@ async function recorded(address: string, history: History, plan: PlannedOperatio
   const end = history.now();
   connection?.end();
   if (reply.kind !== "result") throw new Error(`${method} at ${address} fails on a healthy cluster: ${JSON.stringify(reply)}`);
-  for (const entry of entriesOf(plan, reply, { process: history.newProcess(), start, end })) history.record(entry);
+  for (const entry of historyEntries(plan, reply, { process: history.newProcess(), start, end })) history.record(entry);
 }

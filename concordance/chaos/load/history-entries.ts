@@ -13,14 +13,14 @@ export interface OperationTiming {
 }
 
 /** Converts an operation and its response to entries of the history. Returns none for unsent operations and local reads. */
-export function entriesOf(plan: PlannedOperation, reply: Reply, occasion: OperationTiming): Entry[] {
+export function historyEntries(plan: PlannedOperation, reply: Reply, occasion: OperationTiming): Entry[] {
   if (reply.kind === "unsent" || (plan.op === "get" && plan.isLocal)) return [];
   const { result } = reply.kind === "result" ? reply : { result: undefined };
-  const failure = failureOf(reply);
+  const failure = failureResult(reply);
   switch (plan.op) {
     case "get": {
       const { namespace, key } = plan;
-      return [{ ...occasion, op: "get", namespace, key, args: {}, result: failure ?? readOf(result as Found) }];
+      return [{ ...occasion, op: "get", namespace, key, args: {}, result: failure ?? readResult(result as Found) }];
     }
     case "mget": {
       const items = (result as EntryList | undefined)?.items ?? [];
@@ -32,13 +32,13 @@ export function entriesOf(plan: PlannedOperation, reply: Reply, occasion: Operat
           namespace,
           key,
           args: {},
-          result: failure ?? (item === null ? { error: "NOT_FOUND" } : readOf(item)),
+          result: failure ?? (item === null ? { error: "NOT_FOUND" } : readResult(item)),
         };
       });
     }
     case "list": {
       const { namespace } = plan;
-      return [{ ...occasion, op: "list", namespace, key: "", args: {}, result: failure ?? listOf(result as EntryPage) }];
+      return [{ ...occasion, op: "list", namespace, key: "", args: {}, result: failure ?? listResult(result as EntryPage) }];
     }
     case "set": {
       const { op, namespace, key, ...args } = plan;
@@ -64,17 +64,19 @@ export function isUnknown(reply: Reply): boolean {
 }
 
 /** Returns the recorded result of a failed operation, or null if it succeeded. */
-function failureOf(reply: Reply): "unknown" | { readonly error: string } | Extract<Operation["result"], { currentVersion: number }> | null {
+function failureResult(
+  reply: Reply,
+): "unknown" | { readonly error: string } | Extract<Operation["result"], { currentVersion: number }> | null {
   if (isUnknown(reply)) return "unknown";
   if (reply.kind !== "error") return null;
   const { code, data } = reply;
   return code === "CAS_CONFLICT" ? { error: code, currentVersion: data.currentVersion ?? -1 } : { error: code };
 }
 
-function readOf({ value, version }: Found): { value: Json; version: number } {
+function readResult({ value, version }: Found): { value: Json; version: number } {
   return { value: value as Json, version };
 }
 
-function listOf({ items, nextCursor }: EntryPage) {
-  return { items: items.map((item) => ({ key: item.key, ...readOf(item) })), more: nextCursor !== null };
+function listResult({ items, nextCursor }: EntryPage) {
+  return { items: items.map((item) => ({ key: item.key, ...readResult(item) })), more: nextCursor !== null };
 }

@@ -58,7 +58,7 @@ export class Planner {
 
   /** Records a version returned to the client. */
   saw(place: EntryAddress, version: number): void {
-    this.#versions.set(nameOf(place), version);
+    this.#versions.set(entryName(place), version);
   }
 
   #place(): EntryAddress {
@@ -105,7 +105,7 @@ export class Planner {
 
   /** Returns a version to expect: often the right one, sometimes an old one or 0. */
   #version(place: EntryAddress): number {
-    return this.#random.chance(0.25) ? 0 : (this.#versions.get(nameOf(place)) ?? 0);
+    return this.#random.chance(0.25) ? 0 : (this.#versions.get(entryName(place)) ?? 0);
   }
 
   #lifetime(probability: number): Timed {
@@ -125,6 +125,6 @@ function isBrief({ namespace }: EntryAddress): boolean {
   return namespace === BRIEF;
 }
 
-export function nameOf({ namespace, key }: EntryAddress): string {
+export function entryName({ namespace, key }: EntryAddress): string {
   return `${namespace} ${key}`;
 }

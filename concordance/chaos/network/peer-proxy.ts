@@ -61,7 +61,7 @@ export class PeerProxy {
 
   async #accept(socket: Socket): Promise<void> {
     socket.on("error", () => socket.destroy());
-    const head = await headOf(socket);
+    const head = await readRequestHead(socket);
     if (head === null) {
       socket.destroy();
       return;
@@ -128,7 +128,7 @@ async function closed(socket: Socket): Promise<void> {
 }
 
 /** Reads the beginning of a connection, at least up to the end of the request head. Returns null if it is not a request. */
-function headOf(socket: Socket): Promise<Buffer | null> {
+function readRequestHead(socket: Socket): Promise<Buffer | null> {
   return new Promise((resolve) => {
     let head = Buffer.alloc(0);
     const end = (result: Buffer | null) => {

@@ -2,7 +2,7 @@ import type { Socket } from "node:net";
 import type { LinkState } from "./links.ts";
 
 /** Maximum number of buffered bytes before the source is paused. */
-const MAX_WAITING = 1_048_576;
+const MAX_BUFFERED_BYTES = 1_048_576;
 
 /** Forwards one direction of a connection, in order, subject to the state of the link. */
 export class Pipe {
@@ -37,7 +37,7 @@ export class Pipe {
       this.#source.pause();
       return;
     }
-    while (this.#sink.writableLength < MAX_WAITING) {
+    while (this.#sink.writableLength < MAX_BUFFERED_BYTES) {
       const [next] = this.#waiting;
       if (next === undefined) {
         // Forward the end of the connection only after all bytes.

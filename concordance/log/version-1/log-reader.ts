@@ -4,16 +4,16 @@ import type { LogContents } from "../contract.ts";
 import { inUse } from "../folder-lock.ts";
 import { damaged, LogError } from "../log-error.ts";
 import { FILES, type LogFolder } from "../log-folder.ts";
-import { entryOf, KIND } from "../payloads.ts";
+import { decodeEntry, KIND } from "../payloads.ts";
 import { entryChecksum } from "./checksums.ts";
 import { readMeta } from "./meta-table.ts";
 
-const KINDS: readonly number[] = Object.values(KIND);
+const ENTRY_KINDS: readonly number[] = Object.values(KIND);
 
 /** SQLite error codes that concern the disk, permissions or memory, not the content of the file. */
 const ENVIRONMENT_ERRORS = /^SQLITE_(IOERR|CANTOPEN|PERM|AUTH|READONLY|NOMEM|FULL)/;
 
-type Row = [idx: number, term: number, kind: number, payload: string | null, checksum: number];
+type EntryRow = [idx: number, term: number, kind: number, payload: string | null, checksum: number];
 
 /**
  * Reads and verifies the complete log at startup. Opens it read-only, so that a damaged log stays unchanged for analysis: a
@@ -46,14 +46,14 @@ export class LogReader {
       if (faults !== "ok") throw damaged(`${FILES.database} is damaged: ${faults.replaceAll("\n", " ")}`);
       this.#index = meta.base.index;
       this.#term = meta.base.term;
-      const rows = this.#database.prepare<[number], Row>(
+      const rows = this.#database.prepare<[number], EntryRow>(
         "SELECT idx, term, kind, payload, checksum FROM entries WHERE idx > ? ORDER BY idx",
       );
       const entries: Entry[] = [];
       for (const row of rows.raw().iterate(this.#index)) {
         this.#verify(row);
         const [index, term, kind, payload] = row;
-        entries.push(entryOf(index, term, kind, payload ?? ""));
+        entries.push(decodeEntry(index, term, kind, payload ?? ""));
       }
       if (meta.hardState.term < this.#term) {
         throw damaged(`${FILES.database}: the node's term is ${meta.hardState.term}, but entry ${this.#index} has term ${this.#term}`);
@@ -69,9 +69,9 @@ export class LogReader {
     if (!this.#hadWal) this.#folder.remove("wal");
   }
 
-  #verify([index, term, kind, payload, checksum]: Row): void {
+  #verify([index, term, kind, payload, checksum]: EntryRow): void {
     if (index !== this.#index + 1) throw damaged(`${FILES.database}: entry ${this.#index + 1} is missing; the next one is ${index}`);
-    if (!KINDS.includes(kind)) throw damaged(`${FILES.database}: entry ${index} has the unknown kind ${kind}`);
+    if (!ENTRY_KINDS.includes(kind)) throw damaged(`${FILES.database}: entry ${index} has the unknown kind ${kind}`);
     if (checksum !== entryChecksum(index, term, kind, payload)) throw damaged(`${FILES.database}: entry ${index} fails its checksum`);
     if (term < this.#term) {
       throw damaged(`${FILES.database}: entry ${index} has term ${term}, but the entry before it has term ${this.#term}`);

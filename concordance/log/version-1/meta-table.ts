@@ -13,8 +13,8 @@ export interface Meta {
   readonly base: Base;
 }
 
-const KEYS = ["format", "cluster", "node", "hard_state", "base"] as const;
-type Key = (typeof KEYS)[number];
+const META_KEYS = ["format", "cluster", "node", "hard_state", "base"] as const;
+type MetaKey = (typeof META_KEYS)[number];
 
 /** @throws {LogError} if the format is another one, or the data is damaged */
 export function readMeta(database: Database): Meta {
@@ -24,7 +24,7 @@ export function readMeta(database: Database): Meta {
     if (checksum !== metaChecksum(key, value)) throw damaged(`${FILES.database}: the row ${printable(key)} of meta fails its checksum`);
     values.set(key, value);
   }
-  const get = (key: Key): string => {
+  const get = (key: MetaKey): string => {
     const value = values.get(key);
     if (value === undefined) throw damaged(`${FILES.database}: the row ${key} of meta is missing`);
     return value;

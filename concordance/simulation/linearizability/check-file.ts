@@ -12,18 +12,18 @@ import type { LinearizabilityResult } from "./types.ts";
  */
 export function checkText(text: string, options: CheckOptions = {}): LinearizabilityResult & { readonly operations: number } {
   if (isJepsenLog(text)) {
-    const operations = some(readJepsenLog(text));
+    const operations = requireOperations(readJepsenLog(text));
     return { ...checkWith(registerModel, operations, options), operations: operations.length };
   }
   if (text.trim() !== "" && !text.trimStart().startsWith("{")) {
     throw new BadHistory("The file is neither JSON lines nor a Jepsen log (lines with jepsen.util).");
   }
-  const operations = some(readJsonLines(text));
+  const operations = requireOperations(readJsonLines(text));
   return { ...checkHistory(operations, options), operations: operations.length };
 }
 
 /** An empty history is linearizable but most likely a mistake. */
-function some<Op>(operations: readonly Op[]): readonly Op[] {
+function requireOperations<Op>(operations: readonly Op[]): readonly Op[] {
   if (operations.length === 0) throw new BadHistory("The file contains no operations.");
   return operations;
 }

@@ -1,4 +1,4 @@
-import { explain } from "./explain.ts";
+import { explainDeadEnd } from "./explain.ts";
 import type { Model, Recorded } from "./model.ts";
 import { search } from "./search.ts";
 import { createStoreModel } from "./store-model.ts";
@@ -34,7 +34,7 @@ export function checkWith<State, Op extends Recorded>(
   const undecided: string[] = [];
   for (const part of parts) {
     const result = search(model, part, limits);
-    if (result.outcome === "stuck") return { verdict: "not linearizable", detail: explain(model, part, result) };
+    if (result.outcome === "stuck") return { verdict: "not linearizable", detail: explainDeadEnd(model, part, result) };
     if (result.outcome === "gave up") undecided.push(`${model.namePart(part)}, ${part.length} operations: ${result.reason}`);
   }
   return undecided.length === 0 ? { verdict: "linearizable" } : { verdict: "undecided", detail: undecided.join("\n") };

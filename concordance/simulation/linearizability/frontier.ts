@@ -31,7 +31,7 @@ export function frontierOf<Op extends Recorded>(
   const first = window.find(({ matching }) => matching === firstReturn);
   const touches = (operation: Op) => model.touches?.(operation) ?? null;
   const reached = first
-    ? reach(
+    ? connectedNames(
         [...window, ...started].map(({ operation }) => touches(operation)),
         touches(first.operation),
       )
@@ -42,7 +42,7 @@ export function frontierOf<Op extends Recorded>(
 }
 
 /** Returns all names that are connected to the first set through sets with common names. Null stands for all names. */
-function reach(sets: readonly (readonly string[] | null)[], first: readonly string[] | null): Set<string> | null {
+function connectedNames(sets: readonly (readonly string[] | null)[], first: readonly string[] | null): Set<string> | null {
   if (first === null || sets.includes(null)) return null;
   const reached = new Set(first);
   let waiting = sets.filter((set) => set !== null && set.length > 1);

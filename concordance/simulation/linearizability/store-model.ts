@@ -1,5 +1,5 @@
 import { type Applied, apply, type Cells, cellOf, UNTOUCHED } from "./cells.ts";
-import { describe, describeCells, nameOf } from "./describe.ts";
+import { describeCells, describeOperation, describePart } from "./describe.ts";
 import type { Model } from "./model.ts";
 import { cellsOf, partsOf } from "./parts.ts";
 import type { Deleted, Item, Operation, Write } from "./types.ts";
@@ -29,8 +29,8 @@ export function createStoreModel(operations: readonly Operation[]): Model<Cells,
     effect: (operation) => (isWrite(operation) ? JSON.stringify(writesOf(operation).map((write) => effectOf(write, values))) : ""),
     changesNothing: (operation) => !isWrite(operation) || reportsNoChange(operation),
     hopeless: (cells, operation) => (isWrite(operation) ? isWriteTooLate(cells, operation) : isReadTooLate(cells, operation, values)),
-    namePart: nameOf,
-    describe,
+    namePart: describePart,
+    describe: describeOperation,
     describeState: (cells) => describeCells(cells, values),
   };
 }

@@ -21,7 +21,7 @@ export class Values {
   id(value: Json): number {
     let id = this.#known.get(value);
     if (id === undefined) {
-      id = this.#ids.get(canonical(value)) ?? NEVER_READ;
+      id = this.#ids.get(canonicalJson(value)) ?? NEVER_READ;
       this.#known.set(value, id);
     }
     return id;
@@ -32,7 +32,7 @@ export class Values {
   }
 
   #add(value: Json): void {
-    const text = canonical(value);
+    const text = canonicalJson(value);
     if (this.#ids.has(text)) return;
     this.#ids.set(text, this.#texts.length);
     this.#texts.push(text);
@@ -40,7 +40,7 @@ export class Values {
 }
 
 /** Serializes JSON with sorted object keys. */
-function canonical(value: Json): string {
+function canonicalJson(value: Json): string {
   return JSON.stringify(value, (_name, member: unknown) =>
     typeof member === "object" && member !== null && !Array.isArray(member)
       ? Object.fromEntries(Object.entries(member).sort(([a], [b]) => (a < b ? -1 : 1)))

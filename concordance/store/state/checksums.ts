@@ -1,5 +1,5 @@
 import type { RecordCursor } from "../packed-records.ts";
-import { CHECKSUM, checksumOf, checksumOfCursor, type Row } from "./record-row.ts";
+import { CHECKSUM, cursorChecksum, type Row, recordChecksum } from "./record-row.ts";
 import { damaged } from "./state-error.ts";
 import type { StateHead } from "./state-head.ts";
 
@@ -35,12 +35,12 @@ export class Verifier {
 
   /** Verifies a row. @throws {StateError} if its checksum does not match */
   verify(row: Row): void {
-    this.#add(row[0], row[1], row[CHECKSUM], checksumOf(row, 0));
+    this.#add(row[0], row[1], row[CHECKSUM], recordChecksum(row, 0));
   }
 
   /** Verifies the current record of a cursor. @throws {StateError} if its checksum does not match */
   verifyCursor(record: RecordCursor): void {
-    this.#add(record.revision, record.position, record.checksum, checksumOfCursor(record));
+    this.#add(record.revision, record.position, record.checksum, cursorChecksum(record));
   }
 
   /** @throws {StateError} if the records are not the ones that were written */

@@ -3,7 +3,7 @@ import type { Database } from "better-sqlite3";
 import type { Membership } from "../../raft/entry.ts";
 import { FORMAT } from "./schema.ts";
 import { damaged, StateError } from "./state-error.ts";
-import { type StateHead, textOf } from "./state-head.ts";
+import { canonicalMembership, type StateHead } from "./state-head.ts";
 
 /** Writes the head of a state file within the current transaction. */
 export function writeHead(database: Database, { at, machine, count, sum }: StateHead): void {
@@ -12,14 +12,14 @@ export function writeHead(database: Database, { at, machine, count, sum }: State
     format: FORMAT,
     index: at.index,
     term: at.term,
-    membership: textOf(at.membership),
+    membership: canonicalMembership(at.membership),
     revision: machine.revision,
     clock: machine.clock,
     compacted_to: machine.compactedTo,
     count,
     sum,
   };
-  for (const [key, value] of Object.entries(rows)) put.run(key, String(value), checksumOf(key, String(value)));
+  for (const [key, value] of Object.entries(rows)) put.run(key, String(value), metaRowChecksum(key, String(value)));
 }
 
 /** @throws {StateError} if the format is another one, or the data is damaged */
@@ -27,7 +27,7 @@ export function readHead(database: Database, file: string): StateHead {
   const rows = database.prepare<[], [string, string, number]>("SELECT key, value, checksum FROM meta").raw().all();
   const values = new Map<string, string>();
   for (const [key, value, checksum] of rows) {
-    if (checksum !== checksumOf(key, value)) throw damaged(file, `the row ${printable(key)} of meta fails its checksum`);
+    if (checksum !== metaRowChecksum(key, value)) throw damaged(file, `the row ${printable(key)} of meta fails its checksum`);
     values.set(key, value);
   }
   const get = (key: string): string => {
@@ -53,7 +53,7 @@ export function otherFormat(file: string, format: number): StateError {
   );
 }
 
-function checksumOf(key: string, value: string): number {
+function metaRowChecksum(key: string, value: string): number {
   return crc32(`${key}\n${value}`);
 }
 

@@ -34,7 +34,7 @@ export function pushRecord(flat: Field[], change: Change): void {
 /** Returns the row of the record at offset `at`, with its checksum. */
 export function rowOf(flat: readonly Field[], at: number): Row {
   const row = flat.slice(at, at + FIELDS);
-  row.push(checksumOf(flat, at));
+  row.push(recordChecksum(flat, at));
   return row as Row;
 }
 
@@ -42,7 +42,7 @@ export function rowOf(flat: readonly Field[], at: number): Row {
  * CRC-32 of the texts of a record, seeded with a hash of its numbers. Formatting the numbers as text would take as long as
  * everything else. Any change in one half of a number changes the hash.
  */
-export function checksumOf(flat: readonly Field[], at: number): number {
+export function recordChecksum(flat: readonly Field[], at: number): number {
   const seed = seedOf(
     flat[at] as number,
     flat[at + 1] as number,
@@ -53,8 +53,8 @@ export function checksumOf(flat: readonly Field[], at: number): number {
   return crc32(`${flat[at + 2]}\n${flat[at + 3]}\n${flat[at + 4]}\n${flat[at + 7]}\n${flat[at + 5]}`, seed);
 }
 
-/** Like `checksumOf`, for the current record of a cursor. */
-export function checksumOfCursor(record: RecordCursor): number {
+/** Like `recordChecksum`, for the current record of a cursor. */
+export function cursorChecksum(record: RecordCursor): number {
   return crc32(record.text, seedOf(record.revision, record.position, record.version, record.updatedAt, record.expiresAt));
 }
 

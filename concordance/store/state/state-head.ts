@@ -13,10 +13,12 @@ export interface StateHead {
 }
 
 export function isSamePosition(one: SnapshotMeta, other: SnapshotMeta): boolean {
-  return one.index === other.index && one.term === other.term && textOf(one.membership) === textOf(other.membership);
+  return (
+    one.index === other.index && one.term === other.term && canonicalMembership(one.membership) === canonicalMembership(other.membership)
+  );
 }
 
 /** Equal for equal memberships, independent of additional properties and their order. */
-export function textOf(membership: Membership): string {
+export function canonicalMembership(membership: Membership): string {
   return JSON.stringify(membership.map(({ id, address, role }) => ({ id, address, role })));
 }

@@ -5,10 +5,10 @@ export function describeWriteError(error: unknown): Error {
   if (error instanceof StateError) return error;
   const { code, message } = error as { code?: unknown; message?: unknown };
   const name = typeof code === "string" ? code : "";
-  return Object.assign(new Error(sentence(name, String(message ?? error)), { cause: error }), { code: name });
+  return Object.assign(new Error(writeErrorMessage(name, String(message ?? error)), { cause: error }), { code: name });
 }
 
-function sentence(code: string, message: string): string {
+function writeErrorMessage(code: string, message: string): string {
   if (code === "SQLITE_FULL" || code === "ENOSPC" || code === "EDQUOT") {
     return `The state could not be written, because the disk is full (${code}). Make room, then start the node again.`;
   }

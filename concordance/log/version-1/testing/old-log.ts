@@ -5,7 +5,7 @@ import type { Persist } from "../../../raft/output.ts";
 import { metaChecksum } from "../../checksums.ts";
 import type { Base, InitialLog } from "../../contract.ts";
 import type { LogFolder } from "../../log-folder.ts";
-import { KIND, textOf } from "../../payloads.ts";
+import { encodePayload, KIND } from "../../payloads.ts";
 import { entryChecksum } from "../checksums.ts";
 import { readVersion1 } from "../read.ts";
 import { APPLICATION_ID, FORMAT } from "../schema.ts";
@@ -60,7 +60,7 @@ export class OldLog {
       const insert = this.#database.prepare("INSERT INTO entries (idx, term, kind, payload, checksum) VALUES (?, ?, ?, ?, ?)");
       for (const entry of entries) {
         const { index, term, kind } = entry;
-        const payload = kind === "noop" ? null : textOf(entry);
+        const payload = kind === "noop" ? null : encodePayload(entry);
         insert.run(index, term, KIND[kind], payload, entryChecksum(index, term, KIND[kind], payload));
       }
     })();
