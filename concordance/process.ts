@@ -3,7 +3,7 @@ import { LIMITS } from "../generated/concordance/limits.ts";
 import { type App, startApp } from "./app.ts";
 import { HELP } from "./command/help.ts";
 import { type NodeOptions, OptionsError, readOptions } from "./config/options.ts";
-import { isDiskFull } from "./errors/disk-full.ts";
+import { isDiskFull } from "./errors.ts";
 import { createLogger, type Logger } from "./observability/logger.ts";
 import { waitForDiskSpace } from "./startup/disk-room.ts";
 import { Installation } from "./startup/installation.ts";

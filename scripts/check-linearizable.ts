@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util";
-import { BadHistory } from "../concordance/simulation/linearizability/bad-history.ts";
 import { checkText } from "../concordance/simulation/linearizability/check-file.ts";
+import { BadHistory } from "../concordance/simulation/linearizability/history.ts";
 import { TextFileError } from "../packages/text-files/decode-text.ts";
 import { readText } from "../packages/text-files/read-text.ts";
 

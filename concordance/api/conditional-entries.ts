@@ -2,7 +2,7 @@ import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { BatchApplyInput, KvDeleteInput, KvGetInput, KvListInput, KvSetInput } from "../../generated/concordance/operations.ts";
 import type { StoredEntry, StoredEntryPage } from "../../generated/concordance/stored-types.ts";
 import type { BatchResult, DeleteResult, Version } from "../../generated/concordance/types.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
+import { ConcordanceError } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import { type Conditions, hasPreconditions, includesVersion, unmetCondition } from "./conditions.ts";
 import type { Entries } from "./entries.ts";

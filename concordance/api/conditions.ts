@@ -1,4 +1,4 @@
-import { ConcordanceError } from "../errors/concordance-error.ts";
+import { ConcordanceError } from "../errors.ts";
 
 /** Conditions of a request for the version of an entry. The version of a missing entry is 0. */
 export interface Conditions {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../generated/concordance/limits.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
+import { ConcordanceError } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import { KvMachine } from "../store/kv-machine.ts";
 import { Entries } from "./entries.ts";

@@ -10,8 +10,7 @@ import type {
 } from "../../generated/concordance/method-handlers.ts";
 import type { StoredEntry, StoredEntryList, StoredEntryPage } from "../../generated/concordance/stored-types.ts";
 import type { BatchResult, DeleteResult, Operation as GivenOperation, SetOperation } from "../../generated/concordance/types.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
-import { notLeader, readTimedOut } from "../errors/errors.ts";
+import { ConcordanceError, notLeader, readTimedOut } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import type { Change } from "../store/change.ts";
 import type { Operation } from "../store/command.ts";

@@ -2,11 +2,17 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import { serializeErrorBody } from "../../generated/concordance/serializers.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
+import { ConcordanceError } from "../errors.ts";
 import type { Logger } from "../observability/logger.ts";
-import { localTarget } from "./request-target.ts";
+import { localTarget } from "./http-request.ts";
 
 export const JSON_TYPE = "application/json; charset=utf-8";
+
+/** Status and message for errors of Node's HTTP parser, by code. */
+const HTTP_PARSER_ERRORS: Readonly<Record<string, readonly [status: number, message: string]>> = {
+  ERR_HTTP_REQUEST_TIMEOUT: [408, "The request did not arrive in time."],
+  HPE_HEADER_OVERFLOW: [431, "The headers of the request are too large."],
+};
 
 /** The path exists but not with this method. */
 export class MethodNotFound extends ConcordanceError {
@@ -97,4 +103,11 @@ export function toKnownError(error: unknown, log: Logger, where: string): Concor
 
 export function pathNotFound(): ConcordanceError {
   return new ConcordanceError("NOT_FOUND", "The path does not exist.");
+}
+
+/** Answers a request that is not valid HTTP or did not arrive in time, and closes its connection. */
+export function rejectInvalidHttp({ code = "" }: NodeJS.ErrnoException, socket: Duplex): void {
+  const [status, message] = HTTP_PARSER_ERRORS[code] ?? [400, "The request is not valid HTTP."];
+  if (code === "ECONNRESET" || !socket.writable) socket.destroy();
+  else endWithError(new ConcordanceError("INVALID_REQUEST", message), socket, status);
 }

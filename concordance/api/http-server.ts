@@ -3,9 +3,9 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { RouteRow } from "../../generated/concordance/routes.ts";
 import type { ByteStream, OperationResult } from "../../generated/runtime/operation-types.ts";
-import { RequestCall } from "./http-call.ts";
 import { jsonHeaders, sendError, toKnownError } from "./http-errors.ts";
-import { receiveBody } from "./request-body.ts";
+import { RequestCall } from "./http-request.ts";
+import { receiveBody } from "./request-input.ts";
 import { execute, findEndpoint, type HttpServerOptions, needsBody, type RequestedEndpoint, serializeResult } from "./request-steps.ts";
 
 /** Serves the REST API of a node: the endpoints of the spec. */

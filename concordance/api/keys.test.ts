@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Keys } from "./keys.ts";
+import { checkDevKeyHost, Keys } from "./keys.ts";
 
 const keys = new Keys({ apiKey: "full", agentKey: "reads", peerKey: "peers" });
 
@@ -42,4 +42,12 @@ test("keys of any length are compared completely", () => {
       expect(only.grantOf(`Bearer ${other}`)).toBeNull();
     }
   }
+});
+
+const check = (key: string, host: string) => () => checkDevKeyHost({ authorization: `Bearer ${key}`, host }, ["localhost", "node1"]);
+
+test("development keys are valid for addresses and the node's own names only", () => {
+  for (const host of ["localhost:4100", "127.0.0.1:4100", "[::1]:4100", "NODE1"]) expect(check("dev", host)).not.toThrow();
+  for (const key of ["dev", "dev-agent"]) expect(check(key, "localhost.news.example:4100")).toThrow("CONCORDANCE_API_KEY");
+  expect(check("secret", "store.example")).not.toThrow();
 });

@@ -1,4 +1,8 @@
 import { hash, timingSafeEqual } from "node:crypto";
+import type { IncomingHttpHeaders } from "node:http";
+import { isIP } from "node:net";
+import { DEV_KEYS } from "../config/options.ts";
+import { ConcordanceError } from "../errors.ts";
 
 /** Access level of an API key. */
 export type Grant = "read" | "write";
@@ -62,4 +66,37 @@ class Secret {
 /** Returns the key of an `Authorization` header. */
 export function bearer(authorization: string | undefined): string | null {
   return /^Bearer +(\S+) *$/i.exec(authorization ?? "")?.[1] ?? null;
+}
+
+/** @throws ConcordanceError READ_ONLY */
+export function checkAccess(grant: Grant, access: "none" | "read" | "write"): void {
+  if (access === "write" && grant !== "write") throw new ConcordanceError("READ_ONLY", "The API key permits read access only.");
+}
+
+export function unauthorized(): ConcordanceError {
+  return new ConcordanceError("UNAUTHORIZED", "The API key is missing or invalid. Send it as: Authorization: Bearer <key>.");
+}
+
+/**
+ * Rejects a development key that is sent to a foreign host name. These keys are public, so a web page could point the name of its site at
+ * this machine and use them (DNS rebinding). Pages of other origins cannot send a key at all.
+ *
+ * @param names host names of the node, in lower case
+ * @throws ConcordanceError UNAUTHORIZED
+ */
+export function checkDevKeyHost({ authorization, host = "localhost" }: IncomingHttpHeaders, names: readonly string[]): void {
+  const name = hostNameOf(host);
+  if (names.includes(name) || isIP(name) !== 0 || !DEV_KEYS.includes(bearer(authorization) ?? "")) return;
+  throw new ConcordanceError(
+    "UNAUTHORIZED",
+    "The development keys are not valid for this host. Use localhost, or set CONCORDANCE_API_KEY and CONCORDANCE_AGENT_API_KEY.",
+  );
+}
+
+/** Returns the host of `host:port` in lower case, without brackets. */
+export function hostNameOf(address: string): string {
+  return address
+    .replace(/:\d*$/, "")
+    .replace(/^\[(.+)\]$/, "$1")
+    .toLowerCase();
 }

@@ -1,7 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MethodName } from "../../generated/concordance/methods.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
-import { noLeader, notLeader } from "../errors/errors.ts";
+import { ConcordanceError, noLeader, notLeader } from "../errors.ts";
 import type { LeaderLink } from "./leader-link.ts";
 
 /** Leadership as known by this node. */

@@ -6,8 +6,7 @@ import type {
   ClusterTransferReceived,
 } from "../../generated/concordance/method-handlers.ts";
 import type { ClusterStatus } from "../../generated/concordance/types.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
-import { addressInUse, wrongAddress } from "../errors/errors.ts";
+import { addressInUse, ConcordanceError, wrongAddress } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import type { MemberStatus } from "../raft/status.ts";
 import { isMemberAddress } from "../wire/address.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { LIMITS } from "../../generated/concordance/limits.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
+import { ConcordanceError } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 
 /** Pause between two attempts to confirm a read while the cluster elects a leader, in ms. */

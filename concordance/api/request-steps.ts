@@ -1,15 +1,13 @@
 import type { Operations } from "../../generated/concordance/operations.ts";
 import type { RouteRow } from "../../generated/concordance/routes.ts";
 import type { OperationResult } from "../../generated/runtime/operation-types.ts";
-import type { ConcordanceError } from "../errors/concordance-error.ts";
+import type { ConcordanceError } from "../errors.ts";
 import type { Logger } from "../observability/logger.ts";
-import { checkAccess, unauthorized } from "./access.ts";
-import { checkDevKeyHost } from "./dev-keys.ts";
-import type { HttpCall, RequestHead } from "./http-call.ts";
+import type { HttpCall, RequestHead } from "./http-request.ts";
+import { localTarget, splitTarget } from "./http-request.ts";
 import type { Keys } from "./keys.ts";
-import { hasJsonBody, parseBody } from "./request-body.ts";
-import { readInput } from "./request-input.ts";
-import { localTarget, splitTarget } from "./request-target.ts";
+import { checkAccess, checkDevKeyHost, unauthorized } from "./keys.ts";
+import { hasJsonBody, parseBody, readInput } from "./request-input.ts";
 import { findRoute, type Match } from "./router.ts";
 
 export interface HttpServerOptions {

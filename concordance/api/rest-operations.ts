@@ -5,7 +5,7 @@ import type { ConcordanceNode } from "../node/node.ts";
 import type { NodeMetrics } from "../observability/metrics.ts";
 import type { ConditionalEntries } from "./conditional-entries.ts";
 import { etagOf } from "./conditions.ts";
-import type { HttpCall } from "./http-call.ts";
+import type { HttpCall } from "./http-request.ts";
 import type { Membership } from "./membership.ts";
 import { reachState } from "./reach-state.ts";
 import { withPathPrefix } from "./validation-errors.ts";

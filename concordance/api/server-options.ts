@@ -1,6 +1,6 @@
 import type { ServerOptions } from "node:http";
 import { SOCKETS } from "../../generated/concordance/sockets.ts";
-import { localTarget, splitTarget } from "./request-target.ts";
+import { localTarget, splitTarget } from "./http-request.ts";
 
 /** An `import` would also load the HTTP client of `fetch`, which takes 13 MiB and a fifth of the startup time. */
 const { IncomingMessage } = process.getBuiltinModule("node:http");

@@ -1,16 +1,22 @@
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
-import type { HttpCall } from "./http-call.ts";
-import { errorResponse, toKnownError } from "./http-errors.ts";
+import { errorResponse, JSON_TYPE, toKnownError } from "./http-errors.ts";
+import type { HttpCall } from "./http-request.ts";
 import { execute, findEndpoint, type HttpServerOptions, needsBody, type RequestedEndpoint, serializeResult } from "./request-steps.ts";
 import { KEEP_ALIVE_MS } from "./server-options.ts";
 import { type SimpleRequest, SimpleRequestReader } from "./simple-request.ts";
-import { encodeResponse } from "./simple-response.ts";
 
 /** Operations whose response is not JSON. */
 const STREAMS = new Set(["Snapshot.read", "Operations.metrics"]);
 /** Size of requests before a response from which no more are read until it is sent. */
 const MAX_EARLY_BYTES = 64 * 1024;
+
+/** An `import` would also load the HTTP client of `fetch`. */
+const { STATUS_CODES } = process.getBuiltinModule("node:http");
+
+/** Headers of a connection that stays open. */
+const KEEP_ALIVE_HEADERS = `Connection: keep-alive\r\nKeep-Alive: timeout=${KEEP_ALIVE_MS / 1000}\r\n`;
+const SECOND_MS = 1000;
 
 /**
  * Answers simple requests without Node's HTTP server, which would take half of the CPU time of a write. At the first request of
@@ -169,4 +175,30 @@ function jsonEndpoint(request: SimpleRequest): RequestedEndpoint | null {
     // The server answers with the error.
     return null;
   }
+}
+
+let currentSecond = 0;
+let currentDate = "";
+
+/** Returns the header `Date` with its value, which changes once a second. */
+function dateLine(): string {
+  const now = Date.now();
+  if (now - currentSecond >= SECOND_MS || now < currentSecond) {
+    currentSecond = now - (now % SECOND_MS);
+    currentDate = `Date: ${new Date(now).toUTCString()}\r\n`;
+  }
+  return currentDate;
+}
+
+/**
+ * Encodes a response like Node's HTTP server.
+ *
+ * @param headers valid names and values, without those that describe a JSON body
+ * @param json the body, or undefined if there is none
+ */
+function encodeResponse(status: number, headers: Readonly<Record<string, string>> | undefined, json: string | undefined): string {
+  let lines = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n`;
+  for (const name in headers) lines += `${name}: ${headers[name]}\r\n`;
+  if (json === undefined) return `${lines}${dateLine()}${KEEP_ALIVE_HEADERS}\r\n`;
+  return `${lines}content-type: ${JSON_TYPE}\r\ncontent-length: ${Buffer.byteLength(json)}\r\n${dateLine()}${KEEP_ALIVE_HEADERS}\r\n${json}`;
 }

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from "node:http";
-import type { RequestHead } from "./http-call.ts";
+import type { RequestHead } from "./http-request.ts";
 
 /** A complete HTTP request. */
 export interface SimpleRequest extends RequestHead {

@@ -2,12 +2,12 @@ import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { SOCKETS } from "../../generated/concordance/sockets.ts";
-import type { ConcordanceError } from "../errors/concordance-error.ts";
+import type { ConcordanceError } from "../errors.ts";
 import type { PeerServer } from "../peers/peer-server.ts";
-import { unauthorized } from "./access.ts";
 import { endWithError, pathNotFound } from "./http-errors.ts";
+import { localTarget, splitTarget } from "./http-request.ts";
 import type { Keys } from "./keys.ts";
-import { localTarget, splitTarget } from "./request-target.ts";
+import { unauthorized } from "./keys.ts";
 import type { StreamServer } from "./stream-server.ts";
 
 export interface UpgradeHandlerOptions {

@@ -1,6 +1,6 @@
 import type { ErrorDetail } from "../../generated/concordance/types.ts";
 import { explain, type ValidationError } from "../../generated/runtime/validation.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
+import { ConcordanceError } from "../errors.ts";
 
 /** Validation keyword for the size of a JSON value. */
 const SIZE_KEYWORD = "x-max-json-bytes";

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { noLeader, storageFailed } from "../errors/errors.ts";
+import { noLeader, storageFailed } from "../errors.ts";
 import { KvMachine } from "../store/kv-machine.ts";
 import type { Subscriber } from "../watch/subscription.ts";
 import { WatchHub } from "../watch/watch-hub.ts";

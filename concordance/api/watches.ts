@@ -3,8 +3,7 @@ import type { WatchMethods, WatchSubscribeReceived, WatchUnsubscribeReceived } f
 import type { ChangesListInput } from "../../generated/concordance/operations.ts";
 import type { StoredChangePage } from "../../generated/concordance/stored-types.ts";
 import type { Subscribed, Unsubscribed } from "../../generated/concordance/types.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
-import { compacted } from "../errors/errors.ts";
+import { ConcordanceError, compacted } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import type { Subscriber } from "../watch/subscription.ts";
 import type { WatchHub } from "../watch/watch-hub.ts";

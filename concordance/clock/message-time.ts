@@ -1,6 +1,7 @@
 import type { Message } from "../raft/messages.ts";
+import type { RaftLog } from "../raft/raft-log.ts";
 import type { RaftState } from "../raft/state.ts";
-import { lastProposedAt } from "./last-proposed-at.ts";
+import type { EncodedCommand } from "../store/command.ts";
 import type { StoreClock } from "./store-clock.ts";
 
 /** Adds the time of the store to the messages that spread it. */
@@ -19,4 +20,13 @@ export function takeTime(message: Message, clock: StoreClock, { term, role, log 
   if (message.kind !== "vote_response" || role === "leader") return;
   if (clock.isGuessed) clock.reached(lastProposedAt(log));
   if (message.time !== undefined) clock.learn(message.time, message.isTimeGuessed ?? true);
+}
+
+/** Returns the time of the last command in a log, or 0. */
+export function lastProposedAt(log: RaftLog): number {
+  for (let index = log.lastIndex; index > log.baseIndex; index -= 1) {
+    const entry = log.entry(index);
+    if (entry?.kind === "command") return (entry.payload as EncodedCommand).decode().at;
+  }
+  return 0;
 }

@@ -5,8 +5,8 @@ import { ConcordanceError, ConnectionError, type ErrorData } from "#concordance-
 import { directFetch } from "../../packages/network/fetch.ts";
 import { verifyBackup } from "./backup-file.ts";
 import type { Run } from "./command.ts";
+import { EXIT } from "./command.ts";
 import type { CommandLine } from "./command-line.ts";
-import { EXIT } from "./exit-codes.ts";
 import { withClient } from "./with-client.ts";
 
 /** Error response of a node. */

@@ -1,11 +1,11 @@
 import { createInterface } from "node:readline";
 import { SCALARS } from "../../generated/concordance/scalars.ts";
 import type { Change } from "../store/change.ts";
-import type { MachineMeta } from "../store/machine-meta.ts";
+import type { MachineMeta } from "../store/kv-machine.ts";
 import { replaceState } from "../store/state/restore.ts";
 import { StateFolder } from "../store/state/state-folder.ts";
 import type { Run } from "./command.ts";
-import { EXIT } from "./exit-codes.ts";
+import { EXIT } from "./command.ts";
 import { createNode, newNodeOf } from "./new-node.ts";
 import { withSingleNode } from "./stopped-node.ts";
 

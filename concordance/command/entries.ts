@@ -1,9 +1,8 @@
 import { buffer } from "node:stream/consumers";
 import type { Consistency, Entry, SetOptions } from "#concordance-client";
-import type { Run } from "./command.ts";
+import type { Run, Terminal } from "./command.ts";
+import { EXIT } from "./command.ts";
 import { type CommandLine, UsageError } from "./command-line.ts";
-import { EXIT } from "./exit-codes.ts";
-import type { Terminal } from "./terminal.ts";
 import { withClient } from "./with-client.ts";
 
 export const get: Run = (line, terminal) =>

@@ -1,10 +1,10 @@
-import { restartLog } from "../log/new-log.ts";
-import { SEGMENT_BYTES } from "../log/segment.ts";
+import { SEGMENT_BYTES } from "../log/log-folder.ts";
+import { restartLog } from "../log/log-recovery.ts";
 import { coversNamespace } from "../store/namespaces.ts";
 import { replaceState } from "../store/state/restore.ts";
 import { StateFolder } from "../store/state/state-folder.ts";
 import type { Run } from "./command.ts";
-import { EXIT } from "./exit-codes.ts";
+import { EXIT } from "./command.ts";
 import { withSingleNode } from "./stopped-node.ts";
 
 export const erase: Run = async (line, terminal) => {

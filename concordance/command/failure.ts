@@ -1,6 +1,6 @@
 import { ConcordanceError, ConnectionError, OutcomeUnknownError } from "#concordance-client";
+import { EXIT } from "./command.ts";
 import { UsageError } from "./command-line.ts";
-import { EXIT } from "./exit-codes.ts";
 
 /** Message and exit code of a failed command. */
 export interface Failure {

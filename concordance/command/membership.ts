@@ -1,6 +1,6 @@
 import type { ClusterStatus } from "#concordance-client";
 import type { Run } from "./command.ts";
-import { EXIT } from "./exit-codes.ts";
+import { EXIT } from "./command.ts";
 import { withClient } from "./with-client.ts";
 
 export const join: Run = (line, terminal) =>

@@ -4,8 +4,8 @@ import { openLog } from "../log/log-file.ts";
 import type { SnapshotMeta } from "../raft/entry.ts";
 import type { Restored } from "../store/state/restore.ts";
 import { isAddress } from "../wire/address.ts";
+import type { Terminal } from "./command.ts";
 import { type CommandLine, UsageError } from "./command-line.ts";
-import type { Terminal } from "./terminal.ts";
 
 /** The only node of a cluster that is created offline. */
 export interface NewNode {

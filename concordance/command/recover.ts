@@ -3,7 +3,7 @@ import { memberOf } from "../raft/membership.ts";
 import { readMembers, type StoredMembers } from "../startup/members-file.ts";
 import { restoreRecords } from "../store/state/restore.ts";
 import type { Run } from "./command.ts";
-import { EXIT } from "./exit-codes.ts";
+import { EXIT } from "./command.ts";
 import { createNode, newNodeOf, printNewCluster } from "./new-node.ts";
 import { type StoppedNode, withStoppedNode } from "./stopped-node.ts";
 

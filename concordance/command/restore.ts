@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { restoreState } from "../store/state/restore.ts";
 import { verifyBackup } from "./backup-file.ts";
 import type { Run } from "./command.ts";
-import { EXIT } from "./exit-codes.ts";
+import { EXIT } from "./command.ts";
 import { createNode, newNodeOf, printNewCluster } from "./new-node.ts";
 
 export const restore: Run = async (line, terminal) => {

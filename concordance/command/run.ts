@@ -1,8 +1,7 @@
+import { EXIT, Terminal } from "./command.ts";
 import { CommandLine, UsageError } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
-import { EXIT } from "./exit-codes.ts";
 import { HELP, helpOf } from "./help.ts";
-import { Terminal } from "./terminal.ts";
 
 /** Runs a command. Prints errors in one line to standard error. @returns the exit code */
 export async function run(name: string, args: readonly string[]): Promise<number> {

@@ -1,7 +1,7 @@
 import type { ClusterStatus } from "#concordance-client";
 import { directFetch } from "../../packages/network/fetch.ts";
 import type { Run } from "./command.ts";
-import { EXIT } from "./exit-codes.ts";
+import { EXIT } from "./command.ts";
 import { type ClusterView, clusterView, statusTable } from "./status-view.ts";
 import { withClient } from "./with-client.ts";
 

@@ -1,7 +1,6 @@
 import { lockFolder } from "../log/folder-lock.ts";
-import { LogFolder } from "../log/log-folder.ts";
+import { LogFolder, SEGMENT_BYTES } from "../log/log-folder.ts";
 import { recoverLog } from "../log/log-recovery.ts";
-import { SEGMENT_BYTES } from "../log/segment.ts";
 import { NOTHING_RESTORED } from "../raft/create-raft.ts";
 import type { Entry, SnapshotMeta } from "../raft/entry.ts";
 import type { EncodedCommand } from "../store/command.ts";

@@ -1,6 +1,6 @@
 import type { Change } from "#concordance-client";
 import type { Run } from "./command.ts";
-import { EXIT } from "./exit-codes.ts";
+import { EXIT } from "./command.ts";
 import { withClient } from "./with-client.ts";
 
 export const watch: Run = (line, terminal) =>

@@ -7,13 +7,11 @@ import { freePort } from "../../scripts/test/free-port.ts";
 import { has, testWith } from "../../scripts/test/needs.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { Cluster } from "../testing/cluster.ts";
-import { ConcordanceDriver, type Transport } from "./concordance-driver.ts";
-import { Etcd } from "./etcd.ts";
-import { EtcdDriver } from "./etcd-driver.ts";
-import type { Outcome } from "./outcome.ts";
+import { ConcordanceDriver, restTransport, streamTransport, type Transport } from "./concordance-driver.ts";
+import { Etcd, EtcdDriver } from "./etcd-driver.ts";
 import { FEWEST_STEPS, type Step, sequence } from "./sequence.ts";
+import type { Outcome } from "./store-driver.ts";
 import { runSequence } from "./store-driver.ts";
-import { restTransport, streamTransport } from "./transports.ts";
 
 /*
  * Runs the same sequences on Concordance and on a real etcd and compares everything that both guarantee: values, existing

@@ -3,13 +3,12 @@ import type { Persist } from "../raft/output.ts";
 import type { Base, Identity, InitialLog, LogContents } from "./contract.ts";
 import { type FolderLock, lockFolder } from "./folder-lock.ts";
 import { FrameBuilder } from "./frame.ts";
-import { LogFolder } from "./log-folder.ts";
+import { describeWriteError } from "./log-error.ts";
+import { FRAME_BYTES, LogFolder, type LogPosition, SEGMENT_BYTES } from "./log-folder.ts";
 import { LogRecords } from "./log-records.ts";
 import { createLog, recoverLog } from "./log-recovery.ts";
 import { LogWriter } from "./log-writer.ts";
 import { MarkFile } from "./mark-file.ts";
-import { FRAME_BYTES, type LogPosition, SEGMENT_BYTES } from "./segment.ts";
-import { describeWriteError } from "./write-error.ts";
 
 /** Delay after which the mark records what is durable, in ms. */
 const MARK_MS = 100;

@@ -3,9 +3,9 @@ import type { LogContents } from "./contract.ts";
 import { openForDurableWrites, writeDurablyNow } from "./durable-write.ts";
 import { beginsFrame, endOfFrame, findLaterFrame, firstSequence, RECORD, readRecords } from "./frame.ts";
 import { damaged, missing } from "./log-error.ts";
+import type { LogPosition, Segment } from "./log-folder.ts";
 import { FILES, type LogFolder, segmentName } from "./log-folder.ts";
 import { LogReplay } from "./log-replay.ts";
-import type { LogPosition, Segment } from "./segment.ts";
 
 /** A log that was read and verified completely. */
 export interface StoredLog {

@@ -1,8 +1,7 @@
 import { closeSync } from "node:fs";
 import { open, rename, rm } from "node:fs/promises";
 import { openForDurableWrites, writeDurably } from "./durable-write.ts";
-import type { LogFolder } from "./log-folder.ts";
-import type { LogPosition, Segment } from "./segment.ts";
+import type { LogFolder, LogPosition, Segment } from "./log-folder.ts";
 
 /** Number of zeros written at once. */
 const MAX_ZEROS = 256 * 1024;

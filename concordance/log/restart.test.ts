@@ -2,8 +2,7 @@ import { statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { temporaryFolder } from "../testing/temporary-folder.ts";
-import { LogFolder } from "./log-folder.ts";
-import { SEGMENT_BYTES } from "./segment.ts";
+import { LogFolder, SEGMENT_BYTES } from "./log-folder.ts";
 import { bytesOf } from "./testing/read-folder.ts";
 import { commands, openTestLog, persist } from "./testing/test-log.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describeWriteError } from "./write-error.ts";
+import { describeWriteError } from "./log-error.ts";
 
 test.each([
   [

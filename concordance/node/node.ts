@@ -1,13 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { ClockKeeper } from "../clock/clock-keeper.ts";
-import { lastProposedAt } from "../clock/last-proposed-at.ts";
-import { takeTime, withTime } from "../clock/message-time.ts";
-import type { ConcordanceError } from "../errors/concordance-error.ts";
-import { isDiskFull } from "../errors/disk-full.ts";
+import { lastProposedAt, takeTime, withTime } from "../clock/message-time.ts";
+import type { ConcordanceError } from "../errors.ts";
 import {
   dataLost,
   diskFull,
+  isDiskFull,
   noLeader,
   noTransferTarget,
   notLeader,
@@ -18,19 +17,18 @@ import {
   shuttingDown,
   storageFailed,
   transferTimedOut,
-} from "../errors/errors.ts";
+} from "../errors.ts";
 import type { LogFile } from "../log/log-file.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";
 import type { Entry, SnapshotMeta } from "../raft/entry.ts";
-import { hasBeenMember } from "../raft/former-member.ts";
 import type { MembershipChange } from "../raft/input.ts";
 import { memberOf } from "../raft/membership.ts";
 import type { Message, SnapshotChunk } from "../raft/messages.ts";
 import type { ProposalOutcome, Role } from "../raft/output.ts";
 import { isReadable } from "../raft/reads.ts";
 import type { RaftState } from "../raft/state.ts";
-import { type RaftStatus, snapshotsInUse, statusOf } from "../raft/status.ts";
+import { hasBeenMember, type RaftStatus, snapshotsInUse, statusOf } from "../raft/status.ts";
 import type { Change } from "../store/change.ts";
 import { EncodedCommand, type Operation } from "../store/command.ts";
 import type { Applied, KvMachine } from "../store/kv-machine.ts";

@@ -1,5 +1,4 @@
-import { ConcordanceError } from "../errors/concordance-error.ts";
-import { noLeader, notLeader, overloaded } from "../errors/errors.ts";
+import { ConcordanceError, noLeader, notLeader, overloaded } from "../errors.ts";
 import type { NodeId } from "../raft/entry.ts";
 import type { RejectionReason } from "../raft/output.ts";
 

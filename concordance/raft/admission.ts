@@ -1,8 +1,7 @@
 import { appendCommand } from "./append.ts";
-import { speedForCatchUp } from "./catch-up.ts";
 import type { Proposal } from "./input.ts";
 import type { RejectionReason } from "./output.ts";
-import { isRecovering } from "./progress.ts";
+import { isRecovering, speedForCatchUp } from "./progress.ts";
 import { cutsByBytes } from "./rules.ts";
 import { maySlowDown, recordSlowing } from "./slowing.ts";
 import type { RaftState } from "./state.ts";

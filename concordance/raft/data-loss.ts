@@ -1,5 +1,5 @@
+import { hearsLeader } from "./election-timeouts.ts";
 import type { DataLoss, NodeId } from "./entry.ts";
-import { hearsLeader } from "./hears-leader.ts";
 import { isVoter, memberOf } from "./membership.ts";
 import { type Message, NO_ROUND } from "./messages.ts";
 import { noticesDataLoss } from "./rules.ts";

@@ -1,9 +1,8 @@
+import { hearsLeader, lengthenTimeouts, suspectLeader } from "./election-timeouts.ts";
 import type { NodeId } from "./entry.ts";
-import { hearsLeader } from "./hears-leader.ts";
 import { startLeading } from "./leader.ts";
 import { isVoter, majority, voterIds } from "./membership.ts";
 import type { TimeoutNow, VoteRequest, VoteResponse } from "./messages.ts";
-import { lengthenTimeouts, suspectLeader } from "./patience.ts";
 import { becomeFollower, enterTerm, resetElectionDeadline, setLeader } from "./roles.ts";
 import { hasKeptEntries, isLogUpToDate } from "./rules.ts";
 import { send, sendWhenDurable } from "./send.ts";

@@ -1,11 +1,10 @@
 import { appendNoop } from "./append.ts";
-import { measureCatchUp } from "./catch-up.ts";
 import { recordProgress } from "./data-loss.ts";
+import { electionTimeouts, heardFromLeader, suspectLeader } from "./election-timeouts.ts";
 import type { Member, NodeId } from "./entry.ts";
 import { reachedByMajority, voterIds } from "./membership.ts";
 import type { AppendResponse, HeartbeatResponse, Message } from "./messages.ts";
-import { electionTimeouts, heardFromLeader, suspectLeader } from "./patience.ts";
-import { acknowledge, newProgress, probe } from "./progress.ts";
+import { acknowledge, measureCatchUp, newProgress, probe } from "./progress.ts";
 import { confirmRounds, joinRound } from "./reads.ts";
 import { becomeFollower } from "./roles.ts";
 import { countsForCommit, mayCommit, ownMatch } from "./rules.ts";

@@ -1,6 +1,6 @@
 import { rejectWaiting } from "./admission.ts";
+import { electionTimeouts } from "./election-timeouts.ts";
 import type { NodeId } from "./entry.ts";
-import { electionTimeouts } from "./patience.ts";
 import { failForwarded, failWaiting } from "./reads.ts";
 import type { RaftState } from "./state.ts";
 

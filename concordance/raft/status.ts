@@ -1,5 +1,7 @@
 import type { Member, NodeId } from "./entry.ts";
+import { memberOf } from "./membership.ts";
 import type { Role } from "./output.ts";
+import { staysRemoved } from "./rules.ts";
 import type { RaftState } from "./state.ts";
 
 export interface MemberStatus extends Member {
@@ -38,4 +40,16 @@ export function snapshotsInUse({ progress }: RaftState): Set<number> {
   const indexes = new Set<number>();
   for (const { transfer } of progress.values()) if (transfer !== null) indexes.add(transfer.snapshot.index);
   return indexes;
+}
+
+/**
+ * Whether the cluster has had this node as a member. If it is none any more, it was removed, and must not add itself again. The
+ * leader sends entries to a new node before its admission is committed, so these alone prove nothing.
+ */
+export function hasBeenMember(raft: RaftState): boolean {
+  const { id, log, memberships, commit } = raft;
+  if (!staysRemoved(raft)) return false;
+  const member = memberOf(memberships.current, id);
+  if (member === undefined) return log.lastIndex > 0;
+  return member.role === "voter" || memberships.index <= commit || memberOf(memberships.previous, id) !== undefined;
 }

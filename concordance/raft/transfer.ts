@@ -1,5 +1,7 @@
+import { isLogFull } from "./compaction.ts";
 import type { NodeId } from "./entry.ts";
 import { isVoter, voterIds } from "./membership.ts";
+import { leavesStalledDisk } from "./rules.ts";
 import { send } from "./send.ts";
 import type { RaftState } from "./state.ts";
 
@@ -7,6 +9,9 @@ import type { RaftState } from "./state.ts";
  * Leadership transfer (dissertation, section 3.10): the leader accepts no more proposals, brings the target's log up to date, and
  * asks the target to start an election at once.
  */
+
+/** Time without progress after which a disk counts as stalled, in ms. */
+const STALLED_DISK_MS = 1_000;
 
 export function onTransfer(raft: RaftState, wanted: NodeId | null): void {
   const to = wanted ?? mostAdvancedVoter(raft);
@@ -46,4 +51,20 @@ export function mostAdvancedVoter(raft: RaftState): NodeId | null {
     bestMatch = match;
   }
   return best;
+}
+
+/**
+ * Transfers leadership to another node if the disk of the leader does not respond, while a majority continues without it. Nothing can
+ * be deleted from the leader's log meanwhile, so that it would soon be full and writes would stop. Repeats that until it succeeds.
+ */
+export function leaveStalledDisk(raft: RaftState): void {
+  const { writes, snapshot, commit, now, stall } = raft;
+  const isDelayed = writes.durableIndex < commit || isLogFull(raft);
+  const progress = writes.durableIndex + snapshot.index;
+  if (!isDelayed || progress !== stall.progress) {
+    raft.stall = { progress, since: now };
+  } else if (now - stall.since > STALLED_DISK_MS && raft.transferring === null && leavesStalledDisk(raft)) {
+    raft.stall = { progress, since: now };
+    onTransfer(raft, null);
+  }
 }

@@ -4,7 +4,7 @@ import type { Operation as Write } from "../store/command.ts";
 import type { KvMachine } from "../store/kv-machine.ts";
 import type { History } from "./history.ts";
 import type { Host, WriteAnswer } from "./host.ts";
-import type { Json, Operation, Write as RecordedWrite } from "./linearizability/types.ts";
+import type { Json, Operation, Write as RecordedWrite } from "./linearizability/history.ts";
 import type { Random } from "./random.ts";
 import type { Scenario } from "./scenario.ts";
 import type { Timeline } from "./timeline.ts";

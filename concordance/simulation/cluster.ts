@@ -1,6 +1,6 @@
 import type { Membership, NodeId } from "../raft/entry.ts";
-import { hasBeenMember } from "../raft/former-member.ts";
 import { memberOf } from "../raft/membership.ts";
+import { hasBeenMember } from "../raft/status.ts";
 import { Disk } from "./disk.ts";
 import { type Environment, Host } from "./host.ts";
 import { Violation } from "./invariants.ts";

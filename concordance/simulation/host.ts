@@ -1,5 +1,4 @@
-import { lastProposedAt } from "../clock/last-proposed-at.ts";
-import { takeTime, withTime } from "../clock/message-time.ts";
+import { lastProposedAt, takeTime, withTime } from "../clock/message-time.ts";
 import { StoreClock } from "../clock/store-clock.ts";
 import { AddressBook, type NodeAddress } from "../peers/address-book.ts";
 import { createRaft, type Restored } from "../raft/create-raft.ts";

@@ -1,7 +1,7 @@
 import type { Change } from "../store/change.ts";
 import type { EncodedCommand } from "../store/command.ts";
+import type { MachineMeta } from "../store/kv-machine.ts";
 import { type Applied, KvMachine } from "../store/kv-machine.ts";
-import type { MachineMeta } from "../store/machine-meta.ts";
 
 /** Small limits, so that runs exceed them and snapshots stay small. */
 const BOUNDS = { bounds: { changes: 15, valueLength: 90 } };

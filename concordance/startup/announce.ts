@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ERROR_CODES } from "../../generated/concordance/error-codes.ts";
 import type { ClusterMember, ClusterStatus } from "../../generated/concordance/types.ts";
 import type { LeaderLink } from "../api/leader-link.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
+import { ConcordanceError } from "../errors.ts";
 import type { ConcordanceNode } from "../node/node.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";

@@ -1,20 +1,21 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
+import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { ClusterStatus } from "../../generated/concordance/types.ts";
 import type { LeaderLink } from "../api/leader-link.ts";
-import { ClockKeeper } from "../clock/clock-keeper.ts";
-import { machineClocks } from "../clock/machine-clocks.ts";
+import { ClockKeeper, machineClocks } from "../clock/clock-keeper.ts";
 import type { NodeOptions } from "../config/options.ts";
-import { addressInUse } from "../errors/errors.ts";
+import { addressInUse } from "../errors.ts";
 import { type LogFile, openLog } from "../log/log-file.ts";
 import type { Logger } from "../observability/logger.ts";
 import { createRaft, NOTHING_RESTORED, type Restored } from "../raft/create-raft.ts";
+import type { RaftOptions } from "../raft/options.ts";
 import type { RaftState } from "../raft/state.ts";
+import type { EncodedCommand } from "../store/command.ts";
 import type { KvMachine } from "../store/kv-machine.ts";
 import { openState, type StateFile } from "../store/state/state-file.ts";
 import { isMemberAddress } from "../wire/address.ts";
 import { readMembers } from "./members-file.ts";
-import { raftOptions } from "./raft-options.ts";
 
 /** Open files of a node, and the core restored from them. */
 export interface OpenedNode {
@@ -107,4 +108,32 @@ async function clusterToJoin({ join, nodeId }: NodeOptions, id: string, address:
   const occupant = status.members.find((member) => member.address === address);
   if (occupant !== undefined) throw new StartupError(addressInUse(address, occupant.nodeId).message);
   return status.clusterId;
+}
+
+/** Configuration of the core: limits of the spec, and the configurable timeouts. */
+function raftOptions({ electionMs, heartbeatMs }: Pick<NodeOptions, "electionMs" | "heartbeatMs">): Partial<RaftOptions> {
+  return {
+    electionTimeoutMinMs: electionMs,
+    electionTimeoutMaxMs: electionMs * 2,
+    heartbeatIntervalMs: heartbeatMs,
+    maxAppendEntries: LIMITS.appendEntries,
+    maxAppendBytes: LIMITS.appendBytes,
+    maxInflight: LIMITS.appendsInFlight,
+    maxInflightBytes: LIMITS.appendsInFlightBytes,
+    snapshotThreshold: LIMITS.snapshotEntries,
+    snapshotBytes: LIMITS.snapshotBytes,
+    snapshotTrailing: LIMITS.snapshotTrailing,
+    snapshotTrailingBytes: LIMITS.snapshotTrailingBytes,
+    maxLogBytes: LIMITS.logBytes,
+    maxWaitingBytes: LIMITS.pendingProposalBytes,
+    recoveryTimeoutMs: LIMITS.snapshotPatience,
+    snapshotRetryMs: LIMITS.snapshotRetry,
+    proposalTimeoutMs: LIMITS.proposalTimeout,
+    payloadBytes: (payload) => bytesInMemory((payload as EncodedCommand).text),
+  };
+}
+
+/** Memory that a text takes at most: one byte per character, or two if not all are ASCII. */
+function bytesInMemory(text: string): number {
+  return Buffer.byteLength(text) === text.length ? text.length : 2 * text.length;
 }

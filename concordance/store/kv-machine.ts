@@ -1,14 +1,17 @@
+import { createHash } from "node:crypto";
 import { type Conflict, evaluateBatch, type LastChange, type OperationResult } from "./batch.ts";
 import type { Change } from "./change.ts";
 import { ChangeLog, type ChangeLogBounds, type ChangesPage, type ChangesQuery } from "./change-log.ts";
 import type { Command } from "./command.ts";
-import { stateDigest } from "./digest.ts";
 import { ExpiryIndex } from "./expiry-index.ts";
-import type { MachineMeta } from "./machine-meta.ts";
 import { type KeyRange, NamespaceEntries } from "./namespace-entries.ts";
 import type { RecordCursor } from "./packed-records.ts";
 import { type RecordId, RecordStore } from "./record-store.ts";
-import { StringPool } from "./string-pool.ts";
+
+const DIGEST_CHUNK_LENGTH = 65_536;
+
+/** Maximum number of remembered strings. With more distinct strings than this, sharing is not worth the memory. */
+const MAX_POOLED_STRINGS = 10_000;
 
 /** Result of a command. */
 export interface Applied {
@@ -261,5 +264,52 @@ export class KvMachine {
   #isVisible(id: RecordId, now: number): boolean {
     const expiresAt = this.#records.expiresAtOf(id);
     return this.#records.isEntry(id) && (expiresAt === null || expiresAt > Math.max(now, this.#clock));
+  }
+}
+
+/** State of the machine besides its records. */
+export interface MachineMeta {
+  /** The last revision. */
+  readonly revision: number;
+  /** The latest time in any applied command, in Unix milliseconds. */
+  readonly clock: number;
+  /** The last revision that the change log no longer holds completely. */
+  readonly compactedTo: number;
+}
+
+/** Returns the SHA-256 hash in hexadecimal of the machine's metadata and all records, each encoded as a line of JSON. */
+function stateDigest(records: Iterable<Change>, { revision, clock, compactedTo }: MachineMeta): string {
+  const hash = createHash("sha256");
+  let lines = digestLine([revision, clock, compactedTo]);
+  for (const { op, namespace, key, value, version, revision, position, updatedBy, updatedAt, expiresAt } of records) {
+    lines += digestLine([op, namespace, key, value, version, revision, position, updatedBy, updatedAt, expiresAt]);
+    if (lines.length < DIGEST_CHUNK_LENGTH) continue;
+    hash.update(lines);
+    lines = "";
+  }
+  return hash.update(lines).digest("hex");
+}
+
+function digestLine(fields: readonly (string | number | null)[]): string {
+  return `${JSON.stringify(fields)}\n`;
+}
+
+/** Returns the same object for equal strings, so that they share memory. */
+class StringPool {
+  readonly #texts = new Map<string, string>();
+  /** Most strings equal the previous one. */
+  #last = "";
+
+  intern(text: string): string {
+    if (text !== this.#last) this.#last = this.#known(text);
+    return this.#last;
+  }
+
+  #known(text: string): string {
+    const known = this.#texts.get(text);
+    if (known !== undefined) return known;
+    if (this.#texts.size >= MAX_POOLED_STRINGS) this.#texts.clear();
+    this.#texts.set(text, text);
+    return text;
   }
 }

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../generated/concordance/limits.ts";
-import { compacted } from "../errors/errors.ts";
+import { compacted } from "../errors.ts";
 import type { Change } from "../store/change.ts";
 import type { KvMachine } from "../store/kv-machine.ts";
 import { textFrame } from "../wire/text-frame.ts";

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { LIMITS } from "../../generated/concordance/limits.ts";
-import { ConcordanceError } from "../errors/concordance-error.ts";
+import { ConcordanceError } from "../errors.ts";
 
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;

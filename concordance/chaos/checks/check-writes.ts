@@ -1,5 +1,5 @@
 import type { Change } from "../../../generated/concordance/types.ts";
-import type { Write } from "../../simulation/linearizability/types.ts";
+import type { Write } from "../../simulation/linearizability/history.ts";
 import type { Entry } from "../load/history.ts";
 
 /** Maximum number of reported problems. */

@@ -1,6 +1,11 @@
+import { writeFile } from "node:fs/promises";
 import { request } from "node:http";
+import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Change, EntryPage } from "../../../generated/concordance/types.ts";
+import { freePort } from "../../../scripts/test/free-port.ts";
+import { runCommand } from "../../testing/command.ts";
+import { NodeProcess } from "../../testing/node-process.ts";
 import { kv, rest } from "../../testing/rest.ts";
 import type { ChaosCluster } from "../cluster/chaos-cluster.ts";
 import { entriesAfter } from "./check-log.ts";
@@ -81,4 +86,28 @@ export function download(address: string, path: string): Promise<Buffer> {
       .on("error", reject)
       .end();
   });
+}
+
+/**
+ * Restores a backup, and checks that the new store has the same entries and accepts no revision of the former one.
+ *
+ * @param folder where the files are created
+ * @returns the problems
+ */
+export async function checkRestored(address: string, folder: string, log: readonly Change[]): Promise<string[]> {
+  const file = join(folder, "backup.db");
+  const dataDir = join(folder, "restored");
+  await writeFile(file, await download(address, "/api/v1/snapshot"));
+  const listen = `127.0.0.1:${await freePort()}`;
+  const { code, stderr } = await runCommand(["restore", file, "--data-dir", dataDir, "--node-id", "restored", "--listen", listen]);
+  if (code !== 0) return [`The backup could not be restored: ${stderr}`];
+  const node = await NodeProcess.start({ dataDir, args: ["--listen", listen, "--log-level", "warn"] });
+  try {
+    const problems = await compareEntries({ nodes: [{ name: "The restored node", address: node.address }] }, log);
+    const revision = log.at(-1)?.revision ?? 0;
+    const { status } = await rest(node.address, "GET", `/api/v1/changes?namespace=chaos&since=${revision}`);
+    return status === 410 ? problems : [...problems, `The restored node accepts revision ${revision} of the former store.`];
+  } finally {
+    await node.kill();
+  }
 }

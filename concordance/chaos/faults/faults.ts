@@ -1,10 +1,9 @@
 import type { ChaosNode } from "../cluster/chaos-node.ts";
 import { fallBehind, rejoin, transfer, writeLargeValues } from "./cluster-faults.ts";
 import type { FaultContext } from "./context.ts";
-import { fillDisk, slowDisk } from "./disk-faults.ts";
 import { cutOneWay, cutPair, isolate, slowDown } from "./network-faults.ts";
+import { fillDisk, kill, slowDisk, stop, terminate } from "./node-faults.ts";
 import { loseFolder, mistypeAddress, moveAll, putOldFolderBack, restartRemoved } from "./operator-faults.ts";
-import { kill, stop, terminate } from "./process-faults.ts";
 
 interface Fault {
   readonly help: string;

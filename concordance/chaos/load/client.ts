@@ -1,12 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { ErrorCode } from "../../../generated/concordance/types.ts";
+import type { ErrorBody, ErrorCode, ErrorData } from "../../../generated/concordance/types.ts";
 import type { Random } from "../../simulation/random.ts";
+import { kv, rest } from "../../testing/rest.ts";
 import type { ChaosCluster } from "../cluster/chaos-cluster.ts";
 import type { ChaosNode } from "../cluster/chaos-node.ts";
-import { type ConditionalWrite, requestConditionally } from "./conditional-request.ts";
 import { Connection, type Reply } from "./connection.ts";
 import type { History } from "./history.ts";
-import { historyEntries, isUnknown } from "./history-entries.ts";
+import { historyEntries, isUnknown } from "./history.ts";
 import { type PlannedOperation, Planner } from "./plan.ts";
 
 /** Behavior of a client. */
@@ -121,4 +121,28 @@ function callOf(plan: PlannedOperation, forward: boolean): [method: string, para
   }
   const isRead = op === "mget" || op === "list";
   return [`kv/${op}`, { ...params, forward, ...(isRead ? { consistency: "linearizable" } : { actor: "chaos" }) }];
+}
+
+type ConditionalWrite = Extract<PlannedOperation, { op: "set" | "delete" }> & { readonly cas: number };
+
+/** Sends a write over REST, with its expected version in `If-Match` or `If-None-Match`. */
+async function requestConditionally(address: string, write: ConditionalWrite, timeoutMs: number): Promise<Reply> {
+  const { op, namespace, key, cas } = write;
+  const headers: Record<string, string> = cas === 0 ? { "if-none-match": "*" } : { "if-match": `"${cas}"` };
+  const { value, expiresAt } = op === "set" ? write : {};
+  const request = op === "set" ? { headers, body: { value, expiresAt } } : { headers };
+  const late = Promise.withResolvers<Reply>();
+  const timer = setTimeout(() => late.resolve({ kind: "lost" }), timeoutMs);
+  const answered = rest(address, op === "set" ? "PUT" : "DELETE", kv(namespace, key), request).then(
+    ({ status, body }): Reply => (status === 200 ? { kind: "result", result: body } : errorReply((body as ErrorBody).error)),
+    (error: NodeJS.ErrnoException): Reply => ({ kind: error.code === "ECONNREFUSED" ? "unsent" : "lost" }),
+  );
+  const reply = await Promise.race([answered, late.promise]);
+  clearTimeout(timer);
+  return reply;
+}
+
+/** A condition that is not met means the same as a conflict of versions. */
+function errorReply(data: ErrorData): Reply {
+  return { kind: "error", code: data.code === "PRECONDITION_FAILED" ? "CAS_CONFLICT" : data.code, data };
 }

@@ -1,7 +1,7 @@
 import type { ChaosCluster } from "../cluster/chaos-cluster.ts";
 import { Connection } from "./connection.ts";
 import type { History } from "./history.ts";
-import { historyEntries } from "./history-entries.ts";
+import { historyEntries } from "./history.ts";
 import { type EntryAddress, entryName, type PlannedOperation, ROOT } from "./plan.ts";
 
 const TIMEOUT_MS = 10_000;

@@ -1,4 +1,4 @@
-import type { Write } from "../../simulation/linearizability/types.ts";
+import type { Write } from "../../simulation/linearizability/history.ts";
 import type { Random } from "../../simulation/random.ts";
 
 /** Parent namespace of all writes of a run. */

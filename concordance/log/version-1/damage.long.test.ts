@@ -12,7 +12,7 @@ import { LogFolder } from "../log-folder.ts";
 import { copyLog, crashImage } from "../testing/crash-image.ts";
 import { bytesOf, type Found, readFolder, refusalOf } from "../testing/read-folder.ts";
 import { commands, persist } from "../testing/test-log.ts";
-import { entryChecksum } from "./checksums.ts";
+import { entryChecksum } from "./log-reader.ts";
 import { OldLog } from "./testing/old-log.ts";
 
 const sample = useSample();

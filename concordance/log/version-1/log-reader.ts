@@ -1,3 +1,4 @@
+import { crc32 } from "node:zlib";
 import Database from "better-sqlite3";
 import type { Entry } from "../../raft/entry.ts";
 import type { LogContents } from "../contract.ts";
@@ -5,8 +6,7 @@ import { inUse } from "../folder-lock.ts";
 import { damaged, LogError } from "../log-error.ts";
 import { FILES, type LogFolder } from "../log-folder.ts";
 import { decodeEntry, KIND } from "../payloads.ts";
-import { entryChecksum } from "./checksums.ts";
-import { readMeta } from "./meta-table.ts";
+import { readMeta } from "./metadata.ts";
 
 const ENTRY_KINDS: readonly number[] = Object.values(KIND);
 
@@ -95,4 +95,10 @@ function convertSqliteErrors<Result>(read: () => Result): Result {
       code,
     });
   }
+}
+
+/** CRC-32 of an entry's payload, seeded with its index, term and kind, so that an entry in the wrong place has a wrong checksum. */
+export function entryChecksum(index: number, term: number, kind: number, payload: string | null): number {
+  // Odd factors make the seed unique for all indexes within 2^32 of each other, and likewise for terms.
+  return crc32(payload ?? "", (Math.imul(index, 0x9e3779b1) + Math.imul(term, 0x85ebca6b) + kind) >>> 0);
 }

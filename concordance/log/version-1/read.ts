@@ -2,8 +2,8 @@ import type { LogContents } from "../contract.ts";
 import { missing } from "../log-error.ts";
 import { FILES, type LogFolder } from "../log-folder.ts";
 import { findInconsistency } from "./consistency.ts";
-import { readGeneration } from "./database-header.ts";
 import { LogReader } from "./log-reader.ts";
+import { readGeneration } from "./metadata.ts";
 import { checkWal } from "./wal-check.ts";
 import { readMark } from "./wal-marker.ts";
 

@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { checkHistory, checkWith } from "./check.ts";
+import type { Operation } from "./history.ts";
 import { type RegisterOperation, registerModel } from "./register-model.ts";
 import { search } from "./search.ts";
 import { createStoreModel } from "./store-model.ts";
 import { isLinearizableByBruteForce } from "./testing/brute-force.ts";
 import { corrupted, randomHistory } from "./testing/random-history.ts";
-import type { Operation } from "./types.ts";
 
 const sample = useSample();
 

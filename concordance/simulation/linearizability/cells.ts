@@ -1,5 +1,7 @@
-import type { Deleted, Write } from "./types.ts";
-import type { Values } from "./values.ts";
+import type { Deleted, Json, Operation, Write } from "./history.ts";
+
+/** Represents all values that no read returned, because they cannot be distinguished. */
+const NEVER_READ = 0;
 
 /** Content of the store for a key. */
 export interface Cell {
@@ -49,4 +51,49 @@ export function apply(cells: Cells, writes: readonly Write[], values: Values): A
 function written(cell: Cell, value: number | null): Cell {
   if (value === null && cell.value === null) return cell;
   return { version: cell.version + 1, value };
+}
+
+/** Assigns numbers to values, so that states are small and quick to compare. Equal JSON has equal numbers. */
+export class Values {
+  readonly #ids = new Map<string, number>();
+  readonly #texts = ["(a value that nobody read)"];
+  readonly #known = new Map<Json, number>();
+
+  /** Collects the values returned by the reads of a history. */
+  constructor(operations: readonly Operation[]) {
+    for (const { op, result } of operations) {
+      if (result === "unknown" || "error" in result) continue;
+      if (op === "get") this.#add(result.value);
+      else if (op === "list") for (const { value } of result.items) this.#add(value);
+    }
+  }
+
+  id(value: Json): number {
+    let id = this.#known.get(value);
+    if (id === undefined) {
+      id = this.#ids.get(canonicalJson(value)) ?? NEVER_READ;
+      this.#known.set(value, id);
+    }
+    return id;
+  }
+
+  text(id: number): string {
+    return this.#texts[id] ?? "";
+  }
+
+  #add(value: Json): void {
+    const text = canonicalJson(value);
+    if (this.#ids.has(text)) return;
+    this.#ids.set(text, this.#texts.length);
+    this.#texts.push(text);
+  }
+}
+
+/** Serializes JSON with sorted object keys. */
+function canonicalJson(value: Json): string {
+  return JSON.stringify(value, (_name, member: unknown) =>
+    typeof member === "object" && member !== null && !Array.isArray(member)
+      ? Object.fromEntries(Object.entries(member).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : member,
+  );
 }

@@ -1,9 +1,9 @@
-import { BadHistory } from "./bad-history.ts";
 import { type CheckOptions, checkHistory, checkWith } from "./check.ts";
+import type { LinearizabilityResult } from "./history.ts";
+import { BadHistory } from "./history.ts";
 import { isJepsenLog, readJepsenLog } from "./jepsen-log.ts";
 import { readJsonLines } from "./json-lines.ts";
 import { registerModel } from "./register-model.ts";
-import type { LinearizabilityResult } from "./types.ts";
 
 /**
  * Checks a history: JSON lines, or a Jepsen log about a register. Detects the format from the text.

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkHistory } from "./check.ts";
-import type { Operation } from "./types.ts";
+import type { Operation } from "./history.ts";
 
 type Call = Pick<Operation, "op" | "args" | "result"> & { namespace?: string; key?: string };
 

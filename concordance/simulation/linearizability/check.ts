@@ -1,8 +1,10 @@
-import { explainDeadEnd } from "./explain.ts";
-import type { Model, Recorded } from "./model.ts";
-import { search } from "./search.ts";
+import type { LinearizabilityResult, Operation } from "./history.ts";
+import { isUnknown, type Model, type Recorded } from "./model.ts";
+import { type DeadEnd, search } from "./search.ts";
 import { createStoreModel } from "./store-model.ts";
-import type { LinearizabilityResult, Operation } from "./types.ts";
+
+/** Maximum number of operations shown per list. */
+const SHOWN_OPERATIONS = 12;
 
 export interface CheckOptions {
   /** Time limit for the complete history. Default: one minute. */
@@ -38,4 +40,35 @@ export function checkWith<State, Op extends Recorded>(
     if (result.outcome === "gave up") undecided.push(`${model.namePart(part)}, ${part.length} operations: ${result.reason}`);
   }
   return undecided.length === 0 ? { verdict: "linearizable" } : { verdict: "undecided", detail: undecided.join("\n") };
+}
+
+/** Describes the point at which the search for an order failed. */
+function explainDeadEnd<State, Op extends Recorded>(model: Model<State, Op>, part: readonly Op[], stuck: DeadEnd<State, Op>): string {
+  const { order, state, candidates, unspent, placed, completed } = stuck;
+  const line = (operation: Op) => `  ${describeTimedOperation(model, operation)}`;
+  const hidden = Math.max(0, order.length - SHOWN_OPERATIONS);
+  return [
+    `${model.namePart(part)}: at most ${placed} of ${completed} completed operations can be put into an order.`,
+    "The end of the longest order:",
+    ...(hidden > 0 ? [`  (${hidden} before)`] : []),
+    ...order.slice(-SHOWN_OPERATIONS).map(line),
+    `State after it: ${model.describeState(state)}`,
+    "None of these fits, or leads on, and one of them has to come now:",
+    ...firstLines(candidates.map(line)),
+    ...(unspent.length > 0
+      ? ["Of unknown outcome, and of no help whether they took effect or not:", ...firstLines(unspent.map(line))]
+      : []),
+  ].join("\n");
+}
+
+function describeTimedOperation<Op extends Recorded>(model: { describe(operation: Op): string }, operation: Op): string {
+  const { process, start, end } = operation;
+  const until = isUnknown(operation) || end === null ? "open" : end;
+  return `process ${process} [${start}, ${until}]: ${model.describe(operation)}`;
+}
+
+function firstLines(lines: readonly string[]): string[] {
+  return lines.length <= SHOWN_OPERATIONS
+    ? [...lines]
+    : [...lines.slice(0, SHOWN_OPERATIONS), `  (${lines.length - SHOWN_OPERATIONS} more)`];
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkHistory } from "./check.ts";
+import type { Operation } from "./history.ts";
 import { corrupted, randomHistory } from "./testing/random-history.ts";
-import type { Operation } from "./types.ts";
 
 const OPERATIONS = 10_000;
 /** Maximum number of explored states, which is equal on every machine. Without a wrong choice it is one per operation. */

@@ -1,5 +1,5 @@
+import type { Instant } from "./history.ts";
 import { isUnknown, type Recorded } from "./model.ts";
-import type { Instant } from "./types.ts";
 
 /** Call or return event of a completed operation, in the linked list of operations that are not placed yet. */
 export interface Entry<Op> {

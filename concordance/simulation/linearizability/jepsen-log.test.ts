@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { BadHistory } from "./bad-history.ts";
+import { BadHistory } from "./history.ts";
 import { readJepsenLog } from "./jepsen-log.ts";
 
 function log(...lines: string[]): string {

@@ -1,4 +1,4 @@
-import { BadHistory } from "./bad-history.ts";
+import { BadHistory } from "./history.ts";
 import type { RegisterOperation } from "./register-model.ts";
 
 /** `INFO  jepsen.util - 3	:ok	:cas	[1 2]` */

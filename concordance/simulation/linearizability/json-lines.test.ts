@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { BadHistory } from "./bad-history.ts";
+import { BadHistory } from "./history.ts";
 import { readJsonLines } from "./json-lines.ts";
 import { randomHistory } from "./testing/random-history.ts";
 

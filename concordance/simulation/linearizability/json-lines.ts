@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { BadHistory } from "./bad-history.ts";
-import type { Operation } from "./types.ts";
+import type { Operation } from "./history.ts";
+import { BadHistory } from "./history.ts";
 
 /** JSON numbers above 2^53 lose nanoseconds, so such times are strings. */
 const instant = z.union([z.int(), z.string().regex(/^\d+$/, "not a time in nanoseconds").transform(BigInt)]);

@@ -1,4 +1,4 @@
-import type { Instant } from "./types.ts";
+import type { Instant } from "./history.ts";
 
 /** Properties of an operation that the search uses. The others are specific to the model. */
 export interface Recorded {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { Operation } from "./history.ts";
 import { partsOf } from "./parts.ts";
-import type { Operation } from "./types.ts";
 
 function operation(fields: object): Operation {
   return {

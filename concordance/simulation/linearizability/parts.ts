@@ -1,6 +1,6 @@
 import { cellOf } from "./cells.ts";
+import type { Operation } from "./history.ts";
 import { isUnknown } from "./model.ts";
-import type { Operation } from "./types.ts";
 
 /**
  * Splits a history by keys. Keys that share a batch stay together, and so do all keys of a namespace that was listed. Omits

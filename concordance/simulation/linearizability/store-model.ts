@@ -1,10 +1,11 @@
-import { type Applied, apply, type Cells, cellOf, UNTOUCHED } from "./cells.ts";
-import { describeCells, describeOperation, describePart } from "./describe.ts";
+import { type Applied, apply, type Cells, cellOf, currentVersion, UNTOUCHED, Values } from "./cells.ts";
+import type { Deleted, Item, Json, Operation, Write } from "./history.ts";
 import type { Model } from "./model.ts";
 import { cellsOf, partsOf } from "./parts.ts";
-import type { Deleted, Item, Operation, Write } from "./types.ts";
-import { Values } from "./values.ts";
-import { isWrite, type ReportedResult, reportedResult, type WriteOperation, writesOf } from "./writes.ts";
+
+/** Maximum length of a value, and maximum number of cells, in descriptions. */
+const SHOWN_CHARACTERS = 60;
+const SHOWN_CELLS = 20;
 
 type Read = Exclude<Operation, WriteOperation>;
 
@@ -127,4 +128,94 @@ function isReadTooLate(cells: Cells, operation: Read, values: Values): boolean {
 
 function effectOf(write: Write, values: Values): unknown[] {
   return [write.op, cellOf(write), write.cas ?? null, write.op === "set" ? values.id(write.value) : null];
+}
+
+type WriteOperation = Exclude<Operation, { readonly op: "get" | "list" }>;
+
+function isWrite(operation: Operation): operation is WriteOperation {
+  return operation.op !== "get" && operation.op !== "list";
+}
+
+/** Converts a write operation to a batch. */
+function writesOf(operation: WriteOperation): readonly Write[] {
+  const { namespace, key } = operation;
+  switch (operation.op) {
+    case "set":
+      return [{ ...operation.args, op: "set", namespace, key }];
+    case "delete":
+      return [{ ...operation.args, op: "delete", namespace, key }];
+    case "expire":
+      return [{ op: "delete", namespace, key }];
+    case "batch":
+      return operation.args.operations;
+  }
+}
+
+/** Reported results of the writes of an operation, or the version of its conflict. */
+type ReportedResult = { readonly results: readonly Partial<Deleted>[] } | { readonly conflict: number };
+
+/** Returns null if the operation reported no results. */
+function reportedResult(operation: WriteOperation): ReportedResult | null {
+  const { op, result } = operation;
+  if (result === "unknown") return null;
+  if ("currentVersion" in result) return { conflict: result.currentVersion };
+  if ("error" in result) return null;
+  if ("results" in result) return result;
+  return { results: [op === "expire" ? { deleted: true, version: result.version } : result] };
+}
+
+/** Describes a part of a history by its keys. */
+function describePart(part: readonly Operation[]): string {
+  const cells = cellsOf(part);
+  const [first] = cells;
+  if (first === undefined) return `The list of ${part[0]?.namespace ?? ""}`;
+  return cells.length === 1
+    ? describeCellName(first)
+    : `${cells.length} keys that batches or lists join, ${describeCellName(first)} among them`;
+}
+
+/** Describes an operation and its result. */
+function describeOperation(operation: Operation): string {
+  return `${describeCall(operation)} → ${describeResult(operation.result)}`;
+}
+
+function describeCells(cells: Cells, values: Values): string {
+  const lines = Array.from(cells, ([name, cell]) => {
+    const { version, value } = cell;
+    if (currentVersion(cell) > 0) return `${describeCellName(name)} = ${truncate(values.text(value ?? 0))}, version ${version}`;
+    return `${describeCellName(name)} ${version === 0 ? "was never written" : `is deleted, version ${version}`}`;
+  });
+  return [...lines.slice(0, SHOWN_CELLS), ...(lines.length > SHOWN_CELLS ? [`${lines.length - SHOWN_CELLS} more`] : [])].join("; ");
+}
+
+function describeCall(operation: Operation): string {
+  const { op, namespace, key } = operation;
+  if (op === "batch") return `batch of ${operation.args.operations.map(describeWrite).join(", ")}`;
+  if (op === "list") return `list ${namespace}${operation.args.prefix ? ` from ${operation.args.prefix}…` : ""}`;
+  return op === "set" || op === "delete" ? describeWrite({ ...operation.args, op, namespace, key } as Write) : `${op} ${namespace}/${key}`;
+}
+
+function describeWrite(part: Write): string {
+  const value = part.op === "set" ? ` = ${describeJson(part.value)}` : "";
+  return `${part.op} ${part.namespace}/${part.key}${value}${part.cas === undefined ? "" : ` if version ${part.cas}`}`;
+}
+
+function describeResult(result: Operation["result"]): string {
+  if (result === "unknown") return "unknown";
+  if ("currentVersion" in result) return `conflict, current version ${result.currentVersion}`;
+  if ("error" in result) return result.error;
+  if ("value" in result) return `${describeJson(result.value)}, version ${result.version}`;
+  return describeJson(result as unknown as Json);
+}
+
+function describeJson(value: Json): string {
+  return truncate(JSON.stringify(value));
+}
+
+function truncate(text: string): string {
+  return text.length <= SHOWN_CHARACTERS ? text : `${text.slice(0, SHOWN_CHARACTERS)}…`;
+}
+
+function describeCellName(cell: string): string {
+  return cell.replace("\n", "/");
 }

@@ -1,8 +1,8 @@
 import { randomInt } from "node:crypto";
 import type { SnapshotMeta } from "../../raft/entry.ts";
 import type { Change } from "../change.ts";
+import type { MachineMeta } from "../kv-machine.ts";
 import { KvMachine } from "../kv-machine.ts";
-import type { MachineMeta } from "../machine-meta.ts";
 import { restoredRevision } from "../restored-revision.ts";
 import { addChecksum } from "./checksums.ts";
 import { CHECKSUM, type Field, pushRecord, rowOf } from "./record-row.ts";

@@ -1,6 +1,6 @@
 import type { SnapshotMeta } from "../../raft/entry.ts";
 import type { ThreadContract } from "../../threads/contract.ts";
-import type { MachineMeta } from "../machine-meta.ts";
+import type { MachineMeta } from "../kv-machine.ts";
 import type { PackedRecords } from "../packed-records.ts";
 import type { Field } from "./record-row.ts";
 import type { StateHead } from "./state-head.ts";

@@ -1,12 +1,12 @@
 import Database from "better-sqlite3";
 import type { SnapshotMeta } from "../../raft/entry.ts";
-import type { MachineMeta } from "../machine-meta.ts";
+import type { MachineMeta } from "../kv-machine.ts";
 import { addChecksum, subtractChecksum } from "./checksums.ts";
 import { writeHead } from "./meta-table.ts";
 import { FIELDS, type Field, type Row, rowOf } from "./record-row.ts";
 import { SCHEMA, WRITER_PRAGMAS } from "./schema.ts";
-import { convertSqliteErrors } from "./sqlite-errors.ts";
 import { INSERT, writeCopy } from "./state-copy.ts";
+import { convertSqliteErrors } from "./state-error.ts";
 import { FILES, type StateFolder } from "./state-folder.ts";
 import type { StateHead } from "./state-head.ts";
 import { StateReader } from "./state-reader.ts";

@@ -1,3 +1,6 @@
+/** SQLite error codes that indicate a damaged file. */
+const SQLITE_DAMAGE_CODES = ["SQLITE_NOTADB", "SQLITE_CORRUPT", "SQLITE_ERROR", "SQLITE_FORMAT", "SQLITE_MISMATCH", "SQLITE_SCHEMA"];
+
 /**
  * - `missing`: a required file does not exist.
  * - `damaged`: the content is not what was written.
@@ -19,4 +22,38 @@ export class StateError extends Error {
 
 export function damaged(file: string, what: string): StateError {
   return new StateError("damaged", `${file} is damaged: ${what}.`);
+}
+
+/** Reads from a state file. @throws {StateError} also if SQLite reports damage */
+export function convertSqliteErrors<T>(file: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    const { code, message } = error as { code?: unknown; message?: unknown };
+    if (error instanceof StateError || typeof code !== "string" || !SQLITE_DAMAGE_CODES.some((known) => code.startsWith(known)))
+      throw error;
+    throw damaged(file, `SQLite cannot read it: ${message} (${code})`);
+  }
+}
+
+/** Describes a write error for operators, with the original code and without paths. */
+export function describeWriteError(error: unknown): Error {
+  if (error instanceof StateError) return error;
+  const { code, message } = error as { code?: unknown; message?: unknown };
+  const name = typeof code === "string" ? code : "";
+  return Object.assign(new Error(writeErrorMessage(name, String(message ?? error)), { cause: error }), { code: name });
+}
+
+function writeErrorMessage(code: string, message: string): string {
+  if (code === "SQLITE_FULL" || code === "ENOSPC" || code === "EDQUOT") {
+    return `The state could not be written, because the disk is full (${code}). Make room, then start the node again.`;
+  }
+  if (code.startsWith("SQLITE_IOERR") || code === "EIO" || code === "EFBIG") {
+    return `The state could not be written, because of an error of the disk or file system (${code}). Check them, then start the node again.`;
+  }
+  if (code === "SQLITE_READONLY" || code === "EROFS" || code === "EACCES" || code === "EPERM" || code === "SQLITE_CANTOPEN") {
+    return `The state could not be written, because its folder is not writable (${code}). Check its permissions, then start the node again.`;
+  }
+  if (code.startsWith("SQLITE")) return `The state could not be written: ${message} (${code}).`;
+  return code === "" ? message : `The state could not be written (${code}).`;
 }

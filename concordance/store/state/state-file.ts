@@ -5,11 +5,10 @@ import type { SnapshotMeta } from "../../raft/entry.ts";
 import { Thread } from "../../threads/thread.ts";
 import type { Change } from "../change.ts";
 import type { ChangeLogBounds } from "../change-log.ts";
-import { KvMachine } from "../kv-machine.ts";
-import type { MachineMeta } from "../machine-meta.ts";
+import { type ChangePosition, KvMachine, type MachineMeta } from "../kv-machine.ts";
 import { RecordCursor } from "../packed-records.ts";
-import { ChangeBuffer } from "./change-buffer.ts";
 import { Verifier } from "./checksums.ts";
+import { FIELDS, type Field, pushRecord } from "./record-row.ts";
 import type { LogBase, Receipt, StateContract, StateThreadData } from "./state-contract.ts";
 import { FILES } from "./state-folder.ts";
 import type { StateHead } from "./state-head.ts";
@@ -21,6 +20,13 @@ const RESOURCE_LIMITS = { maxYoungGenerationSizeMb: 2 };
 const PAGES_AHEAD = 4;
 
 const BOUNDS: ChangeLogBounds = { changes: LIMITS.changeLogChanges, valueLength: LIMITS.changeLogValueBytes };
+
+/** Limits of a message to the thread. Copying one takes well under a millisecond. */
+const SLICE_CHANGES = 256;
+const SLICE_VALUE_LENGTH = 262_144;
+
+/** Maximum number of dropped records per message. */
+const SLICE_FORGOTTEN = 1024;
 
 export interface StateOptions {
   /** The entry after which the log begins. If it is not known yet, the thread starts meanwhile. */
@@ -205,4 +211,43 @@ export function openState(folder: string, options: StateOptions): Promise<Opened
 
 function metaOf({ revision, clock, compactedTo }: MachineMeta): MachineMeta {
   return { revision, clock, compactedTo };
+}
+
+/** Buffers the changes of a machine until they are sent to the thread. */
+class ChangeBuffer {
+  readonly #send: (message: StateContract["message"]) => void;
+  #records: Field[] = [];
+  #valueLength = 0;
+  #forgotten: number[] = [];
+
+  constructor(send: (message: StateContract["message"]) => void) {
+    this.#send = send;
+  }
+
+  /** Adds all changes since the previous call. */
+  add(changes: readonly Change[]): void {
+    for (const change of changes) {
+      pushRecord(this.#records, change);
+      this.#valueLength += change.value?.length ?? 0;
+      if (this.#records.length >= SLICE_CHANGES * FIELDS || this.#valueLength >= SLICE_VALUE_LENGTH) this.#sendRecords();
+    }
+    if (this.#forgotten.length >= 2 * SLICE_FORGOTTEN) this.flush();
+  }
+
+  forget({ revision, position }: ChangePosition): void {
+    this.#forgotten.push(revision, position);
+  }
+
+  /** Sends everything. Dropped records go last because they may be among the changes of this batch. */
+  flush(): void {
+    if (this.#records.length > 0) this.#sendRecords();
+    if (this.#forgotten.length > 0) this.#send(["forgotten", this.#forgotten]);
+    this.#forgotten = [];
+  }
+
+  #sendRecords(): void {
+    this.#send(["changes", this.#records]);
+    this.#records = [];
+    this.#valueLength = 0;
+  }
 }

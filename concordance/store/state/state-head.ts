@@ -1,5 +1,5 @@
 import type { Membership, SnapshotMeta } from "../../raft/entry.ts";
-import type { MachineMeta } from "../machine-meta.ts";
+import type { MachineMeta } from "../kv-machine.ts";
 
 /** Metadata of a state file. */
 export interface StateHead {

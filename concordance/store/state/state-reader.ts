@@ -6,8 +6,7 @@ import { NUMBERS, type PackedRecords, RecordCursor, TEXT } from "../packed-recor
 import { Verifier } from "./checksums.ts";
 import { otherFormat, readHead } from "./meta-table.ts";
 import { APPLICATION_ID, FORMAT } from "./schema.ts";
-import { convertSqliteErrors } from "./sqlite-errors.ts";
-import { damaged, StateError } from "./state-error.ts";
+import { convertSqliteErrors, damaged, StateError } from "./state-error.ts";
 import type { StateHead } from "./state-head.ts";
 
 /**

@@ -1,15 +1,13 @@
 import type { SnapshotMeta } from "../../raft/entry.ts";
 import type { ThreadHandlers } from "../../threads/serve.ts";
 import type { PackedRecords } from "../packed-records.ts";
-import { ReceivedSnapshot } from "./received-snapshot.ts";
-import { SentSnapshots } from "./sent-snapshots.ts";
+import { ReceivedSnapshot, SentSnapshots } from "./snapshot-transfer.ts";
 import type { LogBase, StateContract, StateThreadData } from "./state-contract.ts";
 import { StateDb } from "./state-db.ts";
-import { damaged, StateError } from "./state-error.ts";
+import { damaged, describeWriteError, StateError } from "./state-error.ts";
 import { FILES, StateFolder } from "./state-folder.ts";
 import { isSamePosition, type StateHead } from "./state-head.ts";
 import type { StateReader } from "./state-reader.ts";
-import { describeWriteError } from "./write-error.ts";
 
 /** Handles the state files in the state thread. */
 export class StateThread {

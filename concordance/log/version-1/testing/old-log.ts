@@ -6,9 +6,9 @@ import { metaChecksum } from "../../checksums.ts";
 import type { Base, InitialLog } from "../../contract.ts";
 import type { LogFolder } from "../../log-folder.ts";
 import { encodePayload, KIND } from "../../payloads.ts";
-import { entryChecksum } from "../checksums.ts";
+import { entryChecksum } from "../log-reader.ts";
+import { APPLICATION_ID, FORMAT } from "../metadata.ts";
 import { readVersion1 } from "../read.ts";
-import { APPLICATION_ID, FORMAT } from "../schema.ts";
 import { readMark, type Salts } from "../wal-marker.ts";
 import { WalMarker } from "./wal-marker.ts";
 

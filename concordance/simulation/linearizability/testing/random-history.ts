@@ -1,4 +1,4 @@
-import type { Operation, Write } from "../types.ts";
+import type { Operation, Write } from "../history.ts";
 import { Random } from "./random.ts";
 import { SimpleStore } from "./simple-store.ts";
 

@@ -1,4 +1,4 @@
-import type { Json, Operation, Write } from "../types.ts";
+import type { Json, Operation, Write } from "../history.ts";
 
 type Asked = Pick<Operation, "op" | "namespace" | "key" | "args">;
 

@@ -41,3 +41,9 @@ export function heardFromLeader(raft: RaftState, leader: NodeId, term: number): 
 function timeoutFactor({ patience: { factor, since }, now }: RaftState): number {
   return Math.max(1, factor / 2 ** Math.floor((now - since) / CALM_MS));
 }
+
+/** Whether this node hears a leader, so that no election is needed (dissertation, section 4.2.3). */
+export function hearsLeader(raft: RaftState): boolean {
+  if (raft.role === "leader") return true;
+  return raft.leader !== null && raft.now - raft.leaderHeardAt < electionTimeouts(raft).min;
+}

@@ -87,3 +87,12 @@ export interface LinearizabilityResult {
   /** Explanation if not linearizable or undecided. Several lines. */
   readonly detail?: string;
 }
+
+/** A file that is not a valid history. The message says where and why. */
+export class BadHistory extends Error {
+  override readonly name = "BadHistory";
+
+  static at(line: number, why: string): BadHistory {
+    return new BadHistory(`Line ${line}: ${why}`);
+  }
+}

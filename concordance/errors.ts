@@ -1,4 +1,33 @@
-import { ConcordanceError } from "./concordance-error.ts";
+import { ERROR_CODES } from "../generated/concordance/error-codes.ts";
+import { LIMITS } from "../generated/concordance/limits.ts";
+import type { ErrorCode } from "../generated/concordance/types.ts";
+
+/** Error codes of a full disk, an exhausted quota or a limit on file sizes. SQLite reports the third one when it opens a file on a full disk. */
+const DISK_FULL_CODES = ["SQLITE_FULL", "ENOSPC", "SQLITE_IOERR_SHMSIZE", "EDQUOT", "EFBIG"];
+
+/** Additional fields of an error. They depend on its code. */
+export type ErrorData = Readonly<Record<string, unknown>>;
+
+/** An error with a code of the spec. The message is sent to the client: include no internal data. */
+export class ConcordanceError extends Error {
+  override readonly name = "ConcordanceError";
+  readonly code: ErrorCode;
+  readonly data: ErrorData;
+
+  constructor(code: ErrorCode, message: string, data: ErrorData = {}) {
+    super(message.slice(0, LIMITS.errorMessageLength));
+    this.code = code;
+    this.data = data;
+  }
+
+  get httpStatus(): number {
+    return ERROR_CODES[this.code].httpStatus;
+  }
+
+  get rpcCode(): number {
+    return ERROR_CODES[this.code].rpcCode;
+  }
+}
 
 /** Rejects a call that only the leader can process. @param leader address of the leader, if known */
 export function notLeader(leader: string | null): ConcordanceError {
@@ -84,4 +113,9 @@ export function compacted(compactedTo: number, clusterId: string): ConcordanceEr
     compactedTo,
     clusterId,
   });
+}
+
+/** Whether a file could not be written because there was no space. */
+export function isDiskFull(error: Error): boolean {
+  return DISK_FULL_CODES.includes((error as { code?: string }).code ?? "");
 }
