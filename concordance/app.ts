@@ -24,7 +24,7 @@ import { dataLost } from "./errors.ts";
 import { ConcordanceNode } from "./node/node.ts";
 import type { Logger } from "./observability/logger.ts";
 import { NodeMetrics } from "./observability/metrics.ts";
-import { RepeatFilter } from "./observability/repeats.ts";
+import { RepeatFilter } from "./observability/repeat-filter.ts";
 import { PeerNetwork } from "./peers/peer-network.ts";
 import { PeerServer } from "./peers/peer-server.ts";
 import { announce } from "./startup/announce.ts";

@@ -5,7 +5,7 @@ import { HELP } from "./command/help.ts";
 import { type NodeOptions, OptionsError, readOptions } from "./config/options.ts";
 import { isDiskFull } from "./errors.ts";
 import { createLogger, type Logger } from "./observability/logger.ts";
-import { waitForDiskSpace } from "./startup/disk-room.ts";
+import { waitForDiskSpace } from "./startup/disk-space.ts";
 import { Installation } from "./startup/installation.ts";
 import { StartupError } from "./startup/open-node.ts";
 

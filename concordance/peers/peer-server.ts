@@ -4,7 +4,7 @@ import { WebSocketServer } from "ws";
 import { CLOSE_CODES } from "../../generated/concordance/close-codes.ts";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { Logger } from "../observability/logger.ts";
-import { RepeatFilter } from "../observability/repeats.ts";
+import { RepeatFilter } from "../observability/repeat-filter.ts";
 import { CorkedSocket } from "../wire/corked-socket.ts";
 import { MisdirectedMessageError, type PeerNetwork } from "./peer-network.ts";
 

@@ -1,10 +1,10 @@
 import { append, truncateFrom } from "./append.ts";
-import { isLogFull } from "./compaction.ts";
 import { type AppendRequest, type Heartbeat, type Message, NO_ROUND } from "./messages.ts";
 import { repeatForwarded } from "./reads.ts";
 import { becomeFollower, resetElectionDeadline } from "./roles.ts";
 import { truncatesConflicts } from "./rules.ts";
 import { sendWhenDurable } from "./send.ts";
+import { isLogFull } from "./snapshots/compaction.ts";
 import type { RaftState } from "./state.ts";
 
 /** Records a sign of life from the leader of this term. */

@@ -1,7 +1,7 @@
 import type { Entry, NodeId } from "./entry.ts";
 import { NO_ROUND } from "./messages.ts";
 import { send } from "./send.ts";
-import { startSnapshot } from "./snapshot-sending.ts";
+import { startSnapshot } from "./snapshots/snapshot-sending.ts";
 import type { Progress, RaftState } from "./state.ts";
 
 /** Sends pending entries to all other nodes. Runs at the end of a step, so that all entries appended in it are sent together. */

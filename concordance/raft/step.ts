@@ -1,5 +1,4 @@
 import { admitProposals, onPropose } from "./admission.ts";
-import { askForSnapshot, awaitsSnapshot, compactLog, onSnapshotTaken } from "./compaction.ts";
 import { learnAcknowledgements, onMemberElsewhere } from "./data-loss.ts";
 import { heardFromLeader, hearsLeader } from "./election-timeouts.ts";
 import { onElectionTimeout, onNotMember, onTimeoutNow, onVoteRequest, onVoteResponse } from "./elections.ts";
@@ -15,8 +14,9 @@ import { replicate } from "./replication.ts";
 import { becomeFollower, resetElectionDeadline } from "./roles.ts";
 import { appliesBeforeDurable, durableVote } from "./rules.ts";
 import { send, sendWhenDurable } from "./send.ts";
-import { onChunkWritten, onSnapshotChunk, restoreInstalled } from "./snapshot-receiving.ts";
-import { onSnapshotResponse, onSnapshotUnavailable, retryChunks } from "./snapshot-sending.ts";
+import { askForSnapshot, awaitsSnapshot, compactLog, onSnapshotTaken } from "./snapshots/compaction.ts";
+import { onChunkWritten, onSnapshotChunk, restoreInstalled } from "./snapshots/snapshot-receiving.ts";
+import { onSnapshotResponse, onSnapshotUnavailable, retryChunks } from "./snapshots/snapshot-sending.ts";
 import type { RaftState } from "./state.ts";
 import { abandonLateTransfer, advanceTransfer, leaveStalledDisk, onTransfer } from "./transfer.ts";
 

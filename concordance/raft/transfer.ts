@@ -1,8 +1,8 @@
-import { isLogFull } from "./compaction.ts";
 import type { NodeId } from "./entry.ts";
 import { isVoter, voterIds } from "./membership.ts";
 import { leavesStalledDisk } from "./rules.ts";
 import { send } from "./send.ts";
+import { isLogFull } from "./snapshots/compaction.ts";
 import type { RaftState } from "./state.ts";
 
 /*

@@ -3,8 +3,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterStatus } from "../../../generated/concordance/types.ts";
 import { freePort } from "../../../scripts/test/free-port.ts";
 import { rest } from "../../testing/rest.ts";
-import { Links } from "../network/links.ts";
 import { ChaosNode } from "./chaos-node.ts";
+import { Links } from "./links.ts";
 
 /** Number of checks whether the cluster is healthy. Counted instead of timed, because the machine may be suspended for a while. */
 const ATTEMPTS = 600;

@@ -5,8 +5,8 @@ import { statusOf } from "../../testing/cluster.ts";
 import { NodeProcess } from "../../testing/node-process.ts";
 import { SettableClock } from "../../testing/settable-clock.ts";
 import { delayCommits, SLOWABLE_DISK } from "../../testing/slow-disk.ts";
-import type { Links } from "../network/links.ts";
-import { PeerProxy } from "../network/peer-proxy.ts";
+import type { Links } from "./links.ts";
+import { PeerProxy } from "./peer-proxy.ts";
 
 /** A node may be suspended while it is asked. */
 const STATUS_TIMEOUT_MS = 1_000;

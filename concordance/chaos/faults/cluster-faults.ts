@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../generated/concordance/limits.ts";
 import { rest } from "../../testing/rest.ts";
 import type { ChaosNode } from "../cluster/chaos-node.ts";
+import { between } from "../cluster/links.ts";
 import { flood } from "../load/flood.ts";
-import { between } from "../network/links.ts";
 import type { FaultContext } from "./context.ts";
 
 const PAUSE_MS = 100;

@@ -1,5 +1,5 @@
 import type { ChaosNode } from "../cluster/chaos-node.ts";
-import { between, type Direction, type LinkFault } from "../network/links.ts";
+import { between, type Direction, type LinkFault } from "../cluster/links.ts";
 import type { FaultContext } from "./context.ts";
 
 /** From hardly noticeable to longer than an election, in ms. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { SnapshotChunk } from "./messages.ts";
-import { shape, TestCluster, voters, withLog } from "./testing/test-cluster.ts";
+import type { SnapshotChunk } from "../messages.ts";
+import { shape, TestCluster, voters, withLog } from "../testing/test-cluster.ts";
 
 const options = { snapshotThreshold: 4, snapshotTrailing: 0 };
 

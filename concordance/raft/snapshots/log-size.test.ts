@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { shape, TestCluster, withLog } from "./testing/test-cluster.ts";
+import { shape, TestCluster, withLog } from "../testing/test-cluster.ts";
 
 /** Sizes for payloads of 1,000 characters. Each entry takes 128 bytes more. */
 const options = {

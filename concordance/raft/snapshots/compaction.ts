@@ -1,9 +1,9 @@
-import type { NodeId } from "./entry.ts";
-import { isRecovering } from "./progress.ts";
-import { cutsByBytes, keepsLogForRecovery, maySaveState } from "./rules.ts";
-import { maySlowDown } from "./slowing.ts";
+import type { NodeId } from "../entry.ts";
+import { isRecovering } from "../progress.ts";
+import { cutsByBytes, keepsLogForRecovery, maySaveState } from "../rules.ts";
+import { maySlowDown } from "../slowing.ts";
+import { OVERDUE, type Progress, type RaftState } from "../state.ts";
 import { replaceLostSnapshots } from "./snapshot-sending.ts";
-import { OVERDUE, type Progress, type RaftState } from "./state.ts";
 
 /** Longest time of such a wait, in ms. */
 const MAX_WAIT_MS = 100;

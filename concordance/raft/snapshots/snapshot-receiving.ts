@@ -1,9 +1,9 @@
-import type { NodeId, SnapshotMeta } from "./entry.ts";
-import { onLeaderMessage } from "./follower.ts";
-import type { SnapshotChunk } from "./messages.ts";
-import { isSnapshotOld } from "./rules.ts";
-import { sendWhenDurable } from "./send.ts";
-import type { RaftState } from "./state.ts";
+import type { NodeId, SnapshotMeta } from "../entry.ts";
+import { onLeaderMessage } from "../follower.ts";
+import type { SnapshotChunk } from "../messages.ts";
+import { isSnapshotOld } from "../rules.ts";
+import { sendWhenDurable } from "../send.ts";
+import type { RaftState } from "../state.ts";
 
 export function onSnapshotChunk(raft: RaftState, chunk: SnapshotChunk): void {
   onLeaderMessage(raft, chunk);

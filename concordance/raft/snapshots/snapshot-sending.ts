@@ -1,8 +1,8 @@
-import type { NodeId } from "./entry.ts";
-import { progressOfSender } from "./leader.ts";
-import type { SnapshotResponse } from "./messages.ts";
-import { newCatchUp } from "./progress.ts";
-import type { Progress, RaftState } from "./state.ts";
+import type { NodeId } from "../entry.ts";
+import { progressOfSender } from "../leader.ts";
+import type { SnapshotResponse } from "../messages.ts";
+import { newCatchUp } from "../progress.ts";
+import type { Progress, RaftState } from "../state.ts";
 
 /** Starts to send the newest snapshot to a follower that needs compacted entries. */
 export function startSnapshot(raft: RaftState, to: NodeId, progress: Progress): void {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { RepeatFilter } from "./repeats.ts";
+import { RepeatFilter } from "./repeat-filter.ts";
 
 test("a message is due once a minute, whatever others are logged", () => {
   const repeats = new RepeatFilter();
