@@ -22,7 +22,7 @@ export function operatorProxyFor(sources: readonly Variables[], scheme: Scheme, 
   if (!text || isLoopbackHost(endpoint.host)) return null;
   if (exceptionsOf(sources).some((entry) => parseException(entry)?.(endpoint))) return null;
   const url = parseProxy(text);
-  if (url === null) throw new OperatorProxyError(`The operator's ${nameOf(scheme)} is not an http or https URL.`);
+  if (url === null) throw new OperatorProxyError(`The operator's ${proxyVariableName(scheme)} is not an http or https URL.`);
   return url;
 }
 
@@ -32,7 +32,7 @@ export function proxyProblems(variables: Variables): string[] {
   const schemes = (["http", "https"] as const).filter((scheme) => proxyText(sources, scheme));
   const invalid = schemes
     .filter((scheme) => parseProxy(proxyText(sources, scheme)) === null)
-    .map((scheme) => (proxyVariable(sources, nameOf(scheme)) ? nameOf(scheme) : "ALL_PROXY"));
+    .map((scheme) => (proxyVariable(sources, proxyVariableName(scheme)) ? proxyVariableName(scheme) : "ALL_PROXY"));
   const spelled = (name: string) => (variables[name.toLowerCase()] ? name.toLowerCase() : name);
   const form = "must be an http or https URL without a path, like http://proxy.example:3128. Percent-encode the user and the password.";
   const problems = [...new Set(invalid)].map((name) => `${spelled(name)}: ${form}`);
@@ -42,13 +42,13 @@ export function proxyProblems(variables: Variables): string[] {
   return problems;
 }
 
-function nameOf(scheme: Scheme): string {
+function proxyVariableName(scheme: Scheme): string {
   return `${scheme.toUpperCase()}_PROXY`;
 }
 
 function proxyText(sources: readonly Variables[], scheme: Scheme): string {
   // ALL_PROXY often names a SOCKS proxy for other programs.
-  return proxyVariable(sources, nameOf(scheme)) ?? /^https?:.*/.exec(proxyVariable(sources, "ALL_PROXY") ?? "")?.[0] ?? "";
+  return proxyVariable(sources, proxyVariableName(scheme)) ?? /^https?:.*/.exec(proxyVariable(sources, "ALL_PROXY") ?? "")?.[0] ?? "";
 }
 
 function parseProxy(text: string): URL | null {

@@ -71,6 +71,6 @@ export type InputOf<Room extends RoomConfig, Ref> = StandardSchemaV1.InferInput<
 /** Data that receivers get with an event. */
 export type OutputOf<Room extends RoomConfig, Ref> = StandardSchemaV1.InferOutput<NonNullable<DefinitionOf<Room, Ref>["schema"]>>;
 
-export function nameOf(event: string | EventDefinition): string {
+export function eventNameOf(event: string | EventDefinition): string {
   return typeof event === "string" ? event : event.name;
 }

@@ -1,11 +1,11 @@
 import { createRequire } from "node:module";
 
-type Value = string | number;
+type SqlValue = string | number;
 
 /** A prepared statement. */
 export interface Statement<Row = unknown> {
-  run(...values: Value[]): unknown;
-  all(...values: Value[]): Row[];
+  run(...values: SqlValue[]): unknown;
+  all(...values: SqlValue[]): Row[];
 }
 
 /** The part of a database that `better-sqlite3` and `bun:sqlite` have in common. */

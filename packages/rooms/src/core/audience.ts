@@ -22,7 +22,7 @@ export class Audience {
     const { wire } = transport;
     const views = this.#views.get(wire) ?? new Map<string, View>();
     this.#views.set(wire, views);
-    const key = keyOf(names);
+    const key = subscriptionsKey(names);
     const view = views.get(key) ?? { wire, names, transports: new Set() };
     views.set(key, view);
     view.transports.add(transport);
@@ -31,7 +31,7 @@ export class Audience {
 
   remove(transport: Transport, names: Subscriptions): void {
     const views = this.#views.get(transport.wire);
-    const key = keyOf(names);
+    const key = subscriptionsKey(names);
     const view = views?.get(key);
     view?.transports.delete(transport);
     if (view?.transports.size === 0) views?.delete(key);
@@ -93,6 +93,6 @@ function includes(names: Subscriptions, name: string): boolean {
   return names.has(ANY_EVENT) || names.has(name);
 }
 
-function keyOf(names: Subscriptions): string {
+function subscriptionsKey(names: Subscriptions): string {
   return [...names].sort().join(" ");
 }

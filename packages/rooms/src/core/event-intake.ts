@@ -78,7 +78,7 @@ export class EventIntake implements Intake {
     const received = encoded(draft);
     const isUnchecked = definition.schema === undefined && this.#parts.hooks.hooks.beforeEach === undefined;
     // The application has decided on an event that is sent again.
-    if (isUnchecked || earlier(draft, this.#room.channel.opened) !== undefined) return received;
+    if (isUnchecked || findDuplicate(draft, this.#room.channel.opened) !== undefined) return received;
     return andThen(validate(definition, draft), (valid) =>
       andThen(this.#parts.hooks.beforeEach(valid, this.#room), (change) => {
         if (!change) return encoded(valid);
@@ -90,7 +90,7 @@ export class EventIntake implements Intake {
 
   #admit({ draft, data, meta }: CheckedEvent, definition: EventDefinition, open: OpenLog): void | Promise<void> {
     const { admitStored } = this.#parts;
-    if (admitStored === undefined || storedEvents(definition) === 0 || earlier(draft, open) !== undefined) return;
+    if (admitStored === undefined || storedEvents(definition) === 0 || findDuplicate(draft, open) !== undefined) return;
     const json = this.#room.channel.format.write(open.log.lastSeq + 1, open.log.now(), draft, data, meta);
     return admitStored(this.#room, Buffer.byteLength(json), definition);
   }
@@ -98,7 +98,7 @@ export class EventIntake implements Intake {
   #append({ draft, data, meta }: CheckedEvent, open: OpenLog): Triggered {
     const { log, epoch, recent } = open;
     this.#room.assertExists();
-    const known = earlier(draft, open);
+    const known = findDuplicate(draft, open);
     if (known !== undefined) return { seq: known.seq, duplicate: true, epoch, ts: known.ts };
     log.assertNotStalled();
     const seq = log.lastSeq + 1;
@@ -126,12 +126,12 @@ export class EventIntake implements Intake {
 }
 
 /** Finds the event that has the same sender and ID. */
-function earlier({ from, clientEventId }: DraftEvent, open: OpenLog | null): IdentifiedEvent | undefined {
+function findDuplicate({ from, clientEventId }: DraftEvent, open: OpenLog | null): IdentifiedEvent | undefined {
   return clientEventId === undefined ? undefined : open?.recent.find(from, clientEventId);
 }
 
 function encoded(draft: DraftEvent): CheckedEvent {
-  return { draft, data: jsonOf(draft.data, "data", DATA_BYTES) ?? "null", meta: jsonOf(draft.meta, "meta", META_BYTES) };
+  return { draft, data: boundedJson(draft.data, "data", DATA_BYTES) ?? "null", meta: boundedJson(draft.meta, "meta", META_BYTES) };
 }
 
 /** Returns an event with its data as the schema returns it. @throws RoomError VALIDATION_FAILED */
@@ -145,7 +145,7 @@ function validate({ schema, hasOwnDeadline }: EventDefinition, draft: DraftEvent
 }
 
 /** @throws RoomError INVALID_REQUEST if the value is too large, or is no JSON */
-function jsonOf(value: unknown, field: string, maxBytes: number): string | undefined {
+function boundedJson(value: unknown, field: string, maxBytes: number): string | undefined {
   let json: string | undefined;
   try {
     json = JSON.stringify(value);

@@ -7,7 +7,7 @@ import { withTimeLimit } from "./time-limit.ts";
 import type { RoomClient } from "./wire.ts";
 
 /** Hooks that are only notified. */
-type Notification = Exclude<keyof RoomHooks, "beforeJoin" | "beforeEach" | "loadOlder">;
+type NotifiedHook = Exclude<keyof RoomHooks, "beforeJoin" | "beforeEach" | "loadOlder">;
 
 /** Calls the hooks of an application, each within its time limit. */
 export class HookRunner {
@@ -43,7 +43,7 @@ export class HookRunner {
   }
 
   /** Notifies a hook. Reports its failure. */
-  notify<Name extends Notification>(name: Name, ...args: Parameters<NonNullable<RoomHooks[Name]>>): void {
+  notify<Name extends NotifiedHook>(name: Name, ...args: Parameters<NonNullable<RoomHooks[Name]>>): void {
     const hook = this.hooks[name] as ((...args: unknown[]) => void | Promise<void>) | undefined;
     if (hook === undefined) return;
     void (async () => withTimeLimit(hook.apply(this.hooks, args), HOOK_MS.others))().catch((error: unknown) => this.#onError(error, name));

@@ -1,7 +1,7 @@
 /** Time for which positions are remembered, in ms: that of resuming a connection, and of noticing that it is lost. */
-const REMEMBERED_MS = 240_000;
+const POSITION_RETENTION_MS = 240_000;
 /** Number of runs below which none is forgotten. */
-const FEW = 64;
+const MIN_REMEMBERED_RUNS = 64;
 
 /** Counts what all rooms publish, in the order in which clients receive it. */
 export interface PublicationClock {
@@ -31,7 +31,7 @@ export class PositionIndex {
     this.#lastSeqs.push(lastSeq);
     this.#times.push(now);
     const half = this.#times.length >> 1;
-    if (half < FEW || (this.#times[half] ?? now) > now - REMEMBERED_MS) return;
+    if (half < MIN_REMEMBERED_RUNS || (this.#times[half] ?? now) > now - POSITION_RETENTION_MS) return;
     this.#base = this.#lastSeqs[half - 1] ?? this.#base;
     for (const values of [this.#positions, this.#lastSeqs, this.#times]) values.splice(0, half);
   }

@@ -11,7 +11,7 @@ export class RecentEvents {
   }
 
   find(from: string, clientEventId: string): IdentifiedEvent | undefined {
-    return this.#events.get(keyOf(from, clientEventId));
+    return this.#events.get(senderEventKey(from, clientEventId));
   }
 
   /** Adds an event, and forgets those that are too old. */
@@ -20,10 +20,10 @@ export class RecentEvents {
       if (ts > event.ts - RETENTION_MS) break;
       this.#events.delete(key);
     }
-    this.#events.set(keyOf(event.from, event.clientEventId), event);
+    this.#events.set(senderEventKey(event.from, event.clientEventId), event);
   }
 }
 
-function keyOf(from: string, clientEventId: string): string {
+function senderEventKey(from: string, clientEventId: string): string {
   return JSON.stringify([from, clientEventId]);
 }

@@ -18,7 +18,7 @@ import { authenticate, roomHooks } from "./hooks.ts";
 import { type HostApp, HttpHost } from "./http.ts";
 import { identityOf } from "./identity.ts";
 import { createDefaultLogger, type Logger } from "./logger.ts";
-import { definitionOf, type EventHandler, type Room, rejected, type TriggerResult } from "./room.ts";
+import { type EventHandler, type Room, rejected, type TriggerResult, toRoomDefinition } from "./room.ts";
 
 const DEFAULT_PORT = 3000;
 
@@ -57,7 +57,7 @@ export class Dialogue<Configs extends RoomConfigs = RoomConfigs, App extends Hos
     const { hooks = {}, sendBufferBytes } = config;
     if (typeof config.rooms !== "object" || Array.isArray(config.rooms))
       throw new TypeError("rooms must be an object of rooms by their ID.");
-    const predefined = Object.entries(config.rooms).map(([id, room]) => definitionOf(id, room));
+    const predefined = Object.entries(config.rooms).map(([id, room]) => toRoomDefinition(id, room));
     const storage = config.folder === undefined ? memoryStorage() : folderStorage(config.folder);
     const cors = corsOf(config.cors);
     this.#config = config;
@@ -121,14 +121,14 @@ export class Dialogue<Configs extends RoomConfigs = RoomConfigs, App extends Hos
   /** Adds a room. Returns null if the ID is taken. A folder keeps its events, but the application has to create it again after a restart. */
   createRoom<const Config extends RoomConfig>(id: string, config: Config): Room<Config> | null {
     if (this.#rooms.get(id) !== undefined) return null;
-    return this.#handles.room(this.#rooms.define(definitionOf(id, config))) as Room<Config>;
+    return this.#handles.room(this.#rooms.define(toRoomDefinition(id, config))) as Room<Config>;
   }
 
   /** Changes a room until the process ends. Users who may not see it any longer leave it. Returns null if there is none. */
   updateRoom(id: string, changes: Partial<RoomConfig>): Room | null {
     const room = this.#rooms.get(id);
     if (room === undefined || room.isInbox) return null;
-    return this.#handles.room(this.#rooms.define(definitionOf(id, { ...room.definition, ...changes })));
+    return this.#handles.room(this.#rooms.define(toRoomDefinition(id, { ...room.definition, ...changes })));
   }
 
   /** Deletes a room with its events. Returns false if there is none. */

@@ -45,11 +45,11 @@ export function roomHooks({ socket = {}, clients = {}, rooms = {}, events = {} }
       beforeEach &&
       ((draft, { id: roomId }) => {
         const message = { ...draft, roomId, timestamp: Date.now() } as EventMessage;
-        const before = jsonOf(draft.data);
+        const before = tryStringify(draft.data);
         return andThen(beforeEach({ context, roomId, message, from: draft.from }), (result) => {
           const { data, meta } = accepted(result, "beforeEach", "VALIDATION_FAILED") ?? message;
           // Unchanged data is not checked again: a schema that converts it may reject its own output.
-          return { meta, ...(jsonOf(data) !== before && { data }) } as EventChange;
+          return { meta, ...(tryStringify(data) !== before && { data }) } as EventChange;
         });
       }),
     afterEach:
@@ -107,7 +107,7 @@ function eventOf({ event, roomId, data, from, timestamp, meta, seq = 0 }: EventM
 }
 
 /** Returns JSON for comparisons. Data that has none is rejected later. */
-function jsonOf(data: unknown): string | null {
+function tryStringify(data: unknown): string | null {
   try {
     return JSON.stringify(data);
   } catch {

@@ -6,7 +6,7 @@ import type { ErrorHandler } from "../core/room-error.ts";
 import type { Rooms } from "../core/rooms.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
 import type { RoomClient } from "../core/wire.ts";
-import { type EventRef, type InputOf, type NameIn, type NameOf, nameOf, type OutputOf, type RoomConfig } from "../event-types.ts";
+import { type EventRef, eventNameOf, type InputOf, type NameIn, type NameOf, type OutputOf, type RoomConfig } from "../event-types.ts";
 import type { EventMessage, NumberedMessage } from "../protocol.ts";
 import { failureOf } from "../socket-io/host.ts";
 import { numberedMessageOf } from "../socket-io/packets.ts";
@@ -74,7 +74,7 @@ export class Room<Config extends RoomConfig = RoomConfig> {
   ): TriggerResult {
     const describe = (error: unknown) => failureOf(error, "trigger", this.#handles).message;
     try {
-      const sent = this.#room.intake.submit({ event: nameOf(event), from, data, ...(meta !== undefined && { meta }) });
+      const sent = this.#room.intake.submit({ event: eventNameOf(event), from, data, ...(meta !== undefined && { meta }) });
       const settled = sent.then(
         ({ seq }) => Ok({ seq }),
         (error: unknown) => Err(describe(error)),
@@ -92,7 +92,7 @@ export class Room<Config extends RoomConfig = RoomConfig> {
     const { listeners } = this.#room.channel;
     const { onError } = this.#handles;
     const listener: EventListener = {
-      event: nameOf(event),
+      event: eventNameOf(event),
       handler: (event) =>
         void withTimeLimit(handler(numberedMessageOf(event) as never), HOOK_MS.others).catch((error) => onError(error, "on")),
     };
@@ -130,7 +130,7 @@ export function rejected(error: string): TriggerResult {
 }
 
 /** Converts the configuration of a room. The application's IDs may have any characters. @throws Error if it is invalid */
-export function definitionOf(id: string, { createdById, ...config }: RoomConfig): RoomDefinition {
+export function toRoomDefinition(id: string, { createdById, ...config }: RoomConfig): RoomDefinition {
   if (!Array.isArray(config.events)) throw new TypeError(`Room '${id}' needs a list of events.`);
   const definition = { ...config, id, ...(createdById !== undefined && { createdBy: createdById }) };
   checkRoom(definition);

@@ -3,7 +3,7 @@ import { cursorAt } from "../core/cursor.ts";
 import { EVENT_PACKET } from "./packets.ts";
 
 /** Maximum number of rooms that a cursor names. Beyond it, events carry none: another break then repeats some, but loses none. */
-const NAMED_ROOMS = 32;
+const MAX_CURSOR_ROOMS = 32;
 
 /**
  * Cursors for the time in which a client catches up in one of several rooms. Events then arrive in another order than they were published,
@@ -31,6 +31,6 @@ export class CatchUp {
     const cursor = packet.slice(end + 2, -2);
     this.#last.set(cursor.slice(0, cursor.lastIndexOf(".")), cursor);
     const event = packet.slice(0, end);
-    return this.#last.size > NAMED_ROOMS ? `${event}]` : `${event},"${cursorAt(this.#position, this.#last.values())}"]`;
+    return this.#last.size > MAX_CURSOR_ROOMS ? `${event}]` : `${event},"${cursorAt(this.#position, this.#last.values())}"]`;
   }
 }

@@ -5,14 +5,14 @@ export type Ordering =
   /** Runs together with neighbours of its kind, which the room keeps in order. */
   | "pipelined";
 
-interface Request {
+interface QueuedRequest {
   readonly ordering: Ordering;
   /** Must not reject. */
   readonly run: () => Promise<void>;
 }
 
 interface Lane {
-  readonly waiting: Request[];
+  readonly waiting: QueuedRequest[];
   running: number;
   isPipelined: boolean;
 }
@@ -45,7 +45,7 @@ export class RequestQueue {
     void Promise.all(ends).then(counted);
   }
 
-  #add(roomId: string, request: Request): void {
+  #add(roomId: string, request: QueuedRequest): void {
     this.#lanes ??= new Map();
     const lane = this.#lanes.get(roomId) ?? { waiting: [], running: 0, isPipelined: false };
     this.#lanes.set(roomId, lane);

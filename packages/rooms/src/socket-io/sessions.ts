@@ -5,7 +5,7 @@ import type { Rooms } from "../core/rooms.ts";
 import type { Connection } from "./connection.ts";
 
 /** Maximum number of lost connections that are remembered. Beyond it, the oldest are forgotten. */
-const LOST_CONNECTIONS = 100_000;
+const MAX_LOST_CONNECTIONS = 100_000;
 
 /** Owner of a session. */
 export interface SessionOwner {
@@ -64,7 +64,7 @@ export class Sessions {
   #expire(): void {
     for (const [id, { expiresAt }] of this.#lost) {
       const wait = expiresAt - performance.now();
-      if (wait > 0 && this.#lost.size <= LOST_CONNECTIONS) {
+      if (wait > 0 && this.#lost.size <= MAX_LOST_CONNECTIONS) {
         this.#timer ??= setTimeout(() => {
           this.#timer = undefined;
           this.#expire();
