@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { constants } from "node:os";
+import { readText } from "../packages/text-files/decode-text.ts";
 import { parseJsonWithComments } from "../packages/text-files/json-with-comments.ts";
-import { readText } from "../packages/text-files/read-text.ts";
 import { loadChecks } from "./checks/load-checks.ts";
 import { type Options, readOptions, USAGE, UsageError } from "./command-line/options.ts";
 import { record } from "./record/main.ts";

@@ -1,8 +1,7 @@
 import { parseArgs } from "node:util";
 import { checkText } from "../concordance/simulation/linearizability/check-file.ts";
 import { BadHistory } from "../concordance/simulation/linearizability/history.ts";
-import { TextFileError } from "../packages/text-files/decode-text.ts";
-import { readText } from "../packages/text-files/read-text.ts";
+import { readText, TextFileError } from "../packages/text-files/decode-text.ts";
 
 const USAGE = `Usage: npm run check:linearizable -- [--seconds N] FILE…
 

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
+import { readText } from "../../packages/text-files/decode-text.ts";
 import { parseJsonWithComments } from "../../packages/text-files/json-with-comments.ts";
-import { readText } from "../../packages/text-files/read-text.ts";
 import type { CoverageException } from "./coverage.ts";
 
 const EXCEPTIONS = fileURLToPath(new URL("../coverage-exceptions.json", import.meta.url));

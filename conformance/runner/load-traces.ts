@@ -1,8 +1,8 @@
 import { readdir } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { readText } from "../../packages/text-files/decode-text.ts";
 import { blankComments } from "../../packages/text-files/json-with-comments.ts";
-import { readText } from "../../packages/text-files/read-text.ts";
 import type { Trace } from "../trace/format.ts";
 import { parseTrace } from "../trace/parse.ts";
 

@@ -1,3 +1,6 @@
+import { readFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+
 /** A file is not readable text. The message gives the position, the cause and the remedy. */
 export class TextFileError extends Error {
   override readonly name = "TextFileError";
@@ -62,4 +65,18 @@ function firstInvalidLine(bytes: Uint8Array): number {
 
 function lineAt(text: string, index: number): number {
   return text.slice(0, index).split("\n").length;
+}
+
+/**
+ * Reads a text file written by a user.
+ *
+ * @throws TextFileError if it is not text; the file system's error if it cannot be read
+ */
+export async function readText(path: string): Promise<string> {
+  return decodeText(await readFile(path), path);
+}
+
+/** Synchronous version of `readText`. */
+export function readTextSync(path: string): string {
+  return decodeText(readFileSync(path), path);
 }

@@ -1,4 +1,4 @@
-import { readTextSync } from "../../../packages/text-files/read-text.ts";
+import { readTextSync } from "../../../packages/text-files/decode-text.ts";
 
 /** Source of the bridge's token. */
 export interface TokenSettings {

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { open } from "node:fs/promises";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { readBootId } from "../../event-log/boot-id.ts";
 import { SyncTimer } from "../../event-log/data-sync.ts";
@@ -16,7 +17,6 @@ import { headOf, parseEvent } from "./core/events.ts";
 import { RETENTION_MS } from "./core/limits.ts";
 import type { DefinitionStore, HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "./core/storage.ts";
 import { localEventLog } from "./local-event-log.ts";
-import { type Database, openDatabase, type Statement } from "./sqlite.ts";
 
 const VERSION = 1;
 const SCHEMA = `
@@ -220,5 +220,33 @@ export function folderStorage(folder: string): RoomStorage {
     database.close();
     const reason = (error as { code?: string }).code === "SQLITE_BUSY" ? "another server uses it" : (error as Error).message;
     throw new Error(`Cannot open ${path}: ${reason}.`, { cause: error });
+  }
+}
+
+type SqlValue = string | number;
+
+/** A prepared statement. */
+interface Statement<Row = unknown> {
+  run(...values: SqlValue[]): unknown;
+  all(...values: SqlValue[]): Row[];
+}
+
+/** The part of a database that `better-sqlite3` and `bun:sqlite` have in common. */
+interface Database {
+  exec(sql: string): unknown;
+  prepare<Row = unknown>(sql: string): Statement<Row>;
+  transaction<Result>(run: () => Result): () => Result;
+  close(): void;
+}
+
+/** Opens a database with the driver of the runtime, which is loaded only now. @throws Error if the driver is not installed */
+export function openDatabase(path: string): Database {
+  const load = createRequire(import.meta.url);
+  if (process.versions["bun"] !== undefined) return new (load("bun:sqlite").Database)(path);
+  try {
+    return new (load("better-sqlite3"))(path, { timeout: 0 });
+  } catch (error) {
+    if ((error as { code?: string }).code !== "MODULE_NOT_FOUND") throw error;
+    throw new Error("Rooms in a folder need the package better-sqlite3. Install it with: npm install better-sqlite3", { cause: error });
   }
 }

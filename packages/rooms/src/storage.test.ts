@@ -5,9 +5,8 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { readBootId } from "../../event-log/boot-id.ts";
 import { ABSENCE_MS, PRUNE_INTERVAL_MS, RETENTION_MS } from "./core/limits.ts";
 import { connect, enter, testRooms } from "./core/testing/test-rooms.ts";
-import { folderStorage } from "./folder.ts";
+import { folderStorage, openDatabase } from "./folder.ts";
 import { memoryStorage } from "./memory.ts";
-import { openDatabase } from "./sqlite.ts";
 
 const stored = (name: string, limit: number) => ({ name, history: { enabled: true, limit } });
 const ROOM = { id: "lobby", name: "Lobby", events: [stored("message", 2), { name: "typing" }, stored("*", 1)] };

@@ -1,6 +1,5 @@
-import { TextFileError } from "../../../packages/text-files/decode-text.ts";
+import { readText, TextFileError } from "../../../packages/text-files/decode-text.ts";
 import { parseJsonWithComments } from "../../../packages/text-files/json-with-comments.ts";
-import { readText } from "../../../packages/text-files/read-text.ts";
 import { ConfigError } from "./environment.ts";
 
 /**

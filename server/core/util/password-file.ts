@@ -1,6 +1,5 @@
 import { statSync } from "node:fs";
-import { TextFileError } from "../../../packages/text-files/decode-text.ts";
-import { readTextSync } from "../../../packages/text-files/read-text.ts";
+import { readTextSync, TextFileError } from "../../../packages/text-files/decode-text.ts";
 
 /*
  * `DATABASE_PASSWORD_FILE` travels as the last parameter of the database's URL, as the files of TLS do. So every process and command that

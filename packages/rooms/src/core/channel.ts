@@ -5,11 +5,15 @@ import type { EventSource } from "../../../event-log/replay.ts";
 import { Audience } from "./audience.ts";
 import { ANY_EVENT } from "./definitions.ts";
 import { EventFormat, parseEvent, type RoomEvent } from "./events.ts";
-import { PositionIndex, type PublicationClock } from "./position-index.ts";
-import { RecentEvents } from "./recent-events.ts";
+import { RETENTION_MS } from "./limits.ts";
 import type { ErrorHandler } from "./room-error.ts";
-import type { RemovedEvents, RoomStorage } from "./storage.ts";
+import type { IdentifiedEvent, RemovedEvents, RoomStorage } from "./storage.ts";
 import type { EventRun, EventSpan } from "./wire.ts";
+
+/** Time for which positions are remembered, in ms: that of resuming a connection, and of noticing that it is lost. */
+const POSITION_RETENTION_MS = 240_000;
+/** Number of runs below which none is forgotten. */
+const MIN_REMEMBERED_RUNS = 64;
 
 /** The opened log of a room, with what the process knows about it. */
 export interface OpenLog {
@@ -174,4 +178,87 @@ export class Channel implements LogSubscriber {
       }
     }
   }
+}
+
+/** Counts what all rooms publish, in the order in which clients receive it. */
+export interface PublicationClock {
+  position: number;
+}
+
+/**
+ * Positions of a room's events among those of all rooms. Clients that keep one cursor for all rooms continue each of them from the event
+ * that they have received last in any.
+ */
+class PositionIndex {
+  /** Last event before the first run. */
+  #base: number;
+  readonly #positions: number[] = [];
+  readonly #lastSeqs: number[] = [];
+  readonly #times: number[] = [];
+
+  /** @param lastSeq last event that is published */
+  constructor(lastSeq: number) {
+    this.#base = lastSeq;
+  }
+
+  /** Adds consecutive events that were published together. */
+  add(position: number, lastSeq: number): void {
+    const now = performance.now();
+    this.#positions.push(position);
+    this.#lastSeqs.push(lastSeq);
+    this.#times.push(now);
+    const half = this.#times.length >> 1;
+    if (half < MIN_REMEMBERED_RUNS || (this.#times[half] ?? now) > now - POSITION_RETENTION_MS) return;
+    this.#base = this.#lastSeqs[half - 1] ?? this.#base;
+    for (const values of [this.#positions, this.#lastSeqs, this.#times]) values.splice(0, half);
+  }
+
+  /** Returns the last event that was published up to a position. */
+  seqAt(position: number): number {
+    return this.#lastSeqs[firstAbove(this.#positions, position) - 1] ?? this.#base;
+  }
+
+  /** Returns the position of an event; 0 if it is forgotten. */
+  positionOf(seq: number): number {
+    return seq <= this.#base ? 0 : (this.#positions[firstAbove(this.#lastSeqs, seq - 1)] ?? 0);
+  }
+}
+
+/** Returns the index of the first value above a limit, in ascending values. */
+function firstAbove(values: readonly number[], limit: number): number {
+  let low = 0;
+  let high = values.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((values[middle] ?? 0) > limit) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** Events to which their senders have given an ID, so that an event that is sent again is recognized. */
+class RecentEvents {
+  readonly #events = new Map<string, IdentifiedEvent>();
+
+  /** @param events those of earlier processes, oldest first */
+  constructor(events: readonly IdentifiedEvent[]) {
+    for (const event of events) this.add(event);
+  }
+
+  find(from: string, clientEventId: string): IdentifiedEvent | undefined {
+    return this.#events.get(senderEventKey(from, clientEventId));
+  }
+
+  /** Adds an event, and forgets those that are too old. */
+  add(event: IdentifiedEvent): void {
+    for (const [key, { ts }] of this.#events) {
+      if (ts > event.ts - RETENTION_MS) break;
+      this.#events.delete(key);
+    }
+    this.#events.set(senderEventKey(event.from, event.clientEventId), event);
+  }
+}
+
+function senderEventKey(from: string, clientEventId: string): string {
+  return JSON.stringify([from, clientEventId]);
 }

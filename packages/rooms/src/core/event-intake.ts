@@ -2,9 +2,8 @@ import type { OpenLog } from "./channel.ts";
 import { checkEventName, definitionOf, describeIssues, type EventDefinition, storedEvents } from "./definitions.ts";
 import { type DraftEvent, parseEvent, type RoomEvent } from "./events.ts";
 import type { History } from "./history.ts";
-import type { HookRunner } from "./hook-runner.ts";
+import type { HookRunner } from "./hooks.ts";
 import { CLIENT_EVENT_ID_LENGTH, DATA_BYTES, HOOK_MS, META_BYTES, WAITING_EVENTS } from "./limits.ts";
-import { OrderedTasks } from "./ordered-tasks.ts";
 import type { Intake, Room, Triggered } from "./room.ts";
 import { type ErrorHandler, RoomError } from "./room-error.ts";
 import type { IdentifiedEvent } from "./storage.ts";
@@ -157,3 +156,28 @@ function boundedJson(value: unknown, field: string, maxBytes: number): string | 
   }
   return json;
 }
+
+/** Runs tasks one after the other, in the order of the calls. A task that finishes at once delays nobody. */
+class OrderedTasks {
+  #last: Promise<unknown> | null = null;
+  #waiting = 0;
+
+  /** Number of tasks that have not finished. */
+  get length(): number {
+    return this.#waiting;
+  }
+
+  run<T>(task: () => T | Promise<T>): T | Promise<T> {
+    const result = this.#last === null ? task() : this.#last.then(task);
+    if (!(result instanceof Promise)) return result;
+    this.#waiting++;
+    const end = result.then(noop, noop).then(() => {
+      this.#waiting--;
+      if (this.#last === end) this.#last = null;
+    });
+    this.#last = end;
+    return result;
+  }
+}
+
+function noop(): void {}

@@ -1,6 +1,6 @@
 import { ANY_EVENT, definitionOf, storedEvents } from "./definitions.ts";
 import { parseEvent, type RoomEvent, seqOf } from "./events.ts";
-import type { HookRunner } from "./hook-runner.ts";
+import type { HookRunner } from "./hooks.ts";
 import { HISTORY_EVENTS, HOOK_MS } from "./limits.ts";
 import type { Room } from "./room.ts";
 import { RoomError } from "./room-error.ts";

@@ -3,23 +3,25 @@ import { RateWindow } from "../../../async/rate-window.ts";
 import { Topics } from "../../../event-log/topics.ts";
 import { admit } from "./admit.ts";
 import { notify } from "./audience.ts";
-import { Channel, type OpenLog } from "./channel.ts";
+import { Channel, type OpenLog, type PublicationClock } from "./channel.ts";
 import { type CursorProgress, readCursor } from "./cursor.ts";
-import { checkEvents, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
+import { ANY_EVENT, checkEvents, type NewRoom, newDefinition, type RoomDefinition } from "./definitions.ts";
 import { EventIntake, type IntakeParts } from "./event-intake.ts";
 import type { DraftEvent, RoomEvent } from "./events.ts";
 import { History, type HistoryQuery } from "./history.ts";
-import { HookRunner } from "./hook-runner.ts";
-import type { RoomHooks } from "./hooks.ts";
-import { Inboxes } from "./inboxes.ts";
+import { HookRunner, type RoomHooks } from "./hooks.ts";
 import { CREATION_RATE } from "./limits.ts";
 import type { RoomUser } from "./participant.ts";
-import type { PublicationClock } from "./position-index.ts";
 import { Retention } from "./retention.ts";
 import { isInbox, Room, roomNotFound, type Triggered, userOf } from "./room.ts";
 import { type ErrorHandler, RoomError } from "./room-error.ts";
 import type { DefinitionStore, RoomStorage } from "./storage.ts";
 import type { RoomClient } from "./wire.ts";
+
+/** Events that are stored in an inbox. */
+const INBOX_EVENTS = [{ name: ANY_EVENT, history: { enabled: true, limit: 100 } }];
+/** Time for which an inbox is kept after it was asked for, in ms. Longer than any request takes to open its log. */
+const INBOX_KEPT_MS = 30_000;
 
 /** Kind of what a user does with rooms. */
 export type RoomAction =
@@ -345,3 +347,30 @@ const DENIALS: Readonly<Record<RoomAction, string>> = {
   create: "You may not create or delete rooms.",
   manage: "You may only delete rooms that you have created.",
 };
+
+/** Rooms in which users receive direct messages. Clients can name any, so those that are not in use are dropped. */
+class Inboxes {
+  readonly #create: (definition: RoomDefinition) => Room;
+  readonly #inboxes = new Map<string, { readonly room: Room; askedAt: number }>();
+
+  constructor(create: (definition: RoomDefinition) => Room) {
+    this.#create = create;
+  }
+
+  get(id: string): Room {
+    const inbox = this.#inboxes.get(id) ?? { room: this.#create({ id, name: "Inbox", events: INBOX_EVENTS }), askedAt: 0 };
+    this.#inboxes.set(id, inbox);
+    inbox.askedAt = performance.now();
+    return inbox.room;
+  }
+
+  /** Yields the inboxes that are in use, and drops the others. */
+  *all(): Generator<Room> {
+    const oldest = performance.now() - INBOX_KEPT_MS;
+    for (const [id, { room, askedAt }] of this.#inboxes) {
+      const { isClosed, listeners } = room.channel;
+      if (askedAt < oldest && isClosed && listeners.size === 0) this.#inboxes.delete(id);
+      else yield room;
+    }
+  }
+}

@@ -2,16 +2,19 @@ import { randomBytes } from "node:crypto";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { type DisconnectReason, Server, type ServerOptions, type Socket } from "socket.io";
-import { Client } from "../core/client.ts";
+import { Client, type SuspendedClient } from "../core/client.ts";
 import { NO_CURSOR } from "../core/cursor.ts";
-import { HOOK_MS } from "../core/limits.ts";
+import { HOOK_MS, RETENTION_MS } from "../core/limits.ts";
 import type { RoomUser } from "../core/participant.ts";
+import type { RoomChange, Rooms } from "../core/rooms.ts";
 import { withTimeLimit } from "../core/time-limit.ts";
 import { type Admission, Connection, type IncomingClient } from "./connection.ts";
 import { dialectOf } from "./dialect.ts";
 import { type ConnectionHost, ConnectionRejected, ConnectionTaken } from "./host.ts";
-import { RoomAnnouncer } from "./room-announcer.ts";
-import { Sessions } from "./sessions.ts";
+import { infoOf, packet } from "./packets.ts";
+
+/** Maximum number of lost connections that are remembered. Beyond it, the oldest are forgotten. */
+const MAX_LOST_CONNECTIONS = 100_000;
 
 export type { Admission, Connection } from "./connection.ts";
 export { ConnectionRejected } from "./host.ts";
@@ -191,5 +194,108 @@ export class SocketIoBinding {
       this.#host.onError(error, name);
       connection.close({ code: "INTERNAL", message: "The connection has failed on the server." });
     }
+  }
+}
+
+/** Owner of a session. */
+interface SessionOwner {
+  readonly rooms: Rooms;
+  readonly user: RoomUser;
+}
+
+interface LostConnection extends SessionOwner {
+  readonly suspended: SuspendedClient;
+  /** On the clock of `performance.now()`. */
+  readonly expiresAt: number;
+}
+
+/** Connections by the secret ID with which Socket.IO clients reconnect. Lost ones are remembered as long as the events they miss. */
+class Sessions {
+  readonly #open = new Map<string, Connection>();
+  /** In the order of expiry. */
+  readonly #lost = new Map<string, LostConnection>();
+  #timer: NodeJS.Timeout | undefined;
+
+  ownerOf(id: string): SessionOwner | undefined {
+    const open = this.#open.get(id);
+    return open === undefined ? this.#lost.get(id) : { rooms: open.rooms, user: open.client.user };
+  }
+
+  /** Removes a session, and returns its rooms. Clients often notice a break first, so its connection is ended if it is still open. */
+  take(id: string): SuspendedClient | undefined {
+    this.#open.get(id)?.drop();
+    const lost = this.#lost.get(id);
+    this.#lost.delete(id);
+    return lost?.suspended;
+  }
+
+  add(connection: Connection): void {
+    this.#open.set(connection.sessionId, connection);
+  }
+
+  /** @param suspended null if the client cannot resume it */
+  end({ sessionId, rooms, client: { user } }: Connection, suspended: SuspendedClient | null): void {
+    this.#open.delete(sessionId);
+    if (suspended === null) return;
+    this.#lost.set(sessionId, { rooms, user, suspended, expiresAt: performance.now() + RETENTION_MS });
+    this.#expire();
+  }
+
+  connections(): Iterable<Connection> {
+    return this.#open.values();
+  }
+
+  clear(): void {
+    this.#lost.clear();
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  #expire(): void {
+    for (const [id, { expiresAt }] of this.#lost) {
+      const wait = expiresAt - performance.now();
+      if (wait > 0 && this.#lost.size <= MAX_LOST_CONNECTIONS) {
+        this.#timer ??= setTimeout(() => {
+          this.#timer = undefined;
+          this.#expire();
+        }, wait).unref();
+        return;
+      }
+      this.#lost.delete(id);
+    }
+  }
+}
+
+/** Sends `dialogue:roomCreated` and `dialogue:roomDeleted` to the connections that may see the room. */
+class RoomAnnouncer {
+  readonly #audiences = new Map<Rooms, { readonly connections: Set<Connection>; readonly stop: () => void }>();
+
+  add(connection: Connection): void {
+    const { rooms } = connection;
+    const known = this.#audiences.get(rooms);
+    const connections = known?.connections ?? new Set();
+    connections.add(connection);
+    if (known === undefined) this.#audiences.set(rooms, { connections, stop: rooms.watch((change) => announce(change, connections)) });
+  }
+
+  remove(connection: Connection): void {
+    const audience = this.#audiences.get(connection.rooms);
+    audience?.connections.delete(connection);
+    if (audience?.connections.size !== 0) return;
+    audience.stop();
+    this.#audiences.delete(connection.rooms);
+  }
+}
+
+function announce({ type, room }: RoomChange, connections: Iterable<Connection>): void {
+  if (type === "updated") return;
+  const { size: _, ...created } = infoOf(room);
+  const frame = type === "created" ? packet("dialogue:roomCreated", created) : packet("dialogue:roomDeleted", { roomId: room.id });
+  for (const connection of connections) {
+    const { rooms, client } = connection;
+    // The room notifies its members of the deletion.
+    if (client.isIn(room.id) || !rooms.sees(client.user, room)) continue;
+    connection.write(frame);
+    connection.flush();
   }
 }

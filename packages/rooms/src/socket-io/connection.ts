@@ -1,26 +1,28 @@
 import type { Socket } from "socket.io";
 import { RateWindow } from "../../../async/rate-window.ts";
+import { payloads, textFrames } from "../../../event-log/text-frame.ts";
 import { admit } from "../core/admit.ts";
 import type { Client, Joined, SuspendedClient } from "../core/client.ts";
-import { NO_CURSOR } from "../core/cursor.ts";
+import { cursorAt, NO_CURSOR } from "../core/cursor.ts";
 import { NAMED_PEOPLE, REQUEST_RATE, WAITING_REQUESTS } from "../core/limits.ts";
 import type { RoomUser } from "../core/participant.ts";
 import { RoomError } from "../core/room-error.ts";
 import type { Rooms } from "../core/rooms.ts";
 import type { Transport, Wire } from "../core/wire.ts";
 import type { Acknowledgement, ExtendedJoinReply, Failure, JoinReply } from "../protocol.ts";
-import { CatchUp } from "./catch-up.ts";
 import type { Dialect } from "./dialect.ts";
 import { type ConnectionHost, failureOf } from "./host.ts";
 import { PacketWriter } from "./packet-writer.ts";
-import { messageOf, numberedMessageOf, wireOf } from "./packets.ts";
-import { RequestQueue } from "./request-queue.ts";
-import { isPayload, MalformedRequest, type Payload, REQUESTS, type RequestKind } from "./requests.ts";
+import { EVENT_PACKET, messageOf, numberedMessageOf, wireOf } from "./packets.ts";
+import { isPayload, MalformedRequest, type Payload, REQUESTS, type RequestKind, RequestQueue } from "./requests.ts";
 
 const PREFIX = "dialogue:";
 const SEND_BUFFER_BYTES = 8 * 1024 * 1024;
 /** Time that a client has to read the reason for which its connection is closed, in ms. */
 const CLOSE_MS = 2000;
+
+/** Maximum number of rooms that a cursor names. Beyond it, events carry none: another break then repeats some, but loses none. */
+const MAX_CURSOR_ROOMS = 32;
 
 type Acknowledge = (acknowledgement: Acknowledgement) => void;
 
@@ -259,5 +261,35 @@ export class Connection implements Transport {
     if (catchUp !== null) catchUp.replays++;
     for (const { start } of joined) await start();
     if (catchUp !== null && --catchUp.replays === 0) this.#catchUp = null;
+  }
+}
+
+/**
+ * Cursors for the time in which a client catches up in one of several rooms. Events then arrive in another order than they were published,
+ * so that the last one does not show what the client has of other rooms. These cursors name the last event of each room instead.
+ */
+class CatchUp {
+  /** Number of replays that have not ended. */
+  replays = 0;
+  readonly #position: number;
+  /** Cursors of the last events, by epoch. */
+  readonly #last = new Map<string, string>();
+
+  /** @param position up to which the client has the events of its live rooms */
+  constructor(position: number) {
+    this.#position = position;
+  }
+
+  /** Replaces the cursors in frames. */
+  rewrite(frames: Buffer): Buffer {
+    return textFrames(Array.from(payloads(frames), (text) => (text.startsWith(EVENT_PACKET) ? this.#rewrite(text) : text)));
+  }
+
+  #rewrite(packet: string): string {
+    const end = packet.lastIndexOf(',"');
+    const cursor = packet.slice(end + 2, -2);
+    this.#last.set(cursor.slice(0, cursor.lastIndexOf(".")), cursor);
+    const event = packet.slice(0, end);
+    return this.#last.size > MAX_CURSOR_ROOMS ? `${event}]` : `${event},"${cursorAt(this.#position, this.#last.values())}"]`;
   }
 }
