@@ -7,7 +7,7 @@ import type { StreamMethod } from "./generated/calls.ts";
 import { ERROR_CODES } from "./generated/error-codes.ts";
 
 /** Number of immediate redirects between nodes. Further ones are delayed. */
-const HOPS = 3;
+const MAX_IMMEDIATE_REDIRECTS = 3;
 
 /** A call with all its attempts. */
 export class Call implements Routed, Waiter {
@@ -73,7 +73,7 @@ export class Call implements Routed, Waiter {
         break;
       case "retry":
         if (ERROR_CODES[error.code].outcomeUnknown) this.#markUncertain();
-        if (error.code === "NOT_LEADER" && this.#hops < HOPS) {
+        if (error.code === "NOT_LEADER" && this.#hops < MAX_IMMEDIATE_REDIRECTS) {
           this.#hops += 1;
           this.#router.route(this);
         } else {

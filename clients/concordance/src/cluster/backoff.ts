@@ -1,10 +1,10 @@
 /** Minimum and maximum delay between attempts, in ms. */
-const SHORTEST_MS = 25;
-const MAX_MS = 500;
+const MIN_RETRY_DELAY_MS = 25;
+const MAX_RETRY_DELAY_MS = 500;
 /** Growth factor of the delay. It is small because a new leader is usually elected within a few hundred ms. */
-const GROWTH = 1.15;
+const RETRY_DELAY_GROWTH = 1.15;
 /** Maximum random reduction of a delay, as a fraction. It prevents clients from retrying all at once. */
-const JITTER = 0.25;
+const RETRY_JITTER = 0.25;
 
 /**
  * Returns the delay before the next attempt, in ms. Pure.
@@ -13,5 +13,5 @@ const JITTER = 0.25;
  * @param random from 0 to 1
  */
 export function retryDelay(failures: number, random: number): number {
-  return Math.min(MAX_MS, SHORTEST_MS * GROWTH ** failures) * (1 - JITTER * random);
+  return Math.min(MAX_RETRY_DELAY_MS, MIN_RETRY_DELAY_MS * RETRY_DELAY_GROWTH ** failures) * (1 - RETRY_JITTER * random);
 }

@@ -2,7 +2,7 @@ import type { ClusterStatus } from "../generated/types.ts";
 import type { Node } from "./node.ts";
 
 /** Time limit for a status request, in ms. */
-const STATUS_MS = 1000;
+const STATUS_TIMEOUT_MS = 1000;
 
 /** Requests a node's status, unless a request is pending. Failures are ignored. */
 export function requestStatus(node: Node, onStatus: (status: ClusterStatus) => void): void {
@@ -14,7 +14,7 @@ export function requestStatus(node: Node, onStatus: (status: ClusterStatus) => v
     node.isStatusPending = false;
   };
   open.send("cluster/status", "{}", {
-    deadline: node.statusRequestedAt + STATUS_MS,
+    deadline: node.statusRequestedAt + STATUS_TIMEOUT_MS,
     answered: (status) => {
       done();
       if (isStatus(status)) onStatus(status);

@@ -48,7 +48,7 @@ export interface Attempted {
 /** Decides after an error response. Pure. */
 export function decideAfterError(code: ErrorCode, call: Attempted): RetryDecision {
   if (ERROR_CODES[code].outcomeUnknown) return decideAfterLoss(call);
-  if (isPassing(code)) return "retry";
+  if (isTransient(code)) return "retry";
   return call.isUncertain ? "unknown" : "fail";
 }
 
@@ -58,7 +58,7 @@ export function decideAfterLoss({ retryPolicy }: Attempted): RetryDecision {
 }
 
 /** Whether an error means that the call had no effect and may succeed soon, possibly on another node. */
-function isPassing(code: ErrorCode): boolean {
+function isTransient(code: ErrorCode): boolean {
   // The node has already waited for the transfer.
   return ERROR_CODES[code].retryable && code !== "TRANSFER_FAILED";
 }

@@ -2,7 +2,7 @@ import { readUIMessageStream, type UIMessageChunk } from "ai";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ChatPart } from "../chat/chat-message.ts";
-import { partsOf } from "../chat/turn-parts.ts";
+import { turnParts } from "../chat/turn-parts.ts";
 import { advance, EMPTY_VIEW } from "../view/index.ts";
 import { randomLog } from "../view/testing/random-log.ts";
 import { chunksBetween } from "./part-chunks.ts";
@@ -27,7 +27,7 @@ test("the AI SDK builds the same parts from the chunks of a turn as the history 
     let parts: ChatPart[] = [];
     for (let start = 0; start < events.length; start += size) {
       view = advance(view, events.slice(start, start + size));
-      const later = view.turns.flatMap(partsOf);
+      const later = view.turns.flatMap(turnParts);
       chunks.push(...chunksBetween(parts, later));
       parts = later;
     }

@@ -20,14 +20,14 @@ export async function followView(client: DiminuendoClient, sessionId: string, ob
     const session = await client.join(sessionId, { afterSeq: 0 });
     if (signal.aborted) return await session.leave();
     signal.addEventListener("abort", () => void session.leave());
-    await deliver(session, observer, signal);
+    await deliverViews(session, observer, signal);
     throw new SessionEndedError("The session was deleted, or the client was closed.");
   } catch (error) {
     if (!signal.aborted) observer.failed(error as Error);
   }
 }
 
-async function deliver(session: JoinedSession, observer: ViewObserver, signal: AbortSignal): Promise<void> {
+async function deliverViews(session: JoinedSession, observer: ViewObserver, signal: AbortSignal): Promise<void> {
   let view = EMPTY_VIEW;
   let batch: ViewEvent[] = [session.snapshot];
   let applied = 0;

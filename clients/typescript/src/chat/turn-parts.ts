@@ -7,7 +7,7 @@ import type { ChatPart } from "./chat-message.ts";
 type Permission = RequestItem & { readonly request: PermissionRequested };
 
 /** Returns what the agent did in a turn as parts of a message. Pure. */
-export function partsOf({ items, end }: TurnView): ChatPart[] {
+export function turnParts({ items, end }: TurnView): ChatPart[] {
   const approvals = approvalsOf(items);
   return items.flatMap((item, index): ChatPart[] => {
     const id = item.key;

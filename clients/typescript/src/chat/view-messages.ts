@@ -2,7 +2,7 @@ import type { QueuedTurn } from "../generated/types.ts";
 import type { SessionView, TurnView } from "../view/session-view.ts";
 import type { ChatMessage, ChatMetadata } from "./chat-message.ts";
 import { promptIdOf } from "./prompt.ts";
-import { filePart, partsOf } from "./turn-parts.ts";
+import { filePart, turnParts } from "./turn-parts.ts";
 
 const PROMPTS = new WeakMap<QueuedTurn, ChatMessage>();
 const ANSWERS = new WeakMap<TurnView, ChatMessage>();
@@ -22,7 +22,7 @@ export function messagesOf({ turns, queue }: Pick<SessionView, "turns" | "queue"
 export function answerOf(turn: TurnView): ChatMessage {
   const { id, end } = turn;
   const metadata = end === undefined ? { turnId: id } : { turnId: id, end };
-  const message = ANSWERS.get(turn) ?? { id, role: "assistant", metadata, parts: partsOf(turn) };
+  const message = ANSWERS.get(turn) ?? { id, role: "assistant", metadata, parts: turnParts(turn) };
   ANSWERS.set(turn, message);
   return message;
 }

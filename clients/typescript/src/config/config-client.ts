@@ -24,7 +24,7 @@ import { ConfigConnection, PROBE_ID, type Probe } from "./config-connection.ts";
 import { ConfigError } from "./config-errors.ts";
 import { ConfigFeed } from "./config-feed.ts";
 import { type ConfigSubscription, type OnUpdate, SubscriptionHandle } from "./config-subscription.ts";
-import { type ConfigTarget, keyOf, targetOf } from "./config-target.ts";
+import { type ConfigTarget, targetKey, targetOf } from "./config-target.ts";
 import type { RpcMessage } from "./rpc-message.ts";
 
 /** Options of a ConfigClient. */
@@ -199,7 +199,7 @@ export class ConfigClient {
   }
 
   #feedOf(target: ConfigTarget): ConfigFeed {
-    const key = keyOf(target);
+    const key = targetKey(target);
     const known = this.#feeds.get(key);
     if (known !== undefined) return known;
     const feed = new ConfigFeed(target, {
@@ -232,7 +232,7 @@ export class ConfigClient {
   }
 
   #update(update: ConfigUpdate): void {
-    this.#feeds.get(keyOf(update))?.receive(update);
+    this.#feeds.get(targetKey(update))?.receive(update);
   }
 
   #disconnected(): void {

@@ -14,6 +14,6 @@ export function targetOf({ scope, sessionId, projectId, deviceId }: ConfigTarget
 }
 
 /** Returns a key that is equal for equal scopes. UUIDs are case-insensitive. */
-export function keyOf({ scope, sessionId = "", projectId = "", deviceId = "" }: ConfigTarget): string {
+export function targetKey({ scope, sessionId = "", projectId = "", deviceId = "" }: ConfigTarget): string {
   return JSON.stringify([scope, sessionId.toLowerCase(), projectId.toLowerCase(), deviceId]);
 }

@@ -32,7 +32,7 @@ export class LogPages {
       try {
         return (await this.#source.getEvents({ sessionId: this.#sessionId, afterSeq, limit })).events;
       } catch (error) {
-        if (this.#isEnded() || !mayPass(error)) throw error;
+        if (this.#isEnded() || !isTransient(error)) throw error;
         const asked = error instanceof GatewayError ? (error.retryAfterMs ?? 0) : 0;
         await pause(Math.max(asked, this.#source.retryDelay(attempt)));
       }
@@ -40,7 +40,7 @@ export class LogPages {
   }
 }
 
-function mayPass(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   if (error instanceof GatewayError) return error.retryable;
   return error instanceof RequestTimeoutError || error instanceof QueueFullError;
 }

@@ -1,4 +1,4 @@
-import { after, type LogItem, type Position, type SessionLog } from "./session-log.ts";
+import { type LogItem, type Position, positionAfter, type SessionLog } from "./session-log.ts";
 
 /** A reader that takes the items of a session in order, starting at any position. */
 export class LogReader {
@@ -22,7 +22,7 @@ export class LogReader {
   /** Takes the next item; undefined if there is none yet or it must be fetched. */
   take(): LogItem | undefined {
     const item = this.#fetched[this.#position.index - this.#fetchedFrom] ?? this.#log.at(this.#position);
-    if (item !== undefined) this.#position = after(this.#position, item);
+    if (item !== undefined) this.#position = positionAfter(this.#position, item);
     return item;
   }
 

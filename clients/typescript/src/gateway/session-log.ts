@@ -56,7 +56,7 @@ export class SessionLog {
   push(item: LogItem, size: number): void {
     if (item.type === "reset") this.#reset = { item, index: this.#end.index };
     this.#window.push(item, size);
-    this.#end = after(this.#end, item);
+    this.#end = positionAfter(this.#end, item);
   }
 
   /** Returns the position before an event of the current log. */
@@ -100,7 +100,7 @@ export class SessionLog {
 }
 
 /** Returns the position after an item. */
-export function after({ index, cursor }: Position, item: LogItem): Position {
+export function positionAfter({ index, cursor }: Position, item: LogItem): Position {
   const next = item.type === "reset" ? { afterSeq: 0, epoch: item.snapshot.epoch } : { ...cursor, afterSeq: item.seq };
   return { index: index + 1, cursor: next };
 }

@@ -54,10 +54,10 @@ export function useSession(client: DiminuendoClient, sessionId: string): Session
   const end = messages.at(-1)?.metadata?.end;
   const turnError = useMemo(() => (end?.type === "turn_error" ? new Error(end.message, { cause: end }) : undefined), [end]);
   const error = failure ?? (failed?.chat === chat ? failed.error : undefined) ?? turnError;
-  return { ...actions, messages, status: statusOf(state, error), error, isLoading, view };
+  return { ...actions, messages, status: chatStatus(state, error), error, isLoading, view };
 }
 
-function statusOf({ view, messages, failure }: ChatState, error: Error | undefined): ChatStatus {
+function chatStatus({ view, messages, failure }: ChatState, error: Error | undefined): ChatStatus {
   if (failure !== null) return "error";
   if (view.activeTurn !== null) return "streaming";
   if (messages.some(({ metadata }) => metadata?.delivery === "sending" || metadata?.delivery === "queued")) return "submitted";

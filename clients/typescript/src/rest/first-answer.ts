@@ -3,7 +3,7 @@ import { readError } from "./http-response.ts";
 import { isBeingHandled } from "./retries.ts";
 
 /** Delay before retrying a request whose first attempt the gateway is still handling, in ms. */
-const BUSY_MS = 500;
+const BUSY_RETRY_MS = 500;
 
 /** The time limits of a request. */
 export interface AttemptLimits {
@@ -50,7 +50,7 @@ export function firstAnswer(
       if (isOver) return;
       if (isBusy) {
         attempts.delete(own);
-        attemptIn(BUSY_MS);
+        attemptIn(BUSY_RETRY_MS);
       } else {
         settle(own);
         resolve({ response, isLate: begun > 1 });

@@ -25,7 +25,7 @@ export function httpRequest(base: string, route: Route, input: object): HttpRequ
   const { body, ...parameters } = input as { readonly body?: unknown } & Readonly<Record<string, unknown>>;
   const pathname = path.replace(/\{(\w+)\}/g, (_, name: string) => segment(name, parameters[name]));
   const search = new URLSearchParams();
-  for (const name of query) if (isGiven(parameters[name])) search.set(name, textOf(name, parameters[name]));
+  for (const name of query) if (isGiven(parameters[name])) search.set(name, parameterText(name, parameters[name]));
   const sent: Record<string, string> = {};
   for (const [name, wireName] of Object.entries(headers)) if (isGiven(parameters[name])) sent[wireName] = String(parameters[name]);
   const url = `${base}${pathname}${search.size === 0 ? "" : `?${search}`}`;
@@ -66,7 +66,7 @@ function formOf(files: RestFiles): FormData {
 }
 
 /** @throws TypeError if a URL cannot contain the value unchanged */
-function textOf(name: string, value: unknown): string {
+function parameterText(name: string, value: unknown): string {
   const text = String(value);
   if (/\p{Surrogate}/u.test(text)) throw new TypeError(`${name} is not valid Unicode.`);
   return text;
@@ -74,7 +74,7 @@ function textOf(name: string, value: unknown): string {
 
 /** Encodes a path segment. Rejects `.` and `..`, which URLs resolve as other paths. */
 function segment(name: string, value: unknown): string {
-  const text = textOf(name, value ?? "");
+  const text = parameterText(name, value ?? "");
   if (text === "" || text === "." || text === "..") throw new TypeError(`${name} cannot be ${JSON.stringify(text)}.`);
   return encodeURIComponent(text);
 }

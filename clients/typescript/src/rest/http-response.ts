@@ -12,7 +12,7 @@ export async function readAnswer(response: Response, { body: kind, statuses = [2
   const { status, headers } = response;
   if (!statuses.includes(status) || (kind === "bytes" && isForeignPage(response))) throw await readError(response);
   return {
-    body: kind === "json" ? await objectOf(response) : kind === "bytes" ? response : null,
+    body: kind === "json" ? await readJsonObject(response) : kind === "bytes" ? response : null,
     status,
     etag: headers.get("etag"),
     requestId: headers.get("x-request-id"),
@@ -23,7 +23,7 @@ export async function readAnswer(response: Response, { body: kind, statuses = [2
 /** Reads the error from a response. */
 export async function readError(response: Response): Promise<Error> {
   const { headers } = response;
-  const problem = headers.get("content-type")?.startsWith(PROBLEM_TYPE) === true ? await jsonOf(response) : null;
+  const problem = headers.get("content-type")?.startsWith(PROBLEM_TYPE) === true ? await readJson(response) : null;
   if (isProblem(problem)) {
     const retryAfterMs = problem.retryAfterMs ?? retryAfterOf(headers);
     return new RestError(retryAfterMs === undefined ? problem : { ...problem, retryAfterMs });
@@ -37,13 +37,13 @@ function isForeignPage({ headers }: Response): boolean {
   return headers.get("content-type")?.startsWith("text/html") === true && !headers.has("x-request-id");
 }
 
-async function objectOf(response: Response): Promise<object> {
-  const value = await jsonOf(response);
+async function readJsonObject(response: Response): Promise<object> {
+  const value = await readJson(response);
   if (typeof value === "object" && value !== null) return value;
   throw new UnexpectedAnswerError(response.status, `Unexpected response: HTTP ${response.status} with a body that is not an object.`);
 }
 
-async function jsonOf(response: Response): Promise<unknown> {
+async function readJson(response: Response): Promise<unknown> {
   let text: string;
   try {
     text = await response.text();

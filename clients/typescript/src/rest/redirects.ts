@@ -2,8 +2,8 @@ import { discard, foreignAnswer } from "../shared/foreign-answer.ts";
 
 const MAX_REDIRECTS = 5;
 /** Statuses of redirects that keep the method and the body. After the others, a request continues as a GET. */
-const PRESERVING: readonly number[] = [307, 308];
-const REDIRECTS: readonly number[] = [301, 302, 303, ...PRESERVING];
+const METHOD_PRESERVING_STATUSES: readonly number[] = [307, 308];
+const REDIRECT_STATUSES: readonly number[] = [301, 302, 303, ...METHOD_PRESERVING_STATUSES];
 
 /** A request to an endpoint of the gateway. */
 export interface EndpointRequest {
@@ -26,7 +26,7 @@ export async function fetchEndpoint(fetch: typeof globalThis.fetch, request: End
   for (let redirects = 0; ; redirects++) {
     const response = await fetch(url, { ...request.init, redirect: "manual" });
     const { status } = response;
-    if (!REDIRECTS.includes(status) && response.type !== "opaqueredirect") return response;
+    if (!REDIRECT_STATUSES.includes(status) && response.type !== "opaqueredirect") return response;
     await discard(response);
     const location = response.headers.get("location");
     const target = location !== null && URL.canParse(location, url) ? new URL(location, url) : null;
@@ -38,6 +38,6 @@ export async function fetchEndpoint(fetch: typeof globalThis.fetch, request: End
 function mayFollow({ base, url, init, hasCredentials }: EndpointRequest, status: number, target: URL): boolean {
   const { origin, pathname, search } = new URL(url);
   const endpoint = pathname.slice(new URL(base).pathname.replace(/\/$/, "").length);
-  const isSameRequest = (init.method === "GET" || PRESERVING.includes(status)) && target.pathname.endsWith(endpoint);
+  const isSameRequest = (init.method === "GET" || METHOD_PRESERVING_STATUSES.includes(status)) && target.pathname.endsWith(endpoint);
   return isSameRequest && target.search === search && (target.origin === origin || !hasCredentials);
 }

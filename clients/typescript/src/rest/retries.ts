@@ -10,9 +10,9 @@ import { RestError } from "./rest-errors.ts";
 export type RetryPolicy = "read" | "keyed" | "never";
 
 /** Statuses of the gateway's temporary failures. */
-const TRANSIENT: readonly number[] = [502, 503, 504];
+const TRANSIENT_STATUSES: readonly number[] = [502, 503, 504];
 /** Codes of requests that a gateway has not processed, and that another one may. */
-const NOT_PROCESSED: readonly string[] = ["SHUTTING_DOWN", "OWNER_UNAVAILABLE"] satisfies ErrorCode[];
+const NOT_PROCESSED_CODES: readonly string[] = ["SHUTTING_DOWN", "OWNER_UNAVAILABLE"] satisfies ErrorCode[];
 
 /**
  * Whether to retry a failed request. Pure.
@@ -25,10 +25,10 @@ export function mayRetry(error: unknown, retryPolicy: RetryPolicy, isAgain: bool
   if (!(error instanceof RestError)) return false;
   // The request was rejected before it was processed.
   if (error.status === TOO_MANY) return true;
-  if (retryPolicy === "read") return TRANSIENT.includes(error.status);
+  if (retryPolicy === "read") return TRANSIENT_STATUSES.includes(error.status);
   // An error response releases the key, so a repetition executes the request again. That is unsafe after an error of the
   // configuration store, which may have applied the change.
-  return retryPolicy === "keyed" && (NOT_PROCESSED.includes(error.code) || (isAgain && isBeingHandled(error)));
+  return retryPolicy === "keyed" && (NOT_PROCESSED_CODES.includes(error.code) || (isAgain && isBeingHandled(error)));
 }
 
 /** Whether the first attempt is still in progress. Its response is available later. */

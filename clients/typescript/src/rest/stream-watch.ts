@@ -3,7 +3,7 @@ import { LIMITS } from "../generated/limits.ts";
 /** Time in which response headers must arrive, in ms. A reused connection may be dead. */
 const OPENING_MS = 10_000;
 /** Maximum delay of a heartbeat before a stream is considered dead, in ms. */
-const GRACE_MS = 5000;
+const HEARTBEAT_GRACE_MS = 5000;
 
 /**
  * Aborts a stream whose connection is dead: no response headers, heartbeats or expected events arrive in time. It also ends the
@@ -27,7 +27,7 @@ export class StreamWatch {
   /** The reader is waiting for data. */
   reading(): void {
     clearTimeout(this.#silence);
-    this.#silence = setTimeout(this.#end, LIMITS.heartbeatInterval + GRACE_MS);
+    this.#silence = setTimeout(this.#end, LIMITS.heartbeatInterval + HEARTBEAT_GRACE_MS);
   }
 
   /** Data was received. No limit applies while the reader processes it. */

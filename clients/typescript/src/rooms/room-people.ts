@@ -8,18 +8,18 @@ export interface RoomPeople {
 
 /** Applies a change. Pure. */
 export function afterPresence({ participants }: RoomPeople, { size, joined = [], left = [] }: RoomPresence): RoomPeople {
-  const stayed = without(participants, left);
-  return { size, participants: [...stayed, ...without(joined, stayed)] };
+  const stayed = withoutParticipants(participants, left);
+  return { size, participants: [...stayed, ...withoutParticipants(joined, stayed)] };
 }
 
 /** Returns the change between the known people and those of a new join; null if there is none. Pure. */
 export function missedPresence(known: RoomPeople, { roomId, room: { size }, participants }: RoomJoined): RoomPresence | null {
-  const joined = without(participants, known.participants);
-  const left = without(known.participants, participants);
+  const joined = withoutParticipants(participants, known.participants);
+  const left = withoutParticipants(known.participants, participants);
   return size === known.size && joined.length + left.length === 0 ? null : { type: "room_presence", roomId, size, joined, left };
 }
 
-function without(participants: readonly RoomParticipant[], others: readonly RoomParticipant[]): RoomParticipant[] {
+function withoutParticipants(participants: readonly RoomParticipant[], others: readonly RoomParticipant[]): RoomParticipant[] {
   const ids = new Set(others.map(({ userId }) => userId));
   return participants.filter(({ userId }) => !ids.has(userId));
 }

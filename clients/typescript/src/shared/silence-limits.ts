@@ -1,5 +1,5 @@
 /** Maximum number of times that the grace period doubles. */
-const MAX_DOUBLINGS = 3;
+const MAX_GRACE_DOUBLINGS = 3;
 
 /**
  * The time limits after which a silent connection is considered dead. The grace period doubles with each consecutive dead
@@ -18,7 +18,7 @@ export class SilenceLimits {
 
   /** Time in which the gateway must answer the ping, in ms. */
   get graceMs(): number {
-    return this.#graceMs * 2 ** Math.min(this.#deaths, MAX_DOUBLINGS);
+    return this.#graceMs * 2 ** Math.min(this.#deaths, MAX_GRACE_DOUBLINGS);
   }
 
   /** A connection was considered dead. */
