@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { fetchEndpoint } from "#sdk/rest/http-request";
 import { readError } from "#sdk/rest/http-response";
-import { fetchEndpoint } from "#sdk/rest/redirects";
 import type { TokenSource } from "#sdk/shared/token";
 
 /** A login at a gateway with built-in accounts. */

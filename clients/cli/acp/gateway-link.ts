@@ -1,8 +1,7 @@
 import type { ClientRequest, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { WebSocket } from "ws";
-import { AnswerWatch } from "#sdk/shared/answer-watch";
-import { SilenceLimits } from "#sdk/shared/silence-limits";
+import { AnswerWatch, SilenceLimits } from "#sdk/shared/answer-watch";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { outgoingSocketOptions } from "../../../packages/network/agents.ts";
 import { afterClose, afterError, afterFailure, afterStatus, type LinkLoss } from "./link-loss.ts";

@@ -1,7 +1,6 @@
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { describeError } from "./describe-error.ts";
-import { User } from "./user.ts";
+import { describeError, User } from "./user.ts";
 
 /*
  * Drives the SDK for the client conformance suite: reads commands from stdin and writes observations to stdout.

@@ -4,6 +4,7 @@ import {
   type Cursor,
   DiminuendoClient,
   type FollowJournalInput,
+  GatewayError,
   type JoinedSession,
   type JournalItem,
   RestClient,
@@ -14,7 +15,6 @@ import {
 } from "../src/index.ts";
 import { StoppedClock } from "../src/testing/clock.ts";
 import { Application, type ApplicationParameters, type UseParameters } from "./application.ts";
-import { describeError } from "./describe-error.ts";
 
 type Parameters = Readonly<Record<string, never>>;
 
@@ -216,4 +216,14 @@ function sourceOf(tokens: readonly string[]): TokenSource {
 /** Waits until all received messages are processed. */
 async function settle(): Promise<void> {
   for (let round = 0; round < 3; round++) await new Promise((resolve) => setTimeout(resolve, 1));
+}
+
+/** Describes an error as the SDK's user sees it. */
+export function describeError(error: Error | null): object | null {
+  if (error === null) return null;
+  const { name, message, cause } = error;
+  const description = { class: name, message, cause: cause instanceof Error ? describeError(cause) : null };
+  if (!(error instanceof GatewayError)) return description;
+  const { code, messageType, retryable, retryAfterMs, details } = error;
+  return { ...description, code, messageType, retryable, retryAfterMs, details };
 }

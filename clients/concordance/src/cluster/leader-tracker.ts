@@ -3,9 +3,8 @@ import { isAddress } from "./address.ts";
 import type { Connection } from "./connection.ts";
 import { type ConcordanceError, ConnectionError } from "./errors.ts";
 import { LeaderState } from "./leader-state.ts";
-import type { Node } from "./node.ts";
+import type { Node } from "./nodes.ts";
 import { type Nodes, PARALLEL_AFTER_MS } from "./nodes.ts";
-import { requestStatus } from "./request-status.ts";
 import { concernsLeading } from "./retry-policy.ts";
 
 /** Minimum interval between searches for the leader, in ms. */
@@ -17,6 +16,9 @@ const LISTENED_STATUS_MS = 1000;
 /** Time without a leader after which a node counts as cut off from its cluster, and time for which it is then avoided, in ms. */
 const LEADERLESS_MS = 2000;
 const LEADERLESS_AVOID_MS = 10_000;
+
+/** Time limit for a status request, in ms. */
+const STATUS_TIMEOUT_MS = 1000;
 
 /** Tracks the leader across nodes, and detects nodes that are cut off from their cluster. */
 export class LeaderTracker {
@@ -141,4 +143,30 @@ export class LeaderTracker {
       this.search();
     }
   }
+}
+
+/** Requests a node's status, unless a request is pending. Failures are ignored. */
+function requestStatus(node: Node, onStatus: (status: ClusterStatus) => void): void {
+  const { open } = node;
+  if (open === null || node.isStatusPending) return;
+  node.isStatusPending = true;
+  node.statusRequestedAt = performance.now();
+  const done = () => {
+    node.isStatusPending = false;
+  };
+  open.send("cluster/status", "{}", {
+    deadline: node.statusRequestedAt + STATUS_TIMEOUT_MS,
+    answered: (status) => {
+      done();
+      if (isStatus(status)) onStatus(status);
+    },
+    refused: done,
+    lost: done,
+    expired: done,
+  });
+}
+
+function isStatus(status: object): status is ClusterStatus {
+  const { nodeId, clusterId, members } = status as Partial<ClusterStatus>;
+  return typeof nodeId === "string" && typeof clusterId === "string" && Array.isArray(members);
 }

@@ -1,7 +1,7 @@
 import type { Connection } from "./connection.ts";
 import { ConcordanceError, ConnectionError } from "./errors.ts";
 import { LeaderTracker } from "./leader-tracker.ts";
-import type { Node } from "./node.ts";
+import type { Node } from "./nodes.ts";
 import { Nodes } from "./nodes.ts";
 import { concernsNode } from "./retry-policy.ts";
 

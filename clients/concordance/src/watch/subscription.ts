@@ -1,6 +1,6 @@
-import { retryDelay } from "../cluster/backoff.ts";
 import type { Connection } from "../cluster/connection.ts";
 import { CompactedError, type ConcordanceError, ConnectionError } from "../cluster/errors.ts";
+import { retryDelay } from "../cluster/retry-policy.ts";
 import type { StreamNotifications } from "../generated/calls.ts";
 import { ResumeCursor } from "../generated/resume-cursor.ts";
 import type { ClusterId, Revision, Subscribed } from "../generated/types.ts";

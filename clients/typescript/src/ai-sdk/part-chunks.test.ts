@@ -2,7 +2,7 @@ import { readUIMessageStream, type UIMessageChunk } from "ai";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ChatPart } from "../chat/chat-message.ts";
-import { turnParts } from "../chat/turn-parts.ts";
+import { turnParts } from "../chat/view-messages.ts";
 import { advance, EMPTY_VIEW } from "../view/index.ts";
 import { randomLog } from "../view/testing/random-log.ts";
 import { chunksBetween } from "./part-chunks.ts";

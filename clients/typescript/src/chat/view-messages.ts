@@ -1,8 +1,9 @@
-import type { QueuedTurn } from "../generated/types.ts";
-import type { SessionView, TurnView } from "../view/session-view.ts";
-import type { ChatMessage, ChatMetadata } from "./chat-message.ts";
+import type { DynamicToolUIPart, FileUIPart } from "ai";
+import type { Media, PermissionRequested, QueuedTurn } from "../generated/types.ts";
+import { omitUndefined } from "../view/omit-undefined.ts";
+import type { RequestItem, SessionView, ToolItem, TurnItem, TurnView } from "../view/session-view.ts";
+import type { ChatMessage, ChatMetadata, ChatPart } from "./chat-message.ts";
 import { promptIdOf } from "./prompt.ts";
-import { filePart, turnParts } from "./turn-parts.ts";
 
 const PROMPTS = new WeakMap<QueuedTurn, ChatMessage>();
 const ANSWERS = new WeakMap<TurnView, ChatMessage>();
@@ -37,4 +38,81 @@ function promptMessage(turn: QueuedTurn, metadata: ChatMetadata): ChatMessage {
   };
   PROMPTS.set(turn, message);
   return message;
+}
+
+type Permission = RequestItem & { readonly request: PermissionRequested };
+
+/** Returns what the agent did in a turn as parts of a message. Pure. */
+export function turnParts({ items, end }: TurnView): ChatPart[] {
+  const approvals = approvalsOf(items);
+  return items.flatMap((item, index): ChatPart[] => {
+    const id = item.key;
+    switch (item.type) {
+      case "text":
+        if (item.media !== undefined) return [filePart(item.media)];
+        return [{ type: "text", text: item.text, state: end === undefined && index === items.length - 1 ? "streaming" : "done" }];
+      case "thought":
+        return [{ type: "reasoning", id, text: item.text, state: item.endedAt === undefined ? "streaming" : "done" }];
+      case "tool":
+        return [toolPart(item, approvals.get(item.id))];
+      case "request": {
+        if (isPermission(item)) return item.request.toolCallId === undefined ? [toolPart(askingTool(item), item)] : [];
+        const { request, answer } = item;
+        if (request?.type !== "question_requested") return [];
+        return [{ type: "data-question", id, data: answer?.type === "question_answered" ? { request, answer } : { request } }];
+      }
+      case "note":
+        return [{ type: "data-note", id, data: item.event }];
+      case "subagent":
+        return [{ type: "data-subagent", id, data: item }];
+      default:
+        return [{ type: "data-terminal", id, data: item.terminal }];
+    }
+  });
+}
+
+/** Returns a file of the log as a part. */
+function filePart({ mimeType, data, url = "", name }: Media): FileUIPart {
+  return omitUndefined({
+    type: "file",
+    mediaType: mimeType,
+    url: data === undefined ? url : `data:${mimeType};base64,${data}`,
+    filename: name,
+  });
+}
+
+function isPermission(item: TurnItem): item is Permission {
+  return item.type === "request" && item.request?.type === "permission_requested";
+}
+
+/** A part has one approval. Returns that of each tool call: its first open request, or else its last one. */
+function approvalsOf(items: readonly TurnItem[]): Map<string | undefined, Permission> {
+  const approvals = new Map<string | undefined, Permission>();
+  for (const item of items.filter(isPermission)) {
+    const earlier = approvals.get(item.request.toolCallId);
+    if (earlier === undefined || earlier.answer !== undefined) approvals.set(item.request.toolCallId, item);
+  }
+  return approvals;
+}
+
+/** In the AI SDK only tool calls have approvals. Returns one for a request that belongs to none. */
+function askingTool({ key, id, request: { toolName = "permission", title, input }, answer }: Permission): ToolItem {
+  const isApproved = answer?.type === "approval_resolved" && answer.approved;
+  return { type: "tool", key, id, name: toolName, title, input, status: isApproved ? "completed" : "in_progress", terminals: [] };
+}
+
+function toolPart(tool: ToolItem, permission: Permission | undefined): DynamicToolUIPart {
+  const { id, name = "tool", title = name, input, status } = tool;
+  const call = { type: "dynamic-tool", toolCallId: id, toolName: name, title, input, providerExecuted: true } as const;
+  const asked = permission && { id: permission.id, requestReason: permission.request.title };
+  const answer = permission?.answer;
+  if (asked !== undefined && answer === undefined) return { ...call, state: "approval-requested", approval: asked };
+  const isApproved = answer?.type === "approval_resolved" && answer.approved;
+  const granted = asked !== undefined && isApproved ? { approval: { ...asked, approved: true as const } } : undefined;
+  if (status === "completed") return { ...call, ...granted, state: "output-available", output: tool.output ?? tool.content ?? null };
+  if (asked !== undefined && !isApproved) return { ...call, state: "output-denied", approval: { ...asked, approved: false } };
+  if (status === "failed" || status === "interrupted")
+    return { ...call, ...granted, state: "output-error", errorText: tool.error ?? status };
+  if (granted !== undefined) return { ...call, ...granted, state: "approval-responded" };
+  return status === "pending" && input === undefined ? { ...call, state: "input-streaming" } : { ...call, state: "input-available" };
 }

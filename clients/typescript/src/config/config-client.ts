@@ -22,9 +22,8 @@ import { TokenRenewal } from "../shared/token.ts";
 import { ConfigCalls } from "./config-calls.ts";
 import { ConfigConnection, PROBE_ID, type Probe } from "./config-connection.ts";
 import { ConfigError } from "./config-errors.ts";
-import { ConfigFeed } from "./config-feed.ts";
+import { ConfigFeed, type ConfigTarget, targetKey, targetOf } from "./config-feed.ts";
 import { type ConfigSubscription, type OnUpdate, SubscriptionHandle } from "./config-subscription.ts";
-import { type ConfigTarget, targetKey, targetOf } from "./config-target.ts";
 import type { RpcMessage } from "./rpc-message.ts";
 
 /** Options of a ConfigClient. */

@@ -1,8 +1,7 @@
-import type { ConfigSubscribed, ConfigUpdate } from "../generated/types.ts";
+import type { ConfigSubscribed, ConfigUnsubscribeParams, ConfigUpdate } from "../generated/types.ts";
 import { RequestTimeoutError } from "../shared/errors.ts";
 import { ConfigError } from "./config-errors.ts";
 import type { SubscriptionHandle } from "./config-subscription.ts";
-import type { ConfigTarget } from "./config-target.ts";
 
 /** Side effects of a feed. */
 export interface FeedPorts {
@@ -157,4 +156,22 @@ export class ConfigFeed {
     this.#isBusy = false;
     this.#wake();
   }
+}
+
+/** A configuration scope with the ID that it requires. */
+export type ConfigTarget = ConfigUnsubscribeParams;
+
+/** Extracts the scope and its ID from parameters. */
+export function targetOf({ scope, sessionId, projectId, deviceId }: ConfigTarget): ConfigTarget {
+  return {
+    scope,
+    ...(sessionId === undefined ? {} : { sessionId }),
+    ...(projectId === undefined ? {} : { projectId }),
+    ...(deviceId === undefined ? {} : { deviceId }),
+  };
+}
+
+/** Returns a key that is equal for equal scopes. UUIDs are case-insensitive. */
+export function targetKey({ scope, sessionId = "", projectId = "", deviceId = "" }: ConfigTarget): string {
+  return JSON.stringify([scope, sessionId.toLowerCase(), projectId.toLowerCase(), deviceId]);
 }

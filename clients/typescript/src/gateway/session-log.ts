@@ -1,7 +1,6 @@
 import type { DurableEvent, StateSnapshot } from "../generated/types.ts";
 import { SessionResetError } from "../shared/errors.ts";
 import type { Cursor } from "../shared/session-cursor.ts";
-import { EventWindow } from "./event-window.ts";
 import type { QueueChange } from "./known-queue.ts";
 
 /** A notice that the session's log was replaced, for instance by a backup. Discard everything received from the previous log. */
@@ -103,4 +102,81 @@ export class SessionLog {
 export function positionAfter({ index, cursor }: Position, item: LogItem): Position {
   const next = item.type === "reset" ? { afterSeq: 0, epoch: item.snapshot.epoch } : { ...cursor, afterSeq: item.seq };
   return { index: index + 1, cursor: next };
+}
+
+/** A reader that takes the items of a session in order, starting at any position. */
+export class LogReader {
+  readonly #log: SessionLog;
+  #position: Position;
+  /** Items read again from the gateway. */
+  #fetched: readonly LogItem[] = [];
+  /** Number of the first item in `#fetched`. */
+  #fetchedFrom = 0;
+
+  constructor(log: SessionLog, position: Position) {
+    this.#log = log;
+    this.#position = position;
+  }
+
+  /** The position after the last item taken. */
+  get position(): Position {
+    return this.#position;
+  }
+
+  /** Takes the next item; undefined if there is none yet or it must be fetched. */
+  take(): LogItem | undefined {
+    const item = this.#fetched[this.#position.index - this.#fetchedFrom] ?? this.#log.at(this.#position);
+    if (item !== undefined) this.#position = positionAfter(this.#position, item);
+    return item;
+  }
+
+  /** Whether the next item must be fetched. */
+  get isBehind(): boolean {
+    return this.#log.isDropped(this.#position);
+  }
+
+  /** Fetches the next items. @throws GatewayError, ClosedError, SessionResetError */
+  async fetch(): Promise<void> {
+    const { from, items } = await this.#log.fetch(this.#position);
+    this.#position = from;
+    this.#fetched = items;
+    this.#fetchedFrom = from.index;
+  }
+}
+
+/** A buffer of the newest items of a stream, numbered from 0. It drops the oldest items when the total size exceeds a limit. */
+class EventWindow<Item> {
+  readonly #maxSize: number;
+  readonly #items: { readonly item: Item; readonly size: number }[] = [];
+  #first = 0;
+  #size = 0;
+
+  /** @param maxSize limit of the total size; the newest item is kept even if it is larger */
+  constructor(maxSize: number) {
+    this.#maxSize = maxSize;
+  }
+
+  /** Number of the oldest item in the buffer. */
+  get first(): number {
+    return this.#first;
+  }
+
+  /** Number of the next item to be pushed. */
+  get end(): number {
+    return this.#first + this.#items.length;
+  }
+
+  push(item: Item, size: number): void {
+    this.#items.push({ item, size });
+    this.#size += size;
+    while (this.#size > this.#maxSize && this.#items.length > 1) {
+      this.#size -= this.#items.shift()?.size ?? 0;
+      this.#first++;
+    }
+  }
+
+  /** Returns an item by its number; undefined if it was dropped or not pushed yet. */
+  at(index: number): Item | undefined {
+    return this.#items[index - this.#first]?.item;
+  }
 }

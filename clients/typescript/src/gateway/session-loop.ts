@@ -1,5 +1,5 @@
-import { LogReader } from "./log-reader.ts";
 import type { Position, SessionItem, SessionLog } from "./session-log.ts";
+import { LogReader } from "./session-log.ts";
 
 /** The source of a loop's items. */
 export interface LoopSource {

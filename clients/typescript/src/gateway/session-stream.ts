@@ -3,8 +3,7 @@ import type { SessionDeleted, SessionSynced, TurnQueued } from "../generated/typ
 import { type Listener, Listeners } from "../shared/listeners.ts";
 import type { Cursor } from "../shared/session-cursor.ts";
 import type { QueueChange } from "./known-queue.ts";
-import { LogReader } from "./log-reader.ts";
-import { type LogItem, type Position, type ReadEvents, type Reset, type SessionItem, SessionLog } from "./session-log.ts";
+import { type LogItem, LogReader, type Position, type ReadEvents, type Reset, type SessionItem, SessionLog } from "./session-log.ts";
 import { EVERYTHING, type LoopSource, SessionLoop } from "./session-loop.ts";
 
 /** The session has ended. No further events follow. */

@@ -12,7 +12,6 @@ import type { CallOptions } from "./pending-calls.ts";
 import type { SessionItem } from "./session-log.ts";
 import { type SessionEventMap, SessionStream } from "./session-stream.ts";
 import { FollowedTurn, type Turn } from "./turn.ts";
-import { findTurnStart } from "./turn-start.ts";
 
 /** Options of a turn; see `run_turn`. */
 export type TurnOptions = Omit<Fields<"run_turn">, "sessionId" | "text">;
@@ -306,4 +305,22 @@ export class SessionHandle implements JoinedSession {
 function isBrokenReplay(event: ServerEvent): event is Extract<ServerEvent, { type: "error" }> {
   const join: MessageType = "join_session";
   return event.type === "error" && event.messageType === join && event.ref === undefined;
+}
+
+/** The part of a client that reads messages. */
+type HistorySource = Pick<GatewayMethods, "getHistory">;
+
+/**
+ * Returns `seq` of a turn's first event; null if the turn has not started. Reads the messages, as the event log may be much longer.
+ *
+ * @throws GatewayError, ConnectionLostError, RequestTimeoutError
+ */
+async function findTurnStart(log: HistorySource, sessionId: string, turnId: string): Promise<number | null> {
+  for (let beforeSeq: number | null | undefined; beforeSeq !== null; ) {
+    const { messages, nextBeforeSeq } = await log.getHistory({ sessionId, ...(beforeSeq === undefined ? {} : { beforeSeq }) });
+    const start = messages.find((message) => message.turnId === turnId && message.role === "user");
+    if (start !== undefined) return start.seq;
+    beforeSeq = nextBeforeSeq;
+  }
+  return null;
 }

@@ -13,8 +13,7 @@ import type {
   StateSnapshot,
 } from "../generated/types.ts";
 import { ConnectionLostError, GatewayError, RequestTimeoutError } from "../shared/errors.ts";
-import { Outage } from "../shared/outage.ts";
-import { backoff } from "../shared/reconnect.ts";
+import { backoff, Outage } from "../shared/reconnect.ts";
 import { type Cursor, compareSeq } from "../shared/session-cursor.ts";
 import type { RequestOptions, Route } from "./rest-caller.ts";
 import { NoTokenError, pause, type RestTransport } from "./rest-transport.ts";

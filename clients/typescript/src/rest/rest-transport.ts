@@ -4,13 +4,10 @@ import { type Backoff, backoff, resolveBackoff } from "../shared/reconnect.ts";
 import { MAX_TIMER_MS, timeLimit, untilAborted } from "../shared/time-limit.ts";
 import type { TokenSource } from "../shared/token.ts";
 import { unsentOf } from "../shared/unsent.ts";
-import { firstAnswer } from "./first-answer.ts";
-import { type HttpRequest, httpRequest, httpUrl, sizeOf } from "./http-request.ts";
+import { fetchEndpoint, type HttpRequest, httpRequest, httpUrl, sizeOf } from "./http-request.ts";
 import { readAnswer, readError } from "./http-response.ts";
-import { PageLoop } from "./page-loop.ts";
-import { fetchEndpoint } from "./redirects.ts";
 import type { Answer, RequestOptions, RestCaller, RestPages, Route } from "./rest-caller.ts";
-import { askedDelay, mayRetry, type RetryPolicy } from "./retries.ts";
+import { askedDelay, firstAnswer, mayRetry, type RetryPolicy } from "./retries.ts";
 import { MIN_WAIT_MS, PREFER, preferredWaitMs, waitPreference } from "./waiting.ts";
 
 export interface RestOptions {
@@ -246,4 +243,40 @@ export function pause(ms: number, signal: AbortSignal | undefined): Promise<void
     );
     signal?.addEventListener("abort", stop, { once: true });
   });
+}
+
+/** Fields common to all pages. */
+interface AnyPage<Item> {
+  readonly items: readonly Item[];
+  readonly nextCursor: string | null;
+}
+
+/** A paginated list: the first page when awaited, all items when iterated over. */
+class PageLoop<Page, Item> implements RestPages<Page, Item> {
+  readonly #load: (cursor: string | null) => Promise<Answer<Page>>;
+  #first: Promise<Answer<Page>> | null = null;
+
+  /** @param load loads the page at a cursor; null for the first one */
+  constructor(load: (cursor: string | null) => Promise<Answer<Page>>) {
+    this.#load = load;
+  }
+
+  // biome-ignore lint/suspicious/noThenProperty: the class is awaitable by design
+  then<Kept = Answer<Page>, Failed = never>(
+    onKept?: ((page: Answer<Page>) => Kept | PromiseLike<Kept>) | null,
+    onFailed?: ((error: unknown) => Failed | PromiseLike<Failed>) | null,
+  ): Promise<Kept | Failed> {
+    this.#first ??= this.#load(null);
+    return this.#first.then(onKept, onFailed);
+  }
+
+  async *[Symbol.asyncIterator](): AsyncIterator<Item> {
+    let { body } = await this;
+    for (;;) {
+      const { items, nextCursor } = body as AnyPage<Item>;
+      yield* items;
+      if (nextCursor === null) return;
+      ({ body } = await this.#load(nextCursor));
+    }
+  }
 }

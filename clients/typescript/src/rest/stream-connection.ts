@@ -1,11 +1,16 @@
+import { LIMITS } from "../generated/limits.ts";
 import { ConnectionLostError, UnexpectedAnswerError } from "../shared/errors.ts";
 import { untilAborted } from "../shared/time-limit.ts";
 import type { Route } from "./rest-caller.ts";
 import type { Expectation, RestTransport } from "./rest-transport.ts";
 import { SseParser } from "./sse-parser.ts";
-import { StreamWatch } from "./stream-watch.ts";
 
 const SSE_TYPE = "text/event-stream";
+
+/** Time in which response headers must arrive, in ms. A reused connection may be dead. */
+const OPENING_MS = 10_000;
+/** Maximum delay of a heartbeat before a stream is considered dead, in ms. */
+const HEARTBEAT_GRACE_MS = 5000;
 
 /** The stream that a connection belongs to. */
 export interface StreamOwner {
@@ -71,4 +76,50 @@ function parse(data: string, status: number): { readonly type: string } {
     // Reported below.
   }
   throw new UnexpectedAnswerError(status, "Unexpected response: an event that is not a JSON object.");
+}
+
+/**
+ * Aborts a stream whose connection is dead: no response headers, heartbeats or expected events arrive in time. It also ends the
+ * stream when a browser is online again, because the network may have changed.
+ */
+class StreamWatch {
+  readonly #end: () => void;
+  readonly #dueMs: number;
+  #silence: ReturnType<typeof setTimeout> | undefined;
+  #due: ReturnType<typeof setTimeout> | undefined;
+  #lastReceivedAt = 0;
+
+  /** @param dueMs time in which expected events must arrive, in ms; Infinity for no limit */
+  constructor(end: () => void, dueMs: number) {
+    this.#end = end;
+    this.#dueMs = dueMs;
+    this.#silence = setTimeout(end, OPENING_MS);
+    globalThis.addEventListener?.("online", end);
+  }
+
+  /** The reader is waiting for data. */
+  reading(): void {
+    clearTimeout(this.#silence);
+    this.#silence = setTimeout(this.#end, LIMITS.heartbeatInterval + HEARTBEAT_GRACE_MS);
+  }
+
+  /** Data was received. No limit applies while the reader processes it. */
+  onReceived(): void {
+    clearTimeout(this.#silence);
+    clearTimeout(this.#due);
+    this.#due = undefined;
+    this.#lastReceivedAt = performance.now();
+  }
+
+  /** Events are expected because of a request sent at `sentAt`. */
+  expect(sentAt: number): void {
+    if (this.#lastReceivedAt >= sentAt || this.#due !== undefined || this.#dueMs === Number.POSITIVE_INFINITY) return;
+    this.#due = setTimeout(this.#end, this.#dueMs);
+  }
+
+  stop(): void {
+    clearTimeout(this.#silence);
+    clearTimeout(this.#due);
+    globalThis.removeEventListener?.("online", this.#end);
+  }
 }

@@ -6,7 +6,6 @@ import type { StateChange } from "../shared/link.ts";
 import type { Listener } from "../shared/listeners.ts";
 import { randomId } from "../shared/random-id.ts";
 import type { Cursor } from "../shared/session-cursor.ts";
-import { afterPresence, missedPresence, type RoomPeople } from "./room-people.ts";
 import { type RoomEventMap, type RoomItem, RoomStream } from "./room-stream.ts";
 
 /** Options of joining a room. With a cursor, the events after it are delivered first. */
@@ -231,4 +230,28 @@ export class JoinedRoom {
   #assertOpen(): void {
     if (this.#stage === "ended") throw new RoomEndedError(`Room '${this.id}' was left or deleted.`);
   }
+}
+
+/** The participants of a room, as far as the gateway names them. */
+interface RoomPeople {
+  readonly size: number;
+  readonly participants: readonly RoomParticipant[];
+}
+
+/** Applies a change. Pure. */
+function afterPresence({ participants }: RoomPeople, { size, joined = [], left = [] }: RoomPresence): RoomPeople {
+  const stayed = withoutParticipants(participants, left);
+  return { size, participants: [...stayed, ...withoutParticipants(joined, stayed)] };
+}
+
+/** Returns the change between the known people and those of a new join; null if there is none. Pure. */
+function missedPresence(known: RoomPeople, { roomId, room: { size }, participants }: RoomJoined): RoomPresence | null {
+  const joined = withoutParticipants(participants, known.participants);
+  const left = withoutParticipants(known.participants, participants);
+  return size === known.size && joined.length + left.length === 0 ? null : { type: "room_presence", roomId, size, joined, left };
+}
+
+function withoutParticipants(participants: readonly RoomParticipant[], others: readonly RoomParticipant[]): RoomParticipant[] {
+  const ids = new Set(others.map(({ userId }) => userId));
+  return participants.filter(({ userId }) => !ids.has(userId));
 }

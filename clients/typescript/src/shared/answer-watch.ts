@@ -1,9 +1,10 @@
-import type { SilenceLimits } from "./silence-limits.ts";
-
 /** Minimum upload speed assumed when waiting for a response to a large message, in bytes per ms. */
 const SLOWEST_UPLINK = 128;
 /** Delay of a timer that indicates a suspended process, in ms. Received data must be read before silence is judged. */
 export const STANDSTILL_MS = 1000;
+
+/** Maximum number of times that the grace period doubles. */
+const MAX_GRACE_DOUBLINGS = 3;
 
 /** The connection as an AnswerWatch uses it. */
 export interface WatchPorts {
@@ -96,5 +97,36 @@ export class AnswerWatch {
     this.#received = this.#ports.received();
     this.#buffered = this.#ports.buffered();
     return this.#received > received || (this.#buffered > 0 && this.#buffered < buffered);
+  }
+}
+
+/**
+ * The time limits after which a silent connection is considered dead. The grace period doubles with each consecutive dead
+ * connection, so that a large response on a slow link arrives eventually, also where partial messages cannot be observed.
+ */
+export class SilenceLimits {
+  /** Time that a call waits without receiving anything before the gateway is pinged, in ms. */
+  readonly probeAfterMs: number;
+  readonly #graceMs: number;
+  #deaths = 0;
+
+  constructor(probeAfterMs: number, graceMs: number) {
+    this.probeAfterMs = probeAfterMs;
+    this.#graceMs = graceMs;
+  }
+
+  /** Time in which the gateway must answer the ping, in ms. */
+  get graceMs(): number {
+    return this.#graceMs * 2 ** Math.min(this.#deaths, MAX_GRACE_DOUBLINGS);
+  }
+
+  /** A connection was considered dead. */
+  died(): void {
+    this.#deaths++;
+  }
+
+  /** The gateway answered a ping: resets the grace period. */
+  answered(): void {
+    this.#deaths = 0;
   }
 }

@@ -1,7 +1,5 @@
 import { ClosedError } from "./errors.ts";
-import type { ConnectionOwner, LinkedConnection } from "./linked-connection.ts";
-import { Outage } from "./outage.ts";
-import { type Backoff, type Disconnect, reconnectDelay } from "./reconnect.ts";
+import { type Backoff, type Disconnect, Outage, reconnectDelay } from "./reconnect.ts";
 import { MAX_TIMER_MS } from "./time-limit.ts";
 import type { TokenSource } from "./token.ts";
 
@@ -204,4 +202,24 @@ export class Link<Received, Connection extends LinkedConnection> {
       this.#connection?.checkLiveness();
     }
   };
+}
+
+/** A connection managed by a Link. */
+export interface LinkedConnection {
+  /** Closes the connection without notifying its owner. */
+  close(): void;
+  /** Checks whether the connection still works, as the network may have changed. It is closed unless the gateway answers soon. */
+  checkLiveness(): void;
+}
+
+/** Receives the events of a connection. */
+export interface ConnectionOwner<Received> {
+  /** The connection is authenticating. */
+  authenticating(): void;
+  /** The connection is open and accepts messages. */
+  opened(): void;
+  /** @param size length of its JSON, in characters */
+  received(message: Received, size: number): void;
+  /** The connection was lost. No further events follow. */
+  lost(loss: Disconnect): void;
 }

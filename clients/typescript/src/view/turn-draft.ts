@@ -1,8 +1,7 @@
 import { closeItems, reopenItems } from "./close-items.ts";
-import { FileList } from "./file-list.ts";
+import type { TurnChange } from "./event-items.ts";
 import { ItemList } from "./item-list.ts";
-import type { TurnView } from "./session-view.ts";
-import type { TurnChange } from "./turn-change.ts";
+import type { ChangedFile, TurnView } from "./session-view.ts";
 
 /** A turn while a batch of events changes it. Copies each of its parts once. */
 export class TurnDraft {
@@ -48,5 +47,25 @@ export class TurnDraft {
       ...(startedAt === undefined ? {} : { startedAt }),
       ...(usage === undefined ? {} : { usage: { ...this.#fields.usage, ...usage } }),
     };
+  }
+}
+
+/** Changed files while a batch of events changes them. Copies the list once. */
+export class FileList {
+  /** By path, in the order of their first change. */
+  readonly #files: Map<string, ChangedFile>;
+
+  constructor(files: readonly ChangedFile[]) {
+    this.#files = new Map(files.map((file) => [file.path, file]));
+  }
+
+  /** Adds later changes to a file. */
+  add(file: ChangedFile): void {
+    const { first } = this.#files.get(file.path) ?? file;
+    this.#files.set(file.path, { ...file, first });
+  }
+
+  finish(): readonly ChangedFile[] {
+    return [...this.#files.values()];
   }
 }

@@ -1,4 +1,5 @@
 import type {
+  Cost,
   DurableEvent,
   PendingRequest,
   QueuedTurn,
@@ -6,15 +7,13 @@ import type {
   SessionUsage,
   StateSnapshot,
   TurnQueued,
+  TurnUsage,
 } from "../generated/types.ts";
 import { withChange, withoutTurn, withQueued } from "../shared/turn-queue.ts";
-import { itemsOf } from "./event-items.ts";
-import { FileList } from "./file-list.ts";
+import { itemsOf, turnChangeOf } from "./event-items.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { type ChangedFile, EMPTY_VIEW, type SessionView, type TurnView, type WorkspaceEvent } from "./session-view.ts";
-import { turnChangeOf } from "./turn-change.ts";
-import { TurnDraft } from "./turn-draft.ts";
-import { addUsage } from "./usage.ts";
+import { FileList, TurnDraft } from "./turn-draft.ts";
 
 /** A view while a batch of events changes it. Copies each of its parts once. */
 export class ViewDraft {
@@ -303,4 +302,37 @@ function usageOf(turns: readonly TurnView[]): SessionUsage {
     (sum, { end }) => (end === undefined || end.type === "turn_error" ? sum : addUsage(sum, end.usage)),
     EMPTY_VIEW.usage,
   );
+}
+
+/** Adds the usage of a turn, or of several, to a total. Costs in other currencies than that of the total are not included. */
+function addUsage({ inputTokens, outputTokens, cost }: SessionUsage, usage: TurnUsage | SessionUsage): SessionUsage {
+  return {
+    inputTokens: inputTokens + usage.inputTokens,
+    outputTokens: outputTokens + usage.outputTokens,
+    cost: addCost(cost, usage.cost),
+  };
+}
+
+function addCost(sum: Cost | null, cost: Cost | null | undefined): Cost | null {
+  if (sum === null || cost === undefined || cost === null) return sum ?? cost ?? null;
+  return cost.currency === sum.currency ? { ...sum, amount: addDecimals(sum.amount, cost.amount) } : sum;
+}
+
+/** Adds two decimal numbers given as text, without rounding. */
+function addDecimals(left: string, right: string): string {
+  const places = Math.max(decimalPlaces(left), decimalPlaces(right));
+  const sum = scaledDecimal(left, places) + scaledDecimal(right, places);
+  const digits = `${sum < 0n ? -sum : sum}`.padStart(places + 1, "0");
+  const fraction = digits.slice(digits.length - places).replace(/0+$/, "");
+  return `${sum < 0n ? "-" : ""}${digits.slice(0, digits.length - places)}${fraction === "" ? "" : `.${fraction}`}`;
+}
+
+function decimalPlaces(decimal: string): number {
+  return decimal.split(".")[1]?.length ?? 0;
+}
+
+/** Returns the number times 10^places. */
+function scaledDecimal(decimal: string, places: number): bigint {
+  const [whole = "0", fraction = ""] = decimal.split(".");
+  return BigInt(whole + fraction.padEnd(places, "0"));
 }
